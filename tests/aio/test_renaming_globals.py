@@ -557,16 +557,72 @@ class Node:
     [
         "async with first.session(), second.session(): pass",
         "await program.asyncio.sleep(0.1); await program.asyncio.gather(first.expire(), second.expire())",
-        "await program.asyncio.sleep(0.1); await program.asyncio.gather(first.request(), program.answer())",
     ],
 )
-def test_a_check_may_use_a_table_of_sessions_or_requests(load, use):
+def test_a_check_may_use_a_table_of_sessions(load, use):
+    assert "5 runs" in fuzzed(load(ANSWERING, using_two_apps(use), "data").Test)
+
+
+def using_two_apps(statements):
     check = f"""
-        first, second = [host.app for host in self.live]
-        {use}
+        from asyncio import gather
+        first, *_, second = [host.app for host in self.live]
+        {statements}
 """
-    test = VIEWING.replace("def copies_agree(self): assert {}", f"async def opens(self):{check}")
-    assert "5 runs" in fuzzed(load(ANSWERING, test, "data").Test)
+    return VIEWING.replace("def copies_agree(self): assert {}", f"async def opens(self):{check}")
+
+
+REQUESTING = "await program.asyncio.sleep(0.1); await gather(first.request(), program.answer())"
+
+
+@pytest.mark.slow
+def test_a_table_of_the_clients_requests_asks_for_shared_globals(load):
+    invariant = """
+    from hypothesis.stateful import invariant
+    @invariant()
+    def keeps_its_store(self): assert all(h.app.has(key) for h in self.live for key in h.app.data)
+"""
+    module = load(ANSWERING, invariant + using_two_apps(REQUESTING), "data")
+    with pytest.warns(ModelWarning, match=r"exchange futures through renamed_program\.store"):
+        fuzzed(module.Test)
+    module.Test.shared_globals = ["renamed_program.store"]
+    assert "5 runs" in fuzzed(module.Test)
+
+
+@pytest.mark.slow
+def test_a_request_does_not_excuse_the_rest_of_its_table(load):
+    test = using_two_apps(f"{REQUESTING}; assert await first.snapshot() == await second.snapshot()")
+    with pytest.raises(WrongUsage, match="opens fails"):
+        fuzzed(load(ANSWERING, test, "data").Test)
+
+
+WATCHING = """
+import asyncio
+store = {}
+def slot(): return store.setdefault("key", asyncio.get_running_loop().create_future())
+class Node:
+    def __init__(self): self.data = {}
+    async def set(self): slot().set_result(1)
+    async def get(self): return await WAIT
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("hosts", [2, 5])
+@pytest.mark.parametrize("wait", ["slot()", "asyncio.wait_for(slot(), 1)"])
+@pytest.mark.parametrize(
+    "use",
+    [
+        "await first.set(); await second.get()",
+        "await gather(second.get(), first.set())",
+        "program.slot(); await first.set(); await second.get()",
+    ],
+)
+def test_one_host_must_not_answer_the_future_of_another(load, use, wait, hosts):
+    module = load(WATCHING.replace("WAIT", wait), using_two_apps(use), "data")
+    module.Test.hosts = hosts
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.store"):
+        fuzzed(module.Test)
 
 
 @pytest.mark.slow

@@ -17,10 +17,14 @@ from seatrial.checker.recorded.report import brief
 _CHECK_TASK = ContextVar[object]("check_task", default=None)
 
 
+def is_on_client() -> bool:
+    """Return whether the running code is on the client's loop."""
+    return current.loop is not None and current.loop.machine.name == CLIENT
+
+
 def is_client_check() -> bool:
     """Return whether a check runs on the client. The tasks that it starts do not count."""
-    loop = current.loop
-    return loop is not None and loop.machine.name == CLIENT and current_task(loop) is _CHECK_TASK.get()
+    return is_on_client() and current_task(current.loop) is _CHECK_TASK.get()
 
 
 class Checks:

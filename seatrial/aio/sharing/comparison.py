@@ -11,7 +11,7 @@ from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator
 from seatrial.aio.sharing.readings import Readings
-from seatrial.aio.sharing.requests import RequestControl, RequestCounter
+from seatrial.aio.sharing.requests import RequestRelay
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
@@ -31,24 +31,28 @@ class Comparison:
     run: Callable[..., Result]
     refusal: Callable[[list[str], str], WrongUsage]
 
-    def judge_variables(self, paths: list[str], least_runs: int) -> None:
-        """Raise WrongUsage if a check needs the hosts to share a variable that it does not name."""
+    def judge_variables(self, paths: list[str], least_runs: int) -> list[str]:
+        """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
+
+        Returns a warning for each variable that may be the client's table of requests.
+        """
         is_read = any(self._observe(paths, Duplicator, with_records=False))
+        tables: set[str] = set()
         for plan in self.plans if is_read else self.plans[:least_runs]:
             run = partial(self.run, plan, with_records=False)
             failure = run(paths, kind=Duplicator).failure
             if failure is None:
                 continue
-            # With two variables, a check may have mixed the copies of different hosts.
-            culprits = [
-                path
-                for path in paths
-                if run([path], kind=Duplicator).failure and not run([path], kind=DuplicatorControl).failure
-                if run(paths).failure or not run([path]).failure
-                if not _is_request_table(run, path)
-            ]
-            if culprits:
-                raise self.refusal(culprits, _reason(failure))
+            needed = _needed(run, paths)
+            if culprits := [path for path in needed if not _is_request_table(run, path)]:
+                raise self.refusal(culprits, reason_for(failure))
+            tables.update(needed)
+        return [
+            f"A check and the methods of host.app exchange futures through {path}, which is one object on "
+            "all hosts and can hide bugs. If it only holds the client's requests, set shared_globals = "
+            f"{[path]!r}. Otherwise load the program in boot with host.import_private"
+            for path in sorted(tables)
+        ]
 
     def judge_record(self, path: str, read_from_apps: set[str]) -> str:
         """Return a warning if a variable that a check names may be a store or a fake service, or else "".
@@ -62,7 +66,7 @@ class Comparison:
             failure = run(kind=RecordDuplicator).failure
             if failure is None or run(kind=DuplicatorControl).failure:
                 continue
-            refusal = self.refusal([path], _reason(failure))
+            refusal = self.refusal([path], reason_for(failure))
             if is_exposed and run(kind=Duplicator).failure and not run().failure:
                 raise refusal
             return str(refusal)
@@ -80,7 +84,7 @@ class Comparison:
             separate = Readings()
             shared = Readings()
             run(kind=partial(kind, readings=separate))
-            if separate.answers:
+            if separate.answers and not separate.has_variable:
                 run(kind=partial(DuplicatorControl, readings=shared))
             differs = separate.contradict(shared)
             if separate.has_variable or differs:
@@ -88,14 +92,23 @@ class Comparison:
         return False, False
 
 
+def _needed(run: Callable[..., Result], paths: list[str]) -> list[str]:
+    """Return the variables that make a run fail if each host has its own copy."""
+    suspects = [path for path in paths if len(paths) == 1 or run([path], kind=Duplicator).failure]
+    suspects = [path for path in suspects if not run([path], kind=DuplicatorControl).failure]
+    if len(paths) == 1 or not suspects or run(paths).failure:
+        return suspects
+    # With two variables, a check may have mixed the copies of different hosts.
+    return [path for path in suspects if not run([path]).failure]
+
+
 def _is_request_table(run: Callable[..., Result], path: str) -> bool:
-    """The client is one process, so a failure after splitting its pending requests proves nothing."""
-    separate = Readings()
-    shared = Readings()
-    run([path], kind=partial(RequestCounter, readings=separate))
-    run([path], kind=partial(RequestControl, readings=shared))
-    return separate.unanswered > shared.unanswered
+    """Return whether a run passes with separate hosts if each shares its open requests with the client."""
+    loans: set[object] = set()
+    result = run([path], kind=partial(RequestRelay, loans=loans))
+    return bool(loans) and not result.failure
 
 
-def _reason(failure: Failure) -> str:
+def reason_for(failure: Failure) -> str:
+    """Return the sentence of a refusal that names the failure of a run with separate variables."""
     return f"If each has its own copy, as on real machines, {failure.title}"

@@ -14,10 +14,10 @@ from inspect import getattr_static
 from types import FunctionType, MethodType, ModuleType
 from typing import Any
 
-from seatrial.aio.checking.checks import is_client_check
+from seatrial.aio.checking.checks import is_client_check, is_on_client
 from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
@@ -38,7 +38,7 @@ _OPERATORS = (
     "__aexit__",
 )
 
-_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
+CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 
 class _Defaults(Cell):
@@ -49,11 +49,6 @@ class _Defaults(Cell):
 
     def write(self, content: Content) -> None:
         self.owner.__defaults__ = tuple(content)
-
-
-def is_on_client() -> bool:
-    """Return whether the running code is on the client's loop."""
-    return current.loop is not None and current.loop.machine.name == CLIENT
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
@@ -107,11 +102,11 @@ class Duplicator(Separator):
         def queue(
             handle: Handle, callback: Any, args: Any, loop: Any, context: Context | None = None
         ) -> None:
-            host = _HOST.get() if context is None else context.get(_HOST)
+            host = CALLED_HOST.get() if context is None else context.get(CALLED_HOST)
             initialize(handle, bound(loop, host, callback), args, loop, context)
 
         def submit(loop: HostLoop, executor: Any, func: Any, *args: object) -> object:
-            return run_in_executor(loop, executor, bound(loop, _HOST.get(), func), *args)
+            return run_in_executor(loop, executor, bound(loop, CALLED_HOST.get(), func), *args)
 
         self._cleanup.set(Handle, "__init__", queue)
         self._cleanup.set(HostLoop, "run_in_executor", submit)
@@ -204,7 +199,7 @@ class Duplicator(Separator):
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
         else:
-            if is_client_check() and _HOST.get() is None:
+            if is_client_check() and CALLED_HOST.get() is None:
                 self._switch(host)  # the content of an object that cannot be copied must stay
             value = self._as_host(host, get, owner, name)
         if type(value) in {MethodType, FunctionType} and callable(value):
@@ -215,12 +210,12 @@ class Duplicator(Separator):
         if not self._is_active:  # a test may keep a method beyond the run
             return function(*args)
         previous = self._owner
-        token = _HOST.set(host)
+        token = CALLED_HOST.set(host)
         self._switch(host)
         try:
             return function(*args)
         finally:
-            _HOST.reset(token)
+            CALLED_HOST.reset(token)
             self._switch(previous)
 
     def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:

@@ -5,7 +5,8 @@ from collections.abc import Callable, Collection
 from types import ModuleType
 from typing import Any
 
-from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.checking.checks import is_on_client
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import (
@@ -162,7 +163,7 @@ class Separator:
         self._contents.clear()
 
     def _on_inspect(self, loop: HostLoop) -> None:
-        if current.loop is not None and current.loop.machine.name == CLIENT:
+        if is_on_client():
             self._switch(loop)
 
     def _switch(self, loop: HostLoop | None) -> None:

@@ -14,13 +14,11 @@ class Readings:
 
     Attributes:
         has_variable: Whether one of them was a separated variable itself.
-        unanswered: How many futures of the client in a separated variable got no answer.
     """
 
     def __init__(self) -> None:
         self.answers = defaultdict[tuple[float, str, int], set[int]](set)
         self.has_variable = False
-        self.unanswered = 0
 
     def add(self, host: HostLoop, question: object, answer: object) -> None:
         """Note the value of an attribute, or the result of a call."""

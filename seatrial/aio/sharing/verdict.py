@@ -36,7 +36,7 @@ from seatrial.aio.restoring.cells import (
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
-from seatrial.aio.sharing.comparison import Comparison
+from seatrial.aio.sharing.comparison import Comparison, reason_for
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.stale_results import StaleResults
@@ -262,11 +262,11 @@ class SharedGlobals:
         others = [path for path in paths if not all(map(self._records.has, self._changed[path]))]
         plans = [plan for plan, _ in self._plans]
         comparison = Comparison(plans, self._run_separately, self._refusal)
-        if others:
-            comparison.judge_variables(others, REPEATED_RUNS)
+        warnings = comparison.judge_variables(others, REPEATED_RUNS) if others else []
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
-        return [warning for path in of_program if (warning := comparison.judge_record(path, named))]
+        warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
+        return warnings
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -328,8 +328,7 @@ class SharedGlobals:
                     path for path, names in self._changed.items() if not all(map(self._is_internal, names))
                 ]
                 culprits = [path for path in suspects if run([path]).failure]
-                reason = f"If each has its own copy, as on real machines, {result.failure.title}"
-                raise self._refusal(culprits or self._changed, reason)
+                raise self._refusal(culprits or self._changed, reason_for(result.failure))
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
