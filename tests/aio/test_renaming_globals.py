@@ -12,6 +12,7 @@ from seatrial import CheckFailed, ModelWarning, WrongUsage
 
 TEST = """
 import pytest
+from hypothesis.stateful import invariant
 from seatrial import *
 import renamed_program as program
 
@@ -576,14 +577,15 @@ REQUESTING = "await program.asyncio.sleep(0.1); await gather(first.request(), pr
 
 
 @pytest.mark.slow
-def test_a_table_of_the_clients_requests_asks_for_shared_globals(load):
+@pytest.mark.parametrize("entry", ['("ping", future)', "[0, future]", "{1: future}"])
+def test_a_table_of_the_clients_requests_asks_for_shared_globals(load, entry):
     invariant = """
-    from hypothesis.stateful import invariant
     @invariant()
-    def keeps_its_store(self): assert all(h.app.has(key) for h in self.live for key in h.app.data)
+    def keeps_its_store(self): assert all(h.app.has(key) for h in self.live for key in h.app.scan())
 """
-    module = load(ANSWERING, invariant + using_two_apps(REQUESTING), "data")
-    with pytest.warns(ModelWarning, match=r"exchange futures through renamed_program\.store"):
+    program = ANSWERING.replace('("ping", future)', entry)
+    module = load(program, invariant + using_two_apps(REQUESTING), "data")
+    with pytest.warns(ModelWarning, match=r"because it shares renamed_program\.store"):
         fuzzed(module.Test)
     module.Test.shared_globals = ["renamed_program.store"]
     assert "5 runs" in fuzzed(module.Test)
@@ -591,9 +593,50 @@ def test_a_table_of_the_clients_requests_asks_for_shared_globals(load):
 
 @pytest.mark.slow
 def test_a_request_does_not_excuse_the_rest_of_its_table(load):
-    test = using_two_apps(f"{REQUESTING}; assert await first.snapshot() == await second.snapshot()")
+    test = using_two_apps(f"assert await first.snapshot() == await second.snapshot(); {REQUESTING}")
     with pytest.raises(WrongUsage, match="opens fails"):
         fuzzed(load(ANSWERING, test, "data").Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("copies", [1, 2, 3])
+@pytest.mark.parametrize("end", ["pass", "first.clear()"])
+@pytest.mark.parametrize(("kind", "add"), [("dict", "setdefault"), ("list", "append"), ("set", "add")])
+def test_a_store_may_have_caches_and_be_emptied_after_use(load, kind, add, end, copies):
+    names = [f"table{number}" for number in range(copies)]
+    program = f"""
+{"; ".join(f"{name} = {kind}()" for name in [*names, "unused"])}
+def tables(): return [{", ".join(names)}]
+class Node:
+    def __init__(self): self.data = dict()
+    def put(self): return [table.{add}(1) for table in tables()]
+    def get(self): return any(tables())
+    def clear(self): return [table.clear() for table in tables()]
+"""
+    test = using_two_apps(f"first.put(); assert second.get(); {end}")
+    listed = ", ".join(f"renamed_program.{name}" for name in names)
+    with pytest.raises(WrongUsage, match=f"share {listed}, which"):
+        fuzzed(load(program, test, "data").Test)
+
+
+@pytest.mark.slow
+def test_a_counter_may_number_the_requests_of_the_client(load):
+    program = """
+import asyncio, itertools
+numbers = itertools.count()
+pending = {}
+class Node:
+    def __init__(self): self.data = {}
+    async def request(self):
+        future = pending[next(numbers)] = asyncio.Future()
+        await future
+async def answer():
+    await asyncio.sleep(0.1)
+    while pending: pending.popitem()[1].set_result(None)
+"""
+    test = using_two_apps(REQUESTING.replace("first.request()", "first.request(), second.request()"))
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(program, test, "data").Test)
 
 
 WATCHING = """

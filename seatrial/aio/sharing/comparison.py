@@ -1,6 +1,6 @@
 """Decide whether a check passes only because it reads one shared variable through several apps."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from functools import partial
 from heapq import nlargest
 
@@ -9,9 +9,8 @@ from attrs import frozen
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.sharing.duplicator import Duplicator, DuplicatorControl, RecordDuplicator
+from seatrial.aio.sharing.duplicator import ClientDuplicator, Duplicator, DuplicatorControl, RecordDuplicator
 from seatrial.aio.sharing.readings import Readings
-from seatrial.aio.sharing.requests import RequestRelay
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
@@ -34,25 +33,33 @@ class Comparison:
     def judge_variables(self, paths: list[str], least_runs: int) -> list[str]:
         """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
 
-        Returns a warning for each variable that may be the client's table of requests.
+        Returns warnings if it is unclear whether the hosts need that, or only the check's own code.
         """
         is_read = any(self._observe(paths, Duplicator, with_records=False))
-        tables: set[str] = set()
+        unclear: set[str] = set()
         for plan in self.plans if is_read else self.plans[:least_runs]:
             run = partial(self.run, plan, with_records=False)
-            failure = run(paths, kind=Duplicator).failure
-            if failure is None:
-                continue
-            needed = _needed(run, paths)
-            if culprits := [path for path in needed if not _is_request_table(run, path)]:
-                raise self.refusal(culprits, reason_for(failure))
-            tables.update(needed)
+            for group, failure in _failing_groups(run, paths):
+                if run(group, kind=DuplicatorControl).failure:
+                    continue
+                is_mixed = group != paths and self._depends_on_others(run, group, paths)
+                if not (is_mixed or failure.is_like(run(group, kind=ClientDuplicator).failure)):
+                    raise self.refusal(group, reason_for(failure))
+                unclear.update(group)
         return [
-            f"A check and the methods of host.app exchange futures through {path}, which is one object on "
-            "all hosts and can hide bugs. If it only holds the client's requests, set shared_globals = "
-            f"{[path]!r}. Otherwise load the program in boot with host.import_private"
-            for path in sorted(tables)
+            f"A check passes only because it shares {path} with all hosts, which can hide bugs. If that is "
+            f"intended, as for a table of the client's requests, set shared_globals = {[path]!r}. "
+            "Otherwise load the program in boot with host.import_private"
+            for path in sorted(unclear)
         ]
+
+    def _depends_on_others(self, run: Callable[..., Result], group: list[str], paths: list[str]) -> bool:
+        """Return whether a group may fail only because the variables that belong with it stay shared."""
+        if run(group).failure and not run(paths).failure:
+            return True
+        # A counter that numbers the client's requests belongs with their table. No check reads it.
+        is_client_affected = run(paths, kind=ClientDuplicator).failure is not None
+        return is_client_affected and not any(self._observe(group, Duplicator, with_records=False))
 
     def judge_record(self, path: str, read_from_apps: set[str]) -> str:
         """Return a warning if a variable that a check names may be a store or a fake service, or else "".
@@ -92,21 +99,20 @@ class Comparison:
         return False, False
 
 
-def _needed(run: Callable[..., Result], paths: list[str]) -> list[str]:
-    """Return the variables that make a run fail if each host has its own copy."""
-    suspects = [path for path in paths if len(paths) == 1 or run([path], kind=Duplicator).failure]
-    suspects = [path for path in suspects if not run([path], kind=DuplicatorControl).failure]
-    if len(paths) == 1 or not suspects or run(paths).failure:
-        return suspects
-    # With two variables, a check may have mixed the copies of different hosts.
-    return [path for path in suspects if not run([path]).failure]
+def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tuple[list[str], Failure]]:
+    """Yield minimal groups of variables whose separation makes a run fail, each with that failure.
 
-
-def _is_request_table(run: Callable[..., Result], path: str) -> bool:
-    """Return whether a run passes with separate hosts if each shares its open requests with the client."""
-    loans: set[object] = set()
-    result = run([path], kind=partial(RequestRelay, loans=loans))
-    return bool(loans) and not result.failure
+    A group has several if one can replace another, as a cache can replace its store.
+    """
+    while paths and (failure := run(paths, kind=Duplicator).failure):
+        group = paths
+        for path in paths:
+            rest = [other for other in group if other != path]
+            if rest and (remaining_failure := run(rest, kind=Duplicator).failure):
+                group = rest
+                failure = remaining_failure
+        yield group, failure
+        paths = [path for path in paths if path not in group]
 
 
 def reason_for(failure: Failure) -> str:

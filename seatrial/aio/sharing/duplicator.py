@@ -38,7 +38,7 @@ _OPERATORS = (
     "__aexit__",
 )
 
-CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
+_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 
 class _Defaults(Cell):
@@ -102,11 +102,11 @@ class Duplicator(Separator):
         def queue(
             handle: Handle, callback: Any, args: Any, loop: Any, context: Context | None = None
         ) -> None:
-            host = CALLED_HOST.get() if context is None else context.get(CALLED_HOST)
+            host = _HOST.get() if context is None else context.get(_HOST)
             initialize(handle, bound(loop, host, callback), args, loop, context)
 
         def submit(loop: HostLoop, executor: Any, func: Any, *args: object) -> object:
-            return run_in_executor(loop, executor, bound(loop, CALLED_HOST.get(), func), *args)
+            return run_in_executor(loop, executor, bound(loop, _HOST.get(), func), *args)
 
         self._cleanup.set(Handle, "__init__", queue)
         self._cleanup.set(HostLoop, "run_in_executor", submit)
@@ -199,7 +199,7 @@ class Duplicator(Separator):
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
         else:
-            if is_client_check() and CALLED_HOST.get() is None:
+            if is_client_check() and _HOST.get() is None:
                 self._switch(host)  # the content of an object that cannot be copied must stay
             value = self._as_host(host, get, owner, name)
         if type(value) in {MethodType, FunctionType} and callable(value):
@@ -210,12 +210,12 @@ class Duplicator(Separator):
         if not self._is_active:  # a test may keep a method beyond the run
             return function(*args)
         previous = self._owner
-        token = CALLED_HOST.set(host)
+        token = _HOST.set(host)
         self._switch(host)
         try:
             return function(*args)
         finally:
-            CALLED_HOST.reset(token)
+            _HOST.reset(token)
             self._switch(previous)
 
     def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:
@@ -263,3 +263,19 @@ class DuplicatorControl(Duplicator):
     def _switch(self, loop: HostLoop | None) -> None:
         self._first = self._first or loop
         super()._switch(None if loop is None else self._first)
+
+
+class ClientDuplicator(Duplicator):
+    """Lets the hosts share one set of copies, to show whether separating the client makes a run fail.
+
+    It does if a check hands its own connection to a host's method, and both use a global table of requests.
+    """
+
+    _first: HostLoop | None = None
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if loop is None or loop.machine.name == CLIENT:
+            super()._switch(loop)
+        else:
+            self._first = self._first or loop
+            super()._switch(self._first)

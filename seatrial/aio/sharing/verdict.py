@@ -243,7 +243,7 @@ class SharedGlobals:
                 subject = f"host.app.{name}" if name else "host.app"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
         are_records = [self._records.has(name) for names in self._changed.values() for name in names]
-        if not are_records:
+        if not (are_records or self._empty_collections):
             return
         with self._installed.experiment():
             if not all(are_records):
@@ -262,11 +262,26 @@ class SharedGlobals:
         others = [path for path in paths if not all(map(self._records.has, self._changed[path]))]
         plans = [plan for plan, _ in self._plans]
         comparison = Comparison(plans, self._run_separately, self._refusal)
-        warnings = comparison.judge_variables(others, REPEATED_RUNS) if others else []
+        least_runs = REPEATED_RUNS if others else REPEATED_FOR_CACHES
+        others += self._empty_collections
+        warnings = comparison.judge_variables(others, least_runs) if others else []
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
         return warnings
+
+    @cached_property
+    def _empty_collections(self) -> list[str]:
+        """The collections that a check after recovery may have filled and emptied between two scans."""
+        if not self._definition.recovery_checks:
+            return []
+        paths = {
+            cell.path
+            for cell in self._first_cells or ()
+            if type(cell) is Cell and not cell.initial and cell.depth < INTERNAL_DEPTH
+            if not (is_in_library(cell.path) or self._records.is_fake(cell.path, cell.owner))
+        }
+        return sorted(path for path in paths if path not in self._changed and not self._records.has(path))
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -371,7 +386,7 @@ class SharedGlobals:
         return [*chain(*first, *others)]
 
     def _refusal(self, paths: Collection[str], reason: str, verdict: str = "passes") -> WrongUsage:
-        variables = sorted(set[str]().union(*(self._changed[path] for path in paths)))
+        variables = sorted(set[str]().union(*(self._changed.get(path, {path}) for path in paths)))
         if any(variables[0].startswith(f"{module}.") for module in self._records.modules):
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:

@@ -38,7 +38,7 @@ def failed_siblings(
             continue
         is_twin = any(part.path.name == file.path.name for part in siblings)
         is_alike = not is_data(file) or any(_is_json(part) == _is_json(file) for part in siblings)
-        may_be_namespace = not objects["Namespace"] and any(part.path.stem in with_pods for part in siblings)
+        may_be_namespace = any(part.path.stem in with_pods for part in siblings)
         is_report = not (file.size or is_twin or may_be_namespace) and _REPORT.fullmatch(file.path.stem)
         may_be_part = is_alike and not is_report and (len(parts) > 1 or lacks_kinds or is_twin)
         if is_from_kubectl or may_be_part or (is_alike and file.path.stem in without_pods):
