@@ -639,6 +639,93 @@ async def answer():
         fuzzed(load(program, test, "data").Test)
 
 
+HANDING_OVER = """
+import asyncio
+table = {"version": 1}
+slot = None
+class Node:
+    def __init__(self): self.data = {}
+    async def wait(self): await table.setdefault("key", asyncio.Future())
+    async def wake(self): table.pop("key").set_result(None)
+    def swap(self, new):
+        global slot
+        old, slot = slot, new
+        return old
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "use", ["await gather(first.wait(), second.wake())", "first.swap(1); assert second.swap(None)"]
+)
+def test_hosts_must_not_share_a_variable_for_a_moment(load, use):
+    module = load(HANDING_OVER, using_two_apps(use), "data")
+    with pytest.raises(WrongUsage, match="opens fails"):
+        fuzzed(module.Test)
+    assert "__getattribute__" not in vars(module.program.Node)
+
+
+@pytest.mark.slow
+def test_no_run_is_repeated_if_no_global_changes(load):
+    module = load(HANDING_OVER, using_two_apps("Test.checked += 1") + "Test.checked = 0", "data")
+    fuzzed(module.Test)
+    assert 5 == module.Test.checked
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "check", ["first.leader == second.leader", "len({first.leader, second.leader}) == 1"]
+)
+def test_hosts_may_choose_the_same_global_object(load, check):
+    program = """
+class Peer:
+    def __init__(self): self.seen = {}
+peers = [Peer(), Peer()]
+class Node:
+    leader = property(lambda self: peers[0])
+"""
+    module = load(program, using_two_apps(f"assert {check}"), "leader.seen")
+    assert "5 runs" in fuzzed(module.Test)
+    assert "__eq__" not in vars(module.program.Peer)
+
+
+@pytest.mark.slow
+def test_a_check_may_listen_to_one_host(load):
+    program = """
+listeners = []
+def listen(listener): listeners.append(listener)
+def leave(): listeners.pop()
+class Node:
+    def __init__(self): self.data = {}
+    def publish(self):
+        for listener in listeners: listener(1)
+"""
+    use = "seen = []; program.listen(seen.append); first.publish(); program.leave(); assert seen"
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(program, using_two_apps(use), "data").Test)
+
+
+@pytest.mark.slow
+def test_a_counter_may_number_the_entries_of_a_table_that_no_scan_sees(load):
+    program = """
+import asyncio
+count = 0
+pending = set()
+async def request():
+    global count
+    number = count = count + 1
+    pending.add(number)
+    await asyncio.sleep(0.5)
+    pending.remove(number)
+"""
+    test = """
+    async def boot(self, host): await program.request()
+    @after_recovery
+    def are_up(self): assert self.live
+"""
+    assert "5 runs" in fuzzed(load(program, test).Test)
+
+
 WATCHING = """
 import asyncio
 store = {}

@@ -1,6 +1,7 @@
 """Evaluate the invariants of a test, and its checks after recovery."""
 
 from asyncio import current_task
+from contextlib import nullcontext
 from contextvars import ContextVar
 from inspect import isawaitable
 
@@ -82,9 +83,10 @@ class Checks:
         world.note("check", name, f"after recovery: {check.name}")
         task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
         deadline, stride = world.now + seconds, 1e-3
-        while not task.done() and not world.is_stopped and world.now < deadline:
-            world.run_until(min(deadline, world.now + stride))
-            stride *= 2
+        with world.around_check(loop) if host is None else nullcontext():
+            while not task.done() and not world.is_stopped and world.now < deadline:
+                world.run_until(min(deadline, world.now + stride))
+                stride *= 2
         if not task.done():
             message = f"it has not finished after {seconds:g} s\n{describe_tasks(world.loops)}"
             self._outcome.fail(Failure(round(world.now, 6), name, title, message))

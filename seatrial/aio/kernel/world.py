@@ -2,6 +2,7 @@
 
 from asyncio import Task
 from collections.abc import Callable
+from contextlib import AbstractContextManager, nullcontext
 from heapq import heappop, heappush
 from math import inf
 from random import Random
@@ -59,6 +60,7 @@ class World(Generic[Loop]):
         on_retrieved: Called with a failed task whose exception a callback reads.
         on_logged: Called with a loop and an exception that its program logs.
         on_inspect: Called with a loop whose program the test is about to access.
+        around_check: Takes the client's loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
         running: The name of the machine that ran last.
         refusal: Why the program cannot be simulated.
@@ -80,6 +82,7 @@ class World(Generic[Loop]):
         self.on_task: Callable[[Loop, Task[Any]], object] = _ignore
         self.on_retrieved: Callable[[Any], object] = _ignore
         self.on_logged: Callable[[Loop, BaseException], object] = _ignore
+        self.around_check: Callable[[Loop], AbstractContextManager[object]] = nullcontext
         self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf
         self.waits = Waits()

@@ -42,8 +42,7 @@ class Comparison:
             for group, failure in _failing_groups(run, paths):
                 if run(group, kind=DuplicatorControl).failure:
                     continue
-                is_mixed = group != paths and self._depends_on_others(run, group, paths)
-                if not (is_mixed or failure.is_like(run(group, kind=ClientDuplicator).failure)):
+                if self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))
                 unclear.update(group)
         return [
@@ -53,13 +52,22 @@ class Comparison:
             for path in sorted(unclear)
         ]
 
-    def _depends_on_others(self, run: Callable[..., Result], group: list[str], paths: list[str]) -> bool:
-        """Return whether a group may fail only because the variables that belong with it stay shared."""
-        if run(group).failure and not run(paths).failure:
+    def _is_between_hosts(
+        self, run: Callable[..., Result], failure: Failure, group: list[str], paths: list[str]
+    ) -> bool:
+        """Return whether a failure with a separated group of variables shows that the hosts must share it."""
+        if client_failure := run(group, kind=ClientDuplicator).failure:
+            if failure.is_like(client_failure):
+                return False
+            if not any(self._observe(group, Duplicator, with_records=False)):
+                return False
+        if group == paths:
             return True
-        # A counter that numbers the client's requests belongs with their table. No check reads it.
-        is_client_affected = run(paths, kind=ClientDuplicator).failure is not None
-        return is_client_affected and not any(self._observe(group, Duplicator, with_records=False))
+        if run(group).failure and not run(paths).failure:
+            return False  # the group must agree with a variable that stayed shared
+        # A counter that numbers the client's requests fails like their table.
+        is_of_client = failure.is_like(run(paths, kind=ClientDuplicator).failure)
+        return not is_of_client or run(paths, kind=DuplicatorControl).failure is not None
 
     def judge_record(self, path: str, read_from_apps: set[str]) -> str:
         """Return a warning if a variable that a check names may be a store or a fake service, or else "".

@@ -17,12 +17,12 @@ from typing import Any
 from seatrial.aio.checking.checks import is_client_check, is_on_client
 from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.cloning import clone_of
+from seatrial.aio.sharing.cloning import Identities, clone_of
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -123,6 +123,8 @@ class Duplicator(Separator):
             if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
+        instances = [cell.owner for cell in self._originals if id(type(cell.owner)) in self._of_user]
+        self._identities = Identities(instances, self._cleanup)
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
 
@@ -131,6 +133,7 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
+                self._identities.add(copies[id(cell.owner)], cell.owner)
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
@@ -274,7 +277,10 @@ class ClientDuplicator(Duplicator):
     _first: HostLoop | None = None
 
     def _switch(self, loop: HostLoop | None) -> None:
-        if loop is None or loop.machine.name == CLIENT:
+        is_in_check = loop is not None and loop.world.running == CLIENT and IN_CHECK.get()
+        if is_in_check and _HOST.get() is None:
+            super()._switch(current.loop)  # even if the check's own code has just read an app
+        elif loop is None or loop.machine.name == CLIENT:
             super()._switch(loop)
         else:
             self._first = self._first or loop

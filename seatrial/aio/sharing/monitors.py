@@ -2,6 +2,8 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection
+from contextlib import nullcontext
+from functools import partial
 from types import ModuleType
 from typing import Any
 
@@ -20,6 +22,7 @@ from seatrial.aio.restoring.cells import (
     pairs,
     with_copies,
 )
+from seatrial.aio.sharing.transients import Transients
 
 SCAN_SPACING = 20
 """The switches between two comparisons of all cells, for each cell."""
@@ -33,6 +36,7 @@ class Observer:
         writers: For each variable, the programs that were seen to change it.
         aliases: The changed variables that are a ``host.app`` or an attribute, as (attribute or "", path).
         schedule: The times at which programs ran.
+        transients: The changes that were seen during the checks after recovery.
     """
 
     def __init__(self, find_cells: Callable[[], list[Cell]], suspected: Collection[str]) -> None:
@@ -46,6 +50,7 @@ class Observer:
         self.writers = defaultdict[str, set[int]](set)
         self.aliases: set[tuple[str, str]] = set()
         self.schedule: list[float] = []
+        self.transients = Transients()
 
     def start(self, world: World[HostLoop]) -> None:
         """Take the state before the hosts boot."""
@@ -54,10 +59,12 @@ class Observer:
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
         self._countdown = SCAN_SPACING * len(self._cells)
         world.on_switch.append(self._on_switch)
+        world.around_check = partial(self.transients.watching, self._cells)
 
     def stop(self, world: World[HostLoop]) -> None:
         """Note the last changes, and release the objects of the run."""
         world.on_switch.remove(self._on_switch)
+        world.around_check = nullcontext
         self._on_switch(None)
         self._scan()
         paths = {id(cell.owner): cell.path for cell in self._watched if cell.path in self.changed}

@@ -72,6 +72,7 @@ class SharedGlobals:
         self._runs = 0
         self._plans: list[tuple[Plan, set[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
+        self._transient: dict[str, set[str]] = {}
         self._shared: set[str] = set()
         self._written: set[str] = set()
         self._excused: set[str] = set()
@@ -109,6 +110,7 @@ class SharedGlobals:
             for path, variables in observer.changed.items():
                 self._changed[path] |= variables
             self._shared |= {name for name, programs in observer.writers.items() if len(programs) > 1}
+            self._transient.update(observer.transients.changed)
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
         if result.failure and result.failure.title != STALLED:
@@ -197,7 +199,7 @@ class SharedGlobals:
         try:
             self._judge()
         except WrongUsage:
-            changed = set[str]().union(*self._changed.values())
+            changed = set[str]().union(*self._all_changes().values())
             fakes = {
                 cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
             }
@@ -243,7 +245,7 @@ class SharedGlobals:
                 subject = f"host.app.{name}" if name else "host.app"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
         are_records = [self._records.has(name) for names in self._changed.values() for name in names]
-        if not (are_records or self._empty_collections):
+        if not (are_records or self._transient):
             return
         with self._installed.experiment():
             if not all(are_records):
@@ -257,31 +259,21 @@ class SharedGlobals:
 
     def _judge_checks(self) -> list[str]:
         """Raise WrongUsage if a check has compared a shared object with itself. Return any warnings."""
-        paths = [path for path, names in self._changed.items() if not all(map(self._is_internal, names))]
-        records = [path for path in paths if any(map(self._records.has, self._changed[path]))]
-        others = [path for path in paths if not all(map(self._records.has, self._changed[path]))]
+        changed = self._all_changes()
+        paths = [path for path, names in changed.items() if not all(map(self._is_internal, names))]
+        records = [path for path in paths if any(map(self._records.has, changed[path]))]
+        others = [path for path in paths if not all(map(self._records.has, changed[path]))]
         plans = [plan for plan, _ in self._plans]
         comparison = Comparison(plans, self._run_separately, self._refusal)
-        least_runs = REPEATED_RUNS if others else REPEATED_FOR_CACHES
-        others += self._empty_collections
-        warnings = comparison.judge_variables(others, least_runs) if others else []
+        warnings = comparison.judge_variables(others, REPEATED_RUNS) if others else []
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
         return warnings
 
-    @cached_property
-    def _empty_collections(self) -> list[str]:
-        """The collections that a check after recovery may have filled and emptied between two scans."""
-        if not self._definition.recovery_checks:
-            return []
-        paths = {
-            cell.path
-            for cell in self._first_cells or ()
-            if type(cell) is Cell and not cell.initial and cell.depth < INTERNAL_DEPTH
-            if not (is_in_library(cell.path) or self._records.is_fake(cell.path, cell.owner))
-        }
-        return sorted(path for path in paths if path not in self._changed and not self._records.has(path))
+    def _all_changes(self) -> dict[str, set[str]]:
+        """Return the changed variables by their cells, including those that a check has changed back."""
+        return {**self._transient, **self._changed}
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -324,7 +316,8 @@ class SharedGlobals:
         paths = {cell.path for cell in cells if is_within(cell.path, objects)}
         # The items of a collection have its path.
         paths -= {cell.path for cell in cells if cell.depth < INTERNAL_DEPTH}
-        return {name for path in paths for name in self._changed.get(path, ())}
+        changed = self._all_changes()
+        return {name for path in paths for name in changed.get(path, ())}
 
     def _repeat(self, *, with_records: bool) -> None:
         """Repeat the first plans. If the test's records are separate too, only the history is judged."""
@@ -336,6 +329,12 @@ class SharedGlobals:
             expected |= successes
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
+            if result.failure:
+                # A counter may number the entries of a table that was empty at each scan.
+                own = {cell.path for cell in self._first_cells or () if not is_in_library(cell.path)}
+                complete = run({*self._changed, *own})
+                if not complete.failure and successes <= _successes(complete):
+                    result = complete
             succeeded |= _successes(result)
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
@@ -386,7 +385,7 @@ class SharedGlobals:
         return [*chain(*first, *others)]
 
     def _refusal(self, paths: Collection[str], reason: str, verdict: str = "passes") -> WrongUsage:
-        variables = sorted(set[str]().union(*(self._changed.get(path, {path}) for path in paths)))
+        variables = sorted(set[str]().union(*(self._all_changes()[path] for path in paths)))
         if any(variables[0].startswith(f"{module}.") for module in self._records.modules):
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:
