@@ -685,7 +685,8 @@ class Node:
     leader = property(lambda self: peers[0])
 """
     module = load(program, using_two_apps(f"assert {check}"), "leader.seen")
-    assert "5 runs" in fuzzed(module.Test)
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(module.Test)
     assert "__eq__" not in vars(module.program.Peer)
 
 
@@ -724,6 +725,30 @@ async def request():
     def are_up(self): assert self.live
 """
     assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+def test_a_check_may_change_a_global_of_its_own_while_it_reads_apps(load):
+    program = HANDING_OVER + "def enter(): table[1] = 1\ndef leave(): del table[1]"
+    test = using_two_apps("for host in self.live: program.enter(); assert host.app; program.leave()")
+    assert "5 runs" in fuzzed(load(program, test, "data").Test)
+
+
+@pytest.mark.slow
+def test_parts_of_apps_must_not_share_a_variable_for_a_moment(load):
+    program = HANDING_OVER + "Part = Node\nclass Node:\n def __init__(self): self.part = Part()"
+    test = using_two_apps("a, b = first.part, second.part; a.swap(1); assert b.swap(None)")
+    with pytest.raises(WrongUsage, match="opens fails"):
+        fuzzed(load(program, test, "part.data").Test)
+
+
+@pytest.mark.slow
+def test_a_module_as_app_must_not_share_a_variable_for_a_moment(load):
+    program = STORES["module as app"][0] + "\nqueue = []\ndef put(): queue.append(1)\ndef get(): queue.pop()"
+    module = load(program, using_two_apps("first.put(); second.get()"), "data")
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.queue"):
+        fuzzed(module.Test)
+    assert type(module.program) is type(sys)
 
 
 WATCHING = """

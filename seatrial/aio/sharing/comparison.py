@@ -9,7 +9,14 @@ from attrs import frozen
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
-from seatrial.aio.sharing.duplicator import ClientDuplicator, Duplicator, DuplicatorControl, RecordDuplicator
+from seatrial.aio.sharing.duplicator import Duplicator
+from seatrial.aio.sharing.experiments import (
+    DuplicatorControl,
+    EqualCopies,
+    RecordDuplicator,
+    SharingHosts,
+    SteadyClient,
+)
 from seatrial.aio.sharing.readings import Readings
 from seatrial.core.errors import WrongUsage
 
@@ -30,10 +37,10 @@ class Comparison:
     run: Callable[..., Result]
     refusal: Callable[[list[str], str], WrongUsage]
 
-    def judge_variables(self, paths: list[str], least_runs: int) -> list[str]:
+    def judge_variables(self, paths: list[str], transient: set[str], least_runs: int) -> set[str]:
         """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
 
-        Returns warnings if it is unclear whether the hosts need that, or only the check's own code.
+        Returns the paths for which that is unclear. The `transient` ones were changed only during checks.
         """
         is_read = any(self._observe(paths, Duplicator, with_records=False))
         unclear: set[str] = set()
@@ -42,31 +49,29 @@ class Comparison:
             for group, failure in _failing_groups(run, paths):
                 if run(group, kind=DuplicatorControl).failure:
                     continue
+                if transient.issuperset(group) and not run(group, kind=SteadyClient).failure:
+                    continue  # the check's own, such as a set of its open connections
                 if self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))
                 unclear.update(group)
-        return [
-            f"A check passes only because it shares {path} with all hosts, which can hide bugs. If that is "
-            f"intended, as for a table of the client's requests, set shared_globals = {[path]!r}. "
-            "Otherwise load the program in boot with host.import_private"
-            for path in sorted(unclear)
-        ]
+        return unclear
 
     def _is_between_hosts(
         self, run: Callable[..., Result], failure: Failure, group: list[str], paths: list[str]
     ) -> bool:
         """Return whether a failure with a separated group of variables shows that the hosts must share it."""
-        if client_failure := run(group, kind=ClientDuplicator).failure:
-            if failure.is_like(client_failure):
-                return False
-            if not any(self._observe(group, Duplicator, with_records=False)):
-                return False
+        client_failure = run(group, kind=SharingHosts).failure
+        if failure.is_like(client_failure) or not run(group, kind=EqualCopies).failure:
+            return False
+        involves_client = client_failure or not run(group, kind=SteadyClient).failure
+        if involves_client and not any(self._observe(group, Duplicator, with_records=False)):
+            return False
         if group == paths:
             return True
         if run(group).failure and not run(paths).failure:
             return False  # the group must agree with a variable that stayed shared
         # A counter that numbers the client's requests fails like their table.
-        is_of_client = failure.is_like(run(paths, kind=ClientDuplicator).failure)
+        is_of_client = failure.is_like(run(paths, kind=SharingHosts).failure)
         return not is_of_client or run(paths, kind=DuplicatorControl).failure is not None
 
     def judge_record(self, path: str, read_from_apps: set[str]) -> str:
@@ -82,7 +87,7 @@ class Comparison:
             if failure is None or run(kind=DuplicatorControl).failure:
                 continue
             refusal = self.refusal([path], reason_for(failure))
-            if is_exposed and run(kind=Duplicator).failure and not run().failure:
+            if is_exposed and run(kind=EqualCopies).failure and not run().failure:
                 raise refusal
             return str(refusal)
         if not is_exposed:

@@ -17,12 +17,12 @@ from typing import Any
 from seatrial.aio.checking.checks import is_client_check, is_on_client
 from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.cloning import Identities, clone_of
+from seatrial.aio.sharing.cloning import clone_of
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -38,7 +38,7 @@ _OPERATORS = (
     "__aexit__",
 )
 
-_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
+CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 
 class _Defaults(Cell):
@@ -102,11 +102,11 @@ class Duplicator(Separator):
         def queue(
             handle: Handle, callback: Any, args: Any, loop: Any, context: Context | None = None
         ) -> None:
-            host = _HOST.get() if context is None else context.get(_HOST)
+            host = CALLED_HOST.get() if context is None else context.get(CALLED_HOST)
             initialize(handle, bound(loop, host, callback), args, loop, context)
 
         def submit(loop: HostLoop, executor: Any, func: Any, *args: object) -> object:
-            return run_in_executor(loop, executor, bound(loop, _HOST.get(), func), *args)
+            return run_in_executor(loop, executor, bound(loop, CALLED_HOST.get(), func), *args)
 
         self._cleanup.set(Handle, "__init__", queue)
         self._cleanup.set(HostLoop, "run_in_executor", submit)
@@ -123,8 +123,6 @@ class Duplicator(Separator):
             if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
-        instances = [cell.owner for cell in self._originals if id(type(cell.owner)) in self._of_user]
-        self._identities = Identities(instances, self._cleanup)
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
 
@@ -133,7 +131,6 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
-                self._identities.add(copies[id(cell.owner)], cell.owner)
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
@@ -202,7 +199,7 @@ class Duplicator(Separator):
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
         else:
-            if is_client_check() and _HOST.get() is None:
+            if is_client_check() and CALLED_HOST.get() is None:
                 self._switch(host)  # the content of an object that cannot be copied must stay
             value = self._as_host(host, get, owner, name)
         if type(value) in {MethodType, FunctionType} and callable(value):
@@ -213,12 +210,12 @@ class Duplicator(Separator):
         if not self._is_active:  # a test may keep a method beyond the run
             return function(*args)
         previous = self._owner
-        token = _HOST.set(host)
+        token = CALLED_HOST.set(host)
         self._switch(host)
         try:
             return function(*args)
         finally:
-            _HOST.reset(token)
+            CALLED_HOST.reset(token)
             self._switch(previous)
 
     def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:
@@ -240,48 +237,3 @@ class Duplicator(Separator):
         self._is_busy = True
         super()._switch(loop)
         self._is_busy = False
-
-
-class RecordDuplicator(Duplicator):
-    """Shows the client the first host's variables, since a loop over an empty record would check nothing."""
-
-    _first: HostLoop | None = None
-
-    def _switch(self, loop: HostLoop | None) -> None:
-        if loop is not None and loop.machine.name == CLIENT:
-            super()._switch(self._first or loop)
-        else:
-            self._first = self._first or loop
-            super()._switch(loop)
-
-
-class DuplicatorControl(Duplicator):
-    """Lets all programs share one set of copies, to show whether copying alone makes a run fail.
-
-    It does if the program also reaches an original in a way that is not replaced, as through a bound method.
-    """
-
-    _first: HostLoop | None = None
-
-    def _switch(self, loop: HostLoop | None) -> None:
-        self._first = self._first or loop
-        super()._switch(None if loop is None else self._first)
-
-
-class ClientDuplicator(Duplicator):
-    """Lets the hosts share one set of copies, to show whether separating the client makes a run fail.
-
-    It does if a check hands its own connection to a host's method, and both use a global table of requests.
-    """
-
-    _first: HostLoop | None = None
-
-    def _switch(self, loop: HostLoop | None) -> None:
-        is_in_check = loop is not None and loop.world.running == CLIENT and IN_CHECK.get()
-        if is_in_check and _HOST.get() is None:
-            super()._switch(current.loop)  # even if the check's own code has just read an app
-        elif loop is None or loop.machine.name == CLIENT:
-            super()._switch(loop)
-        else:
-            self._first = self._first or loop
-            super()._switch(self._first)

@@ -4,20 +4,22 @@ from asyncio import Handle
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import Context
+from enum import Enum
+from types import ModuleType
 from typing import Any
 
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import CLIENT
-from seatrial.aio.restoring.cells import Cell
+from seatrial.aio.restoring.cells import Cell, attributes
 from seatrial.aio.restoring.records import is_in_library
 
-SCANS_PER_CHECK = 200
+COMPARISONS_PER_CHECK = 100_000
 """Limits the cost for a check that takes many steps."""
 
 
 class Transients:
-    """Compares the user's cells before each step of the client, and when it turns to another app.
+    """Compares the user's cells before each step of the client, and when it turns to another app or part.
 
     Attributes:
         changed: The paths of the cells that have differed, with those of their variables.
@@ -35,6 +37,7 @@ class Transients:
         self._cells = [cell for cell in cells if not is_in_library(cell.path)]
         self._scans = 0
         owners = {id(cell.owner) for cell in self._cells}
+        apps = [loop.process.app for loop in client.world.loops]
         call_soon = client.call_soon
 
         def scan_first(callback: Any, *args: Any, context: Context | None = None) -> Handle:
@@ -44,9 +47,12 @@ class Transients:
         with Patches() as patches:
             patches.set(client, "call_soon", scan_first)
             patches.set(client.world, "on_inspect", lambda loop: self._on_read(client, loop))
-            for cls in {type(loop.process.app) for loop in client.world.loops}:
-                if id(cls) in owners:
+            for cls in {type(part) for app in apps for part in (app, *attributes(app).values())}:
+                if id(cls) in owners and not issubclass(cls, Enum | type):
                     self._intercept(patches, cls, client)
+            for app in apps:
+                if type(app) is ModuleType and id(app) in owners:
+                    self._intercept_module(patches, app, client)
             yield
         self._cells = []
 
@@ -59,6 +65,19 @@ class Transients:
 
         patches.set(cls, "__getattribute__", read)
 
+    def _intercept_module(self, patches: Patches, module: ModuleType, client: HostLoop) -> None:
+        """Hosts may have one module as their app, so any read may be meant for another host."""
+        scan = self._scan
+
+        class Watched(ModuleType):
+            def __getattribute__(self, name: str) -> object:
+                if client.world.running == CLIENT and not name.startswith("__"):
+                    scan()
+                return super().__getattribute__(name)
+
+        module.__class__ = Watched
+        patches.callback(setattr, module, "__class__", ModuleType)
+
     def _on_read(self, client: HostLoop, app: object) -> None:
         if client.world.running == CLIENT and id(app) != self._last_app:
             self._last_app = id(app)
@@ -66,7 +85,7 @@ class Transients:
 
     def _scan(self) -> None:
         self._scans += 1
-        if self._scans > SCANS_PER_CHECK:
+        if self._scans * len(self._cells) > COMPARISONS_PER_CHECK:
             return
         for cell in self._cells:
             if variables := cell.changes_since(cell.initial):

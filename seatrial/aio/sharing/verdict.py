@@ -265,7 +265,14 @@ class SharedGlobals:
         others = [path for path in paths if not all(map(self._records.has, changed[path]))]
         plans = [plan for plan, _ in self._plans]
         comparison = Comparison(plans, self._run_separately, self._refusal)
-        warnings = comparison.judge_variables(others, REPEATED_RUNS) if others else []
+        transient = changed.keys() - self._changed.keys()
+        unclear = comparison.judge_variables(others, transient, REPEATED_RUNS) if others else set()
+        warnings = [
+            f"A check passes only because it shares {_listed(changed[path])} with all hosts, which can hide "
+            f"bugs. If that is intended, set shared_globals = {sorted(changed[path])!r}. Otherwise load the "
+            "program in boot with host.import_private"
+            for path in sorted(unclear)
+        ]
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
@@ -329,12 +336,8 @@ class SharedGlobals:
             expected |= successes
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
-            if result.failure:
-                # A counter may number the entries of a table that was empty at each scan.
-                own = {cell.path for cell in self._first_cells or () if not is_in_library(cell.path)}
-                complete = run({*self._changed, *own})
-                if not complete.failure and successes <= _successes(complete):
-                    result = complete
+            if result.failure and not with_records and self._finds_more_changes(plan):
+                result = run(self._changed)
             succeeded |= _successes(result)
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
@@ -345,6 +348,15 @@ class SharedGlobals:
                 raise self._refusal(culprits or self._changed, reason_for(result.failure))
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
+
+    def _finds_more_changes(self, plan: Plan) -> bool:
+        """Watch all the user's variables at each switch, since a counter may number an unseen table."""
+        own = {cell.path for cell in self._first_cells or () if not is_in_library(cell.path)}
+        observer = Observer(self._find_cells, own)
+        self._run_separately(plan, (), with_records=True, kind=lambda *_: observer)
+        new = {path: names for path, names in observer.changed.items() if path in own - self._changed.keys()}
+        self._changed.update(new)
+        return bool(new)
 
     def _repetitions(self) -> int:
         caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
@@ -360,7 +372,7 @@ class SharedGlobals:
         paths: Collection[str],
         *,
         with_records: bool,
-        kind: Callable[..., Separator] = Separator,
+        kind: Callable[..., Separator | Observer] = Separator,
     ) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
         first_cells = self._first_cells or []

@@ -1,0 +1,88 @@
+"""Variations of a `Duplicator`, which tell why a run fails if each host has its own variables."""
+
+from collections import Counter
+from typing import Any
+
+from seatrial.aio.checking.tolerance import IN_CHECK
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.plan import CLIENT
+from seatrial.aio.restoring.cells import Cell
+from seatrial.aio.sharing.duplicator import CALLED_HOST, Duplicator
+
+
+class RecordDuplicator(Duplicator):
+    """Shows the client the first host's variables, since a loop over an empty record would check nothing."""
+
+    _first: HostLoop | None = None
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if loop is not None and loop.machine.name == CLIENT:
+            super()._switch(self._first or loop)
+        else:
+            self._first = self._first or loop
+            super()._switch(loop)
+
+
+class DuplicatorControl(Duplicator):
+    """Lets all programs share one set of copies, to show whether copying alone makes a run fail.
+
+    It does if the program also reaches an original in a way that is not replaced, as through a bound method.
+    """
+
+    _first: HostLoop | None = None
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        self._first = self._first or loop
+        super()._switch(None if loop is None else self._first)
+
+
+class SteadyClient(Duplicator):
+    """Shows a check's own code the client's variables, even if it has just read an app."""
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        is_in_check = loop is not None and loop.world.running == CLIENT and IN_CHECK.get()
+        super()._switch(current.loop if is_in_check and CALLED_HOST.get() is None else loop)
+
+
+class SharingHosts(SteadyClient):
+    """Lets the hosts share one set of copies, to show whether separating the client makes a run fail.
+
+    It does if a check hands its own connection to a host's method, and both use a global table of requests.
+    """
+
+    _first: HostLoop | None = None
+
+    def _switch(self, loop: HostLoop | None) -> None:
+        if loop is None or loop.machine.name == CLIENT:
+            super()._switch(loop)
+        else:
+            self._first = self._first or loop
+            super()._switch(self._first)
+
+
+class EqualCopies(Duplicator):
+    """Makes the copies of an object equal, if its class compares by identity and has several such objects.
+
+    A check may only ask whether all hosts have chosen the same one of several peers.
+    """
+
+    def _select(self, cells: list[Cell]) -> None:
+        self._original_ids: dict[int, int] = {}
+        self._all_copies: list[object] = []  # so that no other object gets their ids
+        super()._select(cells)
+        owners = {id(cell.owner): cell.owner for cell in self._originals}
+
+        def original_of(value: object) -> object:
+            return owners[self._original_ids[id(value)]] if id(value) in self._original_ids else value
+
+        for cls, count in Counter[Any](map(type, owners.values())).items():
+            is_plain = cls.__eq__ is object.__eq__ and cls.__hash__ is object.__hash__
+            if count > 1 and is_plain and id(cls) in self._of_user:
+                self._cleanup.set(cls, "__eq__", lambda a, b: original_of(a) is original_of(b))
+                self._cleanup.set(cls, "__hash__", lambda value: object.__hash__(original_of(value)))
+
+    def _new_copies(self) -> dict[int, Any]:
+        copies = super()._new_copies()
+        self._all_copies += copies.values()
+        self._original_ids |= {id(value): key for key, value in copies.items() if not callable(value)}
+        return copies
