@@ -731,7 +731,8 @@ async def request():
 def test_a_check_may_change_a_global_of_its_own_while_it_reads_apps(load):
     program = HANDING_OVER + "def enter(): table[1] = 1\ndef leave(): del table[1]"
     test = using_two_apps("for host in self.live: program.enter(); assert host.app; program.leave()")
-    assert "5 runs" in fuzzed(load(program, test, "data").Test)
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(program, test, "data").Test)
 
 
 @pytest.mark.slow

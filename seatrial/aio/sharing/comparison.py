@@ -37,10 +37,10 @@ class Comparison:
     run: Callable[..., Result]
     refusal: Callable[[list[str], str], WrongUsage]
 
-    def judge_variables(self, paths: list[str], transient: set[str], least_runs: int) -> set[str]:
+    def judge_variables(self, paths: list[str], least_runs: int) -> set[str]:
         """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
 
-        Returns the paths for which that is unclear. The `transient` ones were changed only during checks.
+        Returns the paths for which that is unclear.
         """
         is_read = any(self._observe(paths, Duplicator, with_records=False))
         unclear: set[str] = set()
@@ -49,8 +49,6 @@ class Comparison:
             for group, failure in _failing_groups(run, paths):
                 if run(group, kind=DuplicatorControl).failure:
                     continue
-                if transient.issuperset(group) and not run(group, kind=SteadyClient).failure:
-                    continue  # the check's own, such as a set of its open connections
                 if self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))
                 unclear.update(group)

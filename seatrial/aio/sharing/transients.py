@@ -15,7 +15,7 @@ from seatrial.aio.restoring.cells import Cell, attributes
 from seatrial.aio.restoring.records import is_in_library
 
 COMPARISONS_PER_CHECK = 100_000
-"""Limits the cost for a check that takes many steps."""
+"""Limits the cells that are compared during one check, and the items that are compared for one cell."""
 
 
 class Transients:
@@ -88,5 +88,7 @@ class Transients:
         if self._scans * len(self._cells) > COMPARISONS_PER_CHECK:
             return
         for cell in self._cells:
+            if self._scans * len(cell.initial) > COMPARISONS_PER_CHECK:
+                continue
             if variables := cell.changes_since(cell.initial):
                 self.changed.setdefault(cell.path, set()).update(variables)

@@ -265,8 +265,7 @@ class SharedGlobals:
         others = [path for path in paths if not all(map(self._records.has, changed[path]))]
         plans = [plan for plan, _ in self._plans]
         comparison = Comparison(plans, self._run_separately, self._refusal)
-        transient = changed.keys() - self._changed.keys()
-        unclear = comparison.judge_variables(others, transient, REPEATED_RUNS) if others else set()
+        unclear = comparison.judge_variables(others, REPEATED_RUNS) if others else set()
         warnings = [
             f"A check passes only because it shares {_listed(changed[path])} with all hosts, which can hide "
             f"bugs. If that is intended, set shared_globals = {sorted(changed[path])!r}. Otherwise load the "
