@@ -752,6 +752,60 @@ def test_a_module_as_app_must_not_share_a_variable_for_a_moment(load):
     assert type(module.program) is type(sys)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("decorator", ["operation", "client_operation", "after_recovery"])
+@pytest.mark.parametrize("read", ["store.get(1)", "store.pop(1, None)"])
+def test_any_method_of_a_test_may_read_the_app_of_another_host(load, decorator, read):
+    program = f"store = dict()\nclass Node:\n def set(self): store[1] = self\n def get(self): return {read}"
+    test = f"""
+    async def boot(self, host): return program.Node()
+    @invariant()
+    def has_hosts(self): assert self.cluster
+    @{decorator}
+    async def write(self, host):
+        own, other = host.app, host.peers[0].app
+        if own and other:
+            own.set()
+            assert other.get() is own
+"""
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.store"):
+        fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("wait", "check"),
+    [
+        ("pass", "self.live[0].app.data == self.live[1].app.data"),
+        ("while program.has_mail(host.peers[0].name): await program.asyncio.sleep(0.01)", "self.live"),
+    ],
+)
+def test_hosts_must_not_exchange_messages_through_a_global(load, wait, check):
+    program = """
+import asyncio
+mail = {}
+def send(name, value): mail.setdefault(name, []).append(value)
+def has_mail(name): return name in mail
+class Node:
+    def __init__(self, name): self.data = set(); self.task = asyncio.create_task(self.run(name))
+    async def run(self, name):
+        while True:
+            await asyncio.sleep(0.05)
+            self.data.update(mail.pop(name, []))
+"""
+    test = f"""
+    async def boot(self, host): return program.Node(host.name)
+    @operation
+    async def write(self, host, value):
+        for target in self.cluster: program.send(target.name, value)
+        {wait}
+    @after_recovery
+    def agree(self): assert {check}
+"""
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.mail"):
+        fuzzed(load(program, test).Test)
+
+
 WATCHING = """
 import asyncio
 store = {}

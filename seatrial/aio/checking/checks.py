@@ -1,7 +1,6 @@
 """Evaluate the invariants of a test, and its checks after recovery."""
 
 from asyncio import current_task
-from contextlib import nullcontext
 from contextvars import ContextVar
 from inspect import isawaitable
 
@@ -83,7 +82,7 @@ class Checks:
         world.note("check", name, f"after recovery: {check.name}")
         task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
         deadline, stride = world.now + seconds, 1e-3
-        with world.around_check(loop) if host is None else nullcontext():
+        with world.around_check(loop):
             while not task.done() and not world.is_stopped and world.now < deadline:
                 world.run_until(min(deadline, world.now + stride))
                 stride *= 2

@@ -60,7 +60,7 @@ class World(Generic[Loop]):
         on_retrieved: Called with a failed task whose exception a callback reads.
         on_logged: Called with a loop and an exception that its program logs.
         on_inspect: Called with a loop whose program the test is about to access.
-        around_check: Takes the client's loop, and returns a context manager for a check after recovery on it.
+        around_check: Takes a loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
         running: The name of the machine that ran last.
         refusal: Why the program cannot be simulated.

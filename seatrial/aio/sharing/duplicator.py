@@ -14,12 +14,10 @@ from inspect import getattr_static
 from types import FunctionType, MethodType, ModuleType
 from typing import Any
 
-from seatrial.aio.checking.checks import is_client_check, is_on_client
-from seatrial.aio.checking.tolerance import IN_CHECK
+from seatrial.aio.checking.checks import is_client_check
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
-from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.cloning import clone_of
@@ -86,17 +84,18 @@ class Duplicator(Separator):
         self._taken: dict[int, tuple[object, HostLoop | None]] = {}
         self._is_busy = False
         self._is_active = True
+        self._callers: set[object] = set()
         self._cleanup = Patches()
         super().start(world)
         self._follow_subtasks()
 
     def _follow_subtasks(self) -> None:
-        """Let the tasks, callbacks and jobs that a host's method starts on the client keep its variables."""
+        """Let the tasks, callbacks and jobs that a host's method starts elsewhere keep its variables."""
         initialize = Handle.__init__
         run_in_executor = HostLoop.run_in_executor
 
         def bound(loop: object, host: HostLoop | None, function: Any) -> Any:
-            is_inherited = host is not None and isinstance(loop, HostLoop) and loop.machine.name == CLIENT
+            is_inherited = host is not None and loop in self._callers
             return partial(self._as_host, host, function) if is_inherited else function
 
         def queue(
@@ -194,7 +193,8 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
-        if host is None or self._is_busy or not (is_on_client() and (IN_CHECK.get() or is_client_check())):
+        is_own = host is current.loop and host is self._owner
+        if host is None or current.loop is None or self._is_busy or is_own:
             return get(owner, name)
         if type(owner) is not ModuleType and name in attributes(owner):
             value = get(owner, name)
@@ -209,6 +209,7 @@ class Duplicator(Separator):
     def _as_host(self, host: HostLoop | None, function: Callable[..., object], *args: object) -> object:
         if not self._is_active:  # a test may keep a method beyond the run
             return function(*args)
+        self._callers.add(current.loop)
         previous = self._owner
         token = CALLED_HOST.set(host)
         self._switch(host)

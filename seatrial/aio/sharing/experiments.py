@@ -3,7 +3,6 @@
 from collections import Counter
 from typing import Any
 
-from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.restoring.cells import Cell
@@ -40,8 +39,8 @@ class SteadyClient(Duplicator):
     """Shows a check's own code the client's variables, even if it has just read an app."""
 
     def _switch(self, loop: HostLoop | None) -> None:
-        is_in_check = loop is not None and loop.world.running == CLIENT and IN_CHECK.get()
-        super()._switch(current.loop if is_in_check and CALLED_HOST.get() is None else loop)
+        is_client = loop is not None and loop.world.running == CLIENT
+        super()._switch(current.loop if is_client and CALLED_HOST.get() is None else loop)
 
 
 class SharingHosts(SteadyClient):

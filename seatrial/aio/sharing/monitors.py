@@ -2,8 +2,6 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Collection
-from contextlib import nullcontext
-from functools import partial
 from types import ModuleType
 from typing import Any
 
@@ -36,7 +34,7 @@ class Observer:
         writers: For each variable, the programs that were seen to change it.
         aliases: The changed variables that are a ``host.app`` or an attribute, as (attribute or "", path).
         schedule: The times at which programs ran.
-        transients: The changes that were seen during the checks after recovery.
+        transient: The same as `changed`, from the frequent scans of the user's own variables.
     """
 
     def __init__(self, find_cells: Callable[[], list[Cell]], suspected: Collection[str]) -> None:
@@ -50,7 +48,7 @@ class Observer:
         self.writers = defaultdict[str, set[int]](set)
         self.aliases: set[tuple[str, str]] = set()
         self.schedule: list[float] = []
-        self.transients = Transients()
+        self.transient: dict[str, set[str]] = {}
 
     def start(self, world: World[HostLoop]) -> None:
         """Take the state before the hosts boot."""
@@ -59,13 +57,15 @@ class Observer:
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
         self._countdown = SCAN_SPACING * len(self._cells)
         world.on_switch.append(self._on_switch)
-        world.around_check = partial(self.transients.watching, self._cells)
+        self._transients = Transients(world, self._cells)
 
     def stop(self, world: World[HostLoop]) -> None:
         """Note the last changes, and release the objects of the run."""
         world.on_switch.remove(self._on_switch)
-        world.around_check = nullcontext
+        self._transients.stop()
         self._on_switch(None)
+        self.transient = self._transients.changed
+        del self._transients
         self._scan()
         paths = {id(cell.owner): cell.path for cell in self._watched if cell.path in self.changed}
         holders = defaultdict[tuple[str, str], int](int)
@@ -88,6 +88,7 @@ class Observer:
         if loop is previous:
             return
         self._running = loop
+        self._transients.scan()
         for cell, content in self._watched.items():
             if variables := cell.changes_since(content):
                 self._watched[cell] = cell.read()

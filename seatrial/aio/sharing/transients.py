@@ -1,4 +1,4 @@
-"""Notice the globals that a check after recovery changes only for a moment, such as a table of waiters."""
+"""Notice the globals that change only for a moment, such as a mailbox or a table of waiters."""
 
 from asyncio import Handle
 from collections.abc import Iterator
@@ -8,87 +8,107 @@ from enum import Enum
 from types import ModuleType
 from typing import Any
 
+from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.plan import CLIENT
+from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, attributes
 from seatrial.aio.restoring.records import is_in_library
 
-COMPARISONS_PER_CHECK = 100_000
-"""Limits the cells that are compared during one check, and the items that are compared for one cell."""
+COMPARISONS = 100_000
+"""Limits the cells that are compared, and the items of each. It applies anew to each check after recovery."""
+
+COMPARISONS_OF_EMPTY = 1_000_000
+"""The limit for empty collections, which are cheap to compare."""
 
 
 class Transients:
-    """Compares the user's cells before each step of the client, and when it turns to another app or part.
+    """Compares the user's cells at each step of a check, and when code turns to the app of another host.
 
     Attributes:
         changed: The paths of the cells that have differed, with those of their variables.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, world: World[HostLoop], cells: list[Cell]) -> None:
         self.changed: dict[str, set[str]] = {}
-        self._cells: list[Cell] = []
+        own = [cell for cell in cells if not is_in_library(cell.path)]
+        self._empty = [cell for cell in own if type(cell) is Cell and not cell.initial]
+        self._others = [cell for cell in own if type(cell) is not Cell or cell.initial]
+        self._interceptable = {id(cell.owner) for cell in own}
+        self._world = world
         self._scans = 0
         self._last_app = 0
+        self._readers: set[str] = set()
+        self._patches = Patches()
+        self._patches.set(world, "on_inspect", self._on_inspect)
+        self._patches.set(world, "around_check", self._watching_check)
+
+    def stop(self) -> None:
+        """Remove all hooks."""
+        self._patches.close()
+
+    def scan(self) -> None:
+        """Note the cells that differ from their state before the run."""
+        self._scans += 1
+        for cells, limit in ((self._empty, COMPARISONS_OF_EMPTY), (self._others, COMPARISONS)):
+            if self._scans * len(cells) > limit:
+                continue
+            for cell in cells:
+                is_affordable = self._scans * len(cell.initial) <= limit
+                if is_affordable and (variables := cell.changes_since(cell.initial)):
+                    self.changed.setdefault(cell.path, set()).update(variables)
 
     @contextmanager
-    def watching(self, cells: list[Cell], client: HostLoop) -> Iterator[None]:
-        """Watch one check."""
-        self._cells = [cell for cell in cells if not is_in_library(cell.path)]
+    def _watching_check(self, loop: HostLoop) -> Iterator[None]:
         self._scans = 0
-        owners = {id(cell.owner) for cell in self._cells}
-        apps = [loop.process.app for loop in client.world.loops]
-        call_soon = client.call_soon
+        self._readers = {loop.machine.name}
+        call_soon = loop.call_soon
 
         def scan_first(callback: Any, *args: Any, context: Context | None = None) -> Handle:
-            call_soon(self._scan)
+            call_soon(self.scan)
             return call_soon(callback, *args, context=context)
 
+        for host in self._world.loops:
+            self._intercept(host.process.app)
         with Patches() as patches:
-            patches.set(client, "call_soon", scan_first)
-            patches.set(client.world, "on_inspect", lambda loop: self._on_read(client, loop))
-            for cls in {type(part) for app in apps for part in (app, *attributes(app).values())}:
-                if id(cls) in owners and not issubclass(cls, Enum | type):
-                    self._intercept(patches, cls, client)
-            for app in apps:
-                if type(app) is ModuleType and id(app) in owners:
-                    self._intercept_module(patches, app, client)
+            patches.set(loop, "call_soon", scan_first)
             yield
-        self._cells = []
 
-    def _intercept(self, patches: Patches, cls: Any, client: HostLoop) -> None:
+    def _on_inspect(self, loop: HostLoop) -> None:
+        if loop is not current.loop and not IN_CHECK.get():
+            self._readers.add(self._world.running)
+            self._intercept(loop.process.app)
+        self._on_read(loop)
+
+    def _on_read(self, app: object) -> None:
+        if self._world.running in self._readers and id(app) != self._last_app:
+            self._last_app = id(app)
+            self.scan()
+
+    def _intercept(self, app: object) -> None:
+        if type(app) is ModuleType and id(app) in self._interceptable:
+            self._intercept_module(app)
+        for cls in map(type, (app, *attributes(app).values())):
+            if id(cls) in self._interceptable and not issubclass(cls, Enum | type):
+                self._interceptable.remove(id(cls))
+                self._intercept_class(cls)
+
+    def _intercept_class(self, cls: Any) -> None:
         original = cls.__getattribute__
 
         def read(app: object, name: str) -> object:
-            self._on_read(client, app)
+            self._on_read(app)
             return original(app, name)
 
-        patches.set(cls, "__getattribute__", read)
+        self._patches.set(cls, "__getattribute__", read)
 
-    def _intercept_module(self, patches: Patches, module: ModuleType, client: HostLoop) -> None:
+    def _intercept_module(self, module: ModuleType) -> None:
         """Hosts may have one module as their app, so any read may be meant for another host."""
-        scan = self._scan
 
-        class Watched(ModuleType):
-            def __getattribute__(self, name: str) -> object:
-                if client.world.running == CLIENT and not name.startswith("__"):
-                    scan()
-                return super().__getattribute__(name)
+        def read(app: ModuleType, name: str) -> object:
+            if self._world.running in self._readers and not name.startswith("__"):
+                self.scan()
+            return ModuleType.__getattribute__(app, name)
 
-        module.__class__ = Watched
-        patches.callback(setattr, module, "__class__", ModuleType)
-
-    def _on_read(self, client: HostLoop, app: object) -> None:
-        if client.world.running == CLIENT and id(app) != self._last_app:
-            self._last_app = id(app)
-            self._scan()
-
-    def _scan(self) -> None:
-        self._scans += 1
-        if self._scans * len(self._cells) > COMPARISONS_PER_CHECK:
-            return
-        for cell in self._cells:
-            if self._scans * len(cell.initial) > COMPARISONS_PER_CHECK:
-                continue
-            if variables := cell.changes_since(cell.initial):
-                self.changed.setdefault(cell.path, set()).update(variables)
+        module.__class__ = type("module", (ModuleType,), {"__getattribute__": read})
+        self._patches.callback(setattr, module, "__class__", ModuleType)

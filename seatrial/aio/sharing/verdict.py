@@ -110,7 +110,7 @@ class SharedGlobals:
             for path, variables in observer.changed.items():
                 self._changed[path] |= variables
             self._shared |= {name for name, programs in observer.writers.items() if len(programs) > 1}
-            self._transient.update(observer.transients.changed)
+            self._transient.update(observer.transient)
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
         if result.failure and result.failure.title != STALLED:
@@ -252,8 +252,8 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            has_checks = self._definition.invariants or self._definition.recovery_checks
-            warnings = self._judge_checks() if has_checks else []
+            self._repeat_transients()
+            warnings = self._judge_checks()
         for warning in warnings:
             warn(warning, ModelWarning, stacklevel=1)
 
@@ -272,13 +272,15 @@ class SharedGlobals:
             "program in boot with host.import_private"
             for path in sorted(unclear)
         ]
+        if not (self._definition.invariants or self._definition.recovery_checks):
+            return warnings
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
         return warnings
 
     def _all_changes(self) -> dict[str, set[str]]:
-        """Return the changed variables by their cells, including those that a check has changed back."""
+        """Return the changed variables by their cells, including those that were soon changed back."""
         return {**self._transient, **self._changed}
 
     def _is_internal(self, path: str) -> bool:
@@ -335,8 +337,8 @@ class SharedGlobals:
             expected |= successes
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
-            if result.failure and not with_records and self._finds_more_changes(plan):
-                result = run(self._changed)
+            if result.failure and self._transient.keys() - self._changed.keys():
+                result = run(self._all_changes())  # a counter may number the entries of such a table
             succeeded |= _successes(result)
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
@@ -348,14 +350,21 @@ class SharedGlobals:
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
-    def _finds_more_changes(self, plan: Plan) -> bool:
-        """Watch all the user's variables at each switch, since a counter may number an unseen table."""
-        own = {cell.path for cell in self._first_cells or () if not is_in_library(cell.path)}
-        observer = Observer(self._find_cells, own)
-        self._run_separately(plan, (), with_records=True, kind=lambda *_: observer)
-        new = {path: names for path, names in observer.changed.items() if path in own - self._changed.keys()}
-        self._changed.update(new)
-        return bool(new)
+    def _repeat_transients(self) -> None:
+        """Raise WrongUsage if an operation needs a variable that changes only briefly, such as a mailbox."""
+        brief = [
+            path
+            for path, names in self._transient.items()
+            if path not in self._changed and not all(map(self._records.has, names))
+        ]
+        plans = self._plans[:REPEATED_RUNS] if brief else []
+        missing = {name for _, successes in plans for name in successes}
+        for plan, successes in plans:
+            if successes & missing:
+                result = self._run_separately(plan, self._all_changes(), with_records=False)
+                missing -= successes if result.failure else _successes(result)  # `Comparison` judges failures
+        if missing:
+            raise self._refusal(brief, f"If each has its own copy, {min(missing)} never succeeds")
 
     def _repetitions(self) -> int:
         caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
@@ -371,7 +380,7 @@ class SharedGlobals:
         paths: Collection[str],
         *,
         with_records: bool,
-        kind: Callable[..., Separator | Observer] = Separator,
+        kind: Callable[..., Separator] = Separator,
     ) -> Result:
         """Run a plan from the state of the first run, also that of results and libraries."""
         first_cells = self._first_cells or []
