@@ -798,12 +798,43 @@ class Node:
     @operation
     async def write(self, host, value):
         for target in self.cluster: program.send(target.name, value)
-        {wait}
+        async with program.asyncio.timeout(1):
+            {wait}
     @after_recovery
     def agree(self): assert {check}
 """
     with pytest.raises(WrongUsage, match=r"share renamed_program\.mail"):
         fuzzed(load(program, test).Test)
+
+
+POLLING = """
+    async def boot(self, host): return program.Node()
+    @after_recovery
+    def are_up(self): assert self.live
+    @operation
+    async def write(self, host, value):
+        from asyncio import sleep, timeout
+        while not host.peers[0].app: await sleep(0.1)
+        other = host.peers[0]
+        {}
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("store", STORES)
+def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store):
+    program, way = STORES[store]
+    use = """host.app.NAME[host.name] = 1
+        async with timeout(1):
+            while host.name not in other.app.NAME: await sleep(0.1)"""
+    with pytest.raises(WrongUsage, match="write never succeeds"):
+        fuzzed(load(program, POLLING.format(use), way).Test)
+
+
+@pytest.mark.slow
+def test_an_operation_may_read_the_metric_of_another_host(load):
+    use = "other.call(lambda: other.app.data.update({value: 1})); assert value in other.app.data"
+    assert "5 runs" in fuzzed(load(STORES["module"][0], POLLING.format(use)).Test)
 
 
 WATCHING = """

@@ -21,7 +21,7 @@ from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.liveness.watchdog import STALLED
-from seatrial.aio.plan import Plan
+from seatrial.aio.plan import CLIENT, Plan
 from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
@@ -37,6 +37,8 @@ from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
+from seatrial.aio.sharing.duplicator import Duplicator
+from seatrial.aio.sharing.experiments import SharingHosts
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.stale_results import StaleResults
@@ -252,7 +254,7 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            self._repeat_transients()
+            self._require_successes()
             warnings = self._judge_checks()
         for warning in warnings:
             warn(warning, ModelWarning, stacklevel=1)
@@ -339,6 +341,10 @@ class SharedGlobals:
             result = run(self._changed)
             if result.failure and self._transient.keys() - self._changed.keys():
                 result = run(self._all_changes())  # a counter may number the entries of such a table
+            if result.failure and result.failure.host != CLIENT and not with_records:
+                # An operation may have read its own variable through the app of another host.
+                exact = run(self._all_changes(), kind=Duplicator)
+                result = result if exact.failure else exact
             succeeded |= _successes(result)
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
@@ -350,21 +356,31 @@ class SharedGlobals:
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
-    def _repeat_transients(self) -> None:
-        """Raise WrongUsage if an operation needs a variable that changes only briefly, such as a mailbox."""
-        brief = [
+    def _require_successes(self) -> None:
+        """Raise WrongUsage if an operation waits for a shared mailbox, or for the store of another app."""
+        paths = [
             path
-            for path, names in self._transient.items()
-            if path not in self._changed and not all(map(self._records.has, names))
+            for path, names in self._all_changes().items()
+            if not (all(map(self._records.has, names)) or all(map(self._is_internal, names)))
         ]
-        plans = self._plans[:REPEATED_RUNS] if brief else []
+        if not paths:
+            return
+        missing = self._lost_successes(paths, Duplicator)
+        if missing:  # copying alone, or separating the client, may be the cause
+            missing -= self._lost_successes(paths, SharingHosts)
+        if not missing and set(paths) - self._changed.keys():
+            missing = self._lost_successes(paths, Separator)
+        if missing:
+            raise self._refusal(paths, f"If each has its own copy, {min(missing)} never succeeds")
+
+    def _lost_successes(self, paths: list[str], kind: type[Separator]) -> set[str]:
+        plans = self._plans[:REPEATED_RUNS]
         missing = {name for _, successes in plans for name in successes}
         for plan, successes in plans:
             if successes & missing:
-                result = self._run_separately(plan, self._all_changes(), with_records=False)
+                result = self._run_separately(plan, paths, with_records=False, kind=kind)
                 missing -= successes if result.failure else _successes(result)  # `Comparison` judges failures
-        if missing:
-            raise self._refusal(brief, f"If each has its own copy, {min(missing)} never succeeds")
+        return missing
 
     def _repetitions(self) -> int:
         caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
