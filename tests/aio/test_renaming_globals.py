@@ -837,6 +837,36 @@ def test_an_operation_may_read_the_metric_of_another_host(load):
     assert "5 runs" in fuzzed(load(STORES["module"][0], POLLING.format(use)).Test)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("guard", "check"), [("host.name == 'n1'", "True"), ("False", "0 not in program.store")]
+)
+def test_waiting_for_a_shared_store_warns_despite_an_early_return_or_a_record(load, guard, check):
+    use = f"""if {guard}: return
+        host.app.data[host.name] = 1
+        async with timeout(1):
+            while host.name not in other.app.data: await sleep(0.1)"""
+    test = POLLING.format(use).replace("assert self.live", f"assert {check}")
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(STORES["module"][0], test).Test)
+
+
+@pytest.mark.slow
+def test_a_client_operation_keeps_its_requests_after_reading_an_app(load):
+    program = """
+import asyncio
+pending = {}
+class Node: pass
+async def request(node):
+    future = asyncio.Future()
+    pending[future] = True
+    asyncio.get_running_loop().call_later(0.01, lambda: pending.pop(future, False) and future.set_result(1))
+    await asyncio.wait_for(future, 1)
+"""
+    test = POLLING.format("await program.request(host.app)").replace("@operation", "@client_operation")
+    assert "5 runs" in fuzzed(load(program, test).Test)
+
+
 WATCHING = """
 import asyncio
 store = {}

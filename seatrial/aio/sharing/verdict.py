@@ -5,7 +5,7 @@ separate value of each changed variable for every program.
 """
 
 import sys
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from contextlib import ExitStack
 from functools import cached_property, partial
@@ -21,7 +21,7 @@ from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.liveness.watchdog import STALLED
-from seatrial.aio.plan import CLIENT, Plan
+from seatrial.aio.plan import Plan
 from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
@@ -38,10 +38,10 @@ from seatrial.aio.restoring.records import Records, is_in_library, is_within, sp
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
 from seatrial.aio.sharing.duplicator import Duplicator
-from seatrial.aio.sharing.experiments import SharingHosts
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.stale_results import StaleResults
+from seatrial.aio.sharing.successes import lost_successes, successes_of
 from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30
@@ -72,7 +72,7 @@ class SharedGlobals:
         self._definition = definition
         self._stale = stale
         self._runs = 0
-        self._plans: list[tuple[Plan, set[str]]] = []
+        self._plans: list[tuple[Plan, Counter[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
         self._transient: dict[str, set[str]] = {}
         self._shared: set[str] = set()
@@ -107,7 +107,7 @@ class SharedGlobals:
         if self._first_run and self._runs in COMPARED_AFTER and not result.failure:
             self._carryover.compare(*self._first_run)
         if len(self._plans) < (REPEATED_FOR_CHECKS if self._changed else REPEATED_RUNS):
-            self._plans.append((plan, _successes(result)))
+            self._plans.append((plan, successes_of(result)))
         if observer is not None:
             for path, variables in observer.changed.items():
                 self._changed[path] |= variables
@@ -254,7 +254,6 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            self._require_successes()
             warnings = self._judge_checks()
         for warning in warnings:
             warn(warning, ModelWarning, stacklevel=1)
@@ -274,12 +273,13 @@ class SharedGlobals:
             "program in boot with host.import_private"
             for path in sorted(unclear)
         ]
+        warnings += self._judge_successes(others, with_records=False)
         if not (self._definition.invariants or self._definition.recovery_checks):
             return warnings
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
-        return warnings
+        return warnings or self._judge_successes(of_program, with_records=True)
 
     def _all_changes(self) -> dict[str, set[str]]:
         """Return the changed variables by their cells, including those that were soon changed back."""
@@ -336,16 +336,16 @@ class SharedGlobals:
         expected: set[str] = set()
         succeeded: set[str] = set()
         for plan, successes in self._plans[: self._repetitions()]:
-            expected |= successes
+            expected.update(successes)
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
             if result.failure and self._transient.keys() - self._changed.keys():
                 result = run(self._all_changes())  # a counter may number the entries of such a table
-            if result.failure and result.failure.host != CLIENT and not with_records:
+            if result.failure and not with_records:
                 # An operation may have read its own variable through the app of another host.
                 exact = run(self._all_changes(), kind=Duplicator)
                 result = result if exact.failure else exact
-            succeeded |= _successes(result)
+            succeeded.update(successes_of(result))
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
                 suspects = [
@@ -356,31 +356,18 @@ class SharedGlobals:
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
-    def _require_successes(self) -> None:
-        """Raise WrongUsage if an operation waits for a shared mailbox, or for the store of another app."""
-        paths = [
-            path
-            for path, names in self._all_changes().items()
-            if not (all(map(self._records.has, names)) or all(map(self._is_internal, names)))
-        ]
+    def _judge_successes(self, paths: list[str], *, with_records: bool) -> list[str]:
+        """Raise WrongUsage if an operation waits for a shared mailbox or store. Return any warnings."""
         if not paths:
-            return
-        missing = self._lost_successes(paths, Duplicator)
-        if missing:  # copying alone, or separating the client, may be the cause
-            missing -= self._lost_successes(paths, SharingHosts)
-        if not missing and set(paths) - self._changed.keys():
-            missing = self._lost_successes(paths, Separator)
-        if missing:
-            raise self._refusal(paths, f"If each has its own copy, {min(missing)} never succeeds")
-
-    def _lost_successes(self, paths: list[str], kind: type[Separator]) -> set[str]:
-        plans = self._plans[:REPEATED_RUNS]
-        missing = {name for _, successes in plans for name in successes}
-        for plan, successes in plans:
-            if successes & missing:
-                result = self._run_separately(plan, paths, with_records=False, kind=kind)
-                missing -= successes if result.failure else _successes(result)  # `Comparison` judges failures
-        return missing
+            return []
+        run = partial(self._run_separately, paths=paths, with_records=with_records)
+        never, rarer = lost_successes(self._plans[:REPEATED_RUNS], run)
+        if never and not with_records:
+            raise self._refusal(paths, f"If each has its own copy, {min(never)} never succeeds")
+        if not rarer:
+            return []
+        reason = f"If each has its own copy, {min(rarer)} succeeds less often"
+        return [str(self._refusal(paths, reason, "may pass"))]
 
     def _repetitions(self) -> int:
         caches = {cell.path for cell in self._first_cells or () if isinstance(cell, BoundedCache)}
@@ -426,7 +413,7 @@ class SharedGlobals:
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:
             remedy = f"Load the program in boot with host.import_private({variables[0].partition('.')[0]!r})"
-        if verdict == "passes":
+        if verdict != "fails":
             remedy += f". If it stands for an external service, set shared_globals = {variables!r}"
         return WrongUsage(
             f"{self._definition.name} {verdict} only because its hosts share {_listed(variables)}, which "
@@ -452,10 +439,6 @@ def _require_variable(test: str, path: str) -> None:
             f"{test}.shared_globals lists {path!r}, which is neither a module that was imported nor a "
             "variable of one; use the name that the summary of the test gives"
         )
-
-
-def _successes(result: Result) -> set[str]:
-    return {name for (name, outcome), count in result.counts.items() if outcome == "succeeded" and count}
 
 
 def _listed(variables: Collection[str]) -> str:
