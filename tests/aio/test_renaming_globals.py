@@ -363,7 +363,7 @@ def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
 
 @pytest.mark.slow
 def test_a_program_is_not_blamed_for_a_reference_that_cannot_be_copied(load):
-    program = "seen = set()\nadd = seen.add\nclass Node:\n def call(self):\n  add(1)\n  assert seen"
+    program = "seen = set()\nadd = (seen.add,)\nclass Node:\n def call(self):\n  add[0](1)\n  assert seen"
     assert "5 runs" in fuzzed(load(program, CALLING).Test)
 
 
@@ -865,6 +865,16 @@ async def request(node):
 """
     test = POLLING.format("await program.request(host.app)").replace("@operation", "@client_operation")
     assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+def test_a_bound_method_reads_the_store_of_its_host(load):
+    program = (
+        STORES["module"][0] + "\n def has(self): return get(0)\nget = store.get\nput = store.__setitem__"
+    )
+    test = using_two_apps("first.put(); assert second.has()")
+    with pytest.raises(WrongUsage, match="opens fails"):
+        fuzzed(load(program + "\nNode.put = lambda self: put(0, 1)", test, "data").Test)
 
 
 WATCHING = """

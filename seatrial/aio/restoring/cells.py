@@ -17,12 +17,14 @@ from pathlib import Path
 from random import Random
 from threading import local
 from types import (
+    BuiltinMethodType,
     CellType,
     CodeType,
     FunctionType,
     MappingProxyType,
     MemberDescriptorType,
     MethodType,
+    MethodWrapperType,
     ModuleType,
     SimpleNamespace,
 )
@@ -215,6 +217,9 @@ def with_copies(content: Content, copies: dict[int, Any]) -> Content:
             return type(item)(copies[id(item.__func__)])
         if type(item) is property and id(item.fget) in copies:
             return item.getter(copies[id(item.fget)])
+        is_bound = type(item) in {BuiltinMethodType, MethodWrapperType}
+        if is_bound and type(copies.get(id(item.__self__))) in _COLLECTIONS:
+            return getattr(copies[id(item.__self__)], item.__name__)
         return copies.get(id(item), item)
 
     return [*map(replace, content)]

@@ -158,7 +158,11 @@ class Separator:
             elif not (copies and cell.initial):
                 continue
             elif type(cell.owner) is ModuleType:
-                names = (name for name, value in pairs(cell.initial) if id(value) in copies)
+                names = (
+                    name
+                    for name, value in pairs(cell.initial)
+                    if with_copies([value], copies)[0] is not value
+                )
                 self._cells += [Variable(cell.path, cell.owner, name) for name in names]
             elif not is_same(cell.initial, with_copies(cell.initial, copies)):
                 self._cells.append(cell)
