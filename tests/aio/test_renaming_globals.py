@@ -867,14 +867,33 @@ async def request(node):
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
+BINDING = """
+from collections import Counter, defaultdict
+from functools import partial
+store = {}()
+get = store.get
+put = {}
+class Node:
+    def __init__(self): self.data = dict()
+    def put(self): put(0, 1)
+    def has(self): return get(0)
+"""
+
+
 @pytest.mark.slow
-def test_a_bound_method_reads_the_store_of_its_host(load):
-    program = (
-        STORES["module"][0] + "\n def has(self): return get(0)\nget = store.get\nput = store.__setitem__"
-    )
+@pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
+@pytest.mark.parametrize("put", ["store.__setitem__", "lambda key, value: store.setdefault(key, value)"])
+def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
     test = using_two_apps("first.put(); assert second.has()")
     with pytest.raises(WrongUsage, match="opens fails"):
-        fuzzed(load(program + "\nNode.put = lambda self: put(0, 1)", test, "data").Test)
+        fuzzed(load(BINDING.format(kind, put), test, "data").Test)
+
+
+@pytest.mark.slow
+def test_a_store_that_cannot_be_copied_warns(load):
+    test = using_two_apps("first.put(); assert second.has()")
+    with pytest.warns(ModelWarning, match="shared_globals"):
+        fuzzed(load(BINDING.format("dict", "partial(store.__setitem__)"), test, "data").Test)
 
 
 WATCHING = """

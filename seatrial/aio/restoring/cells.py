@@ -218,7 +218,7 @@ def with_copies(content: Content, copies: dict[int, Any]) -> Content:
         if type(item) is property and id(item.fget) in copies:
             return item.getter(copies[id(item.fget)])
         is_bound = type(item) in {BuiltinMethodType, MethodWrapperType}
-        if is_bound and type(copies.get(id(item.__self__))) in _COLLECTIONS:
+        if is_bound and issubclass(type(copies.get(id(item.__self__))), _COLLECTIONS):
             return getattr(copies[id(item.__self__)], item.__name__)
         return copies.get(id(item), item)
 

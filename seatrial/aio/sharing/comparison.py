@@ -16,6 +16,7 @@ from seatrial.aio.sharing.experiments import (
     RecordDuplicator,
     SharingHosts,
     SteadyClient,
+    WithoutCopies,
 )
 from seatrial.aio.sharing.readings import Readings
 from seatrial.core.errors import WrongUsage
@@ -48,6 +49,8 @@ class Comparison:
             run = partial(self.run, plan, with_records=False)
             for group, failure in _failing_groups(run, paths):
                 if run(group, kind=DuplicatorControl).failure:
+                    if run(group, kind=WithoutCopies).failure:
+                        unclear.update(group)
                     continue
                 if self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))

@@ -25,7 +25,7 @@ class RecordDuplicator(Duplicator):
 class DuplicatorControl(Duplicator):
     """Lets all programs share one set of copies, to show whether copying alone makes a run fail.
 
-    It does if the program also reaches an original in a way that is not replaced, as through a bound method.
+    It does if the program also reaches an original in a way that is not replaced, as through a tuple.
     """
 
     _first: HostLoop | None = None
@@ -33,6 +33,13 @@ class DuplicatorControl(Duplicator):
     def _switch(self, loop: HostLoop | None) -> None:
         self._first = self._first or loop
         super()._switch(None if loop is None else self._first)
+
+
+class WithoutCopies(Duplicator):
+    """Only swaps the content of the variables, for a program that fails if they are copied."""
+
+    def _new_copies(self) -> dict[int, Any]:
+        return {}
 
 
 class SteadyClient(Duplicator):
