@@ -546,10 +546,8 @@ class CellFinder:
 
     def _parts(self, value: Any) -> list[Any]:
         """Return the objects that a function or an immutable object holds."""
-        if issubclass(type(value), _WRAPPERS):
+        if issubclass(type(value), _WRAPPERS) or _is_method_of_collection(value):
             return gc.get_referents(value)
-        if _is_method_of_collection(value):
-            return [value.__self__]
         if issubclass(type(value), local):  # all hosts run in this thread
             return [local.__getattribute__(value, "__dict__")]
         if type(value) is _CACHED_FUNCTION and self._is_searched(value):
