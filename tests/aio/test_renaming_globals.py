@@ -896,13 +896,6 @@ def test_a_store_that_cannot_be_copied_warns(load):
         fuzzed(load(BINDING.format("dict", "partial(store.__setitem__)"), test, "data").Test)
 
 
-@pytest.mark.slow
-def test_a_store_is_found_through_its_bound_methods(load):
-    test = using_two_apps("first.put(); assert second.has()")
-    with pytest.raises(WrongUsage, match="opens fails"):
-        fuzzed(load(BINDING.format("dict", "store.__setitem__") + "del store", test, "data").Test)
-
-
 WATCHING = """
 import asyncio
 store = {}

@@ -217,16 +217,12 @@ def with_copies(content: Content, copies: dict[int, Any]) -> Content:
             return type(item)(copies[id(item.__func__)])
         if type(item) is property and id(item.fget) in copies:
             return item.getter(copies[id(item.fget)])
-        if _is_method_of_collection(item) and id(item.__self__) in copies:
+        is_bound = type(item) in {BuiltinMethodType, MethodWrapperType}
+        if is_bound and issubclass(type(copies.get(id(item.__self__))), _COLLECTIONS):
             return getattr(copies[id(item.__self__)], item.__name__)
         return copies.get(id(item), item)
 
     return [*map(replace, content)]
-
-
-def _is_method_of_collection(value: Any) -> bool:
-    is_bound = type(value) in {BuiltinMethodType, MethodWrapperType}
-    return is_bound and issubclass(type(value.__self__), _COLLECTIONS)
 
 
 def write_changed(contents: dict[Cell, Content]) -> None:
@@ -546,7 +542,7 @@ class CellFinder:
 
     def _parts(self, value: Any) -> list[Any]:
         """Return the objects that a function or an immutable object holds."""
-        if issubclass(type(value), _WRAPPERS) or _is_method_of_collection(value):
+        if issubclass(type(value), _WRAPPERS):
             return gc.get_referents(value)
         if issubclass(type(value), local):  # all hosts run in this thread
             return [local.__getattribute__(value, "__dict__")]
