@@ -5,7 +5,7 @@ import gc
 import json
 import re
 import sys
-from collections import OrderedDict, deque
+from collections import deque
 from collections.abc import Callable, Collection, Iterable, Iterator
 from contextlib import suppress
 from functools import cache, lru_cache, partial, wraps
@@ -17,19 +17,18 @@ from pathlib import Path
 from random import Random
 from threading import local
 from types import (
-    BuiltinMethodType,
     CellType,
     CodeType,
     FunctionType,
     MappingProxyType,
     MemberDescriptorType,
     MethodType,
-    MethodWrapperType,
     ModuleType,
     SimpleNamespace,
 )
 from typing import Any, NamedTuple
 
+from seatrial.aio.restoring.bound_methods import COLLECTIONS, hidden_in, is_method_of_collection
 from seatrial.registry.modules import is_installed
 from seatrial.testing.time_budget import FuzzTest
 
@@ -44,7 +43,6 @@ PRIMITIVES = (
 """Each of these can belong to only one event loop."""
 
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "loguru", "structlog", "unittest"})
-_COLLECTIONS = (OrderedDict, dict, list, set, deque, bytearray)
 _WRAPPERS = (tuple, frozenset, MethodType, staticmethod, classmethod, property, partial)
 _PLAIN_PACKAGES = frozenset({"argparse", "collections", "queue"})
 _ATOMS = frozenset({str, bytes, int, float, bool, type(None)})
@@ -65,7 +63,7 @@ class Cell:
         self.variable = path
         self.owner = owner
         # The methods of a subclass may read a clock, or change attributes that have cells of their own.
-        self._base: Any = next(filter(partial(issubclass, type(owner)), _COLLECTIONS), None)
+        self._base: Any = next(filter(partial(issubclass, type(owner)), COLLECTIONS), None)
         self.has_keys = isinstance(self, Namespace) or issubclass(type(owner), dict)
         self.initial = self.read()
 
@@ -217,8 +215,7 @@ def with_copies(content: Content, copies: dict[int, Any]) -> Content:
             return type(item)(copies[id(item.__func__)])
         if type(item) is property and id(item.fget) in copies:
             return item.getter(copies[id(item.fget)])
-        is_bound = type(item) in {BuiltinMethodType, MethodWrapperType}
-        if is_bound and issubclass(type(copies.get(id(item.__self__))), _COLLECTIONS):
+        if is_method_of_collection(item) and id(item.__self__) in copies:
             return getattr(copies[id(item.__self__)], item.__name__)
         return copies.get(id(item), item)
 
@@ -471,12 +468,14 @@ class CellFinder:
 
     def exempt_objects(self, modules: Iterable[ModuleType]) -> dict[int, object]:
         """Return the values of the exempt variables of some modules, by their ids."""
-        return {
-            id(value): value
+        values = [
+            value
             for module in modules
             for name, value in vars(module).items()
             if self._is_exempt(f"{module.__name__}.{name}") and type(value) is not ModuleType
-        }
+        ]
+        values += [collection for value in values for collection in hidden_in(value)]
+        return {id(value): value for value in values}
 
     def cells(self, known: Collection[int] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
         """Return the cells as they are now. The search also starts at `roots`, and skips the `known` ids."""
@@ -506,12 +505,13 @@ class CellFinder:
                 else:
                     add(path, cell.initial, depth + 1)
             add(path, self._parts(value), depth + 1)
+            add(path, hidden_in(value, seen), depth + 1)
         return cells
 
     def _cells_of(self, path: str, value: Any) -> Iterator[Cell]:
         cls = type(value)
         is_globals = cls is dict and "__builtins__" in value
-        if issubclass(cls, _COLLECTIONS) and not is_globals:
+        if issubclass(cls, COLLECTIONS) and not is_globals:
             yield Cell(path, value)
         if cls is _CACHED_FUNCTION and self._is_searched(value) and value.cache_info().maxsize:
             yield BoundedCache(path, value)

@@ -1,12 +1,13 @@
 """Copy a global object for one host."""
 
-from collections import OrderedDict, defaultdict, deque
+from collections import defaultdict, deque
 from enum import Enum
 from functools import lru_cache
 from inspect import getattr_static
 from types import MemberDescriptorType, SimpleNamespace
 from typing import Any
 
+from seatrial.aio.restoring.bound_methods import COLLECTIONS
 from seatrial.aio.restoring.cells import attributes
 
 
@@ -17,7 +18,7 @@ def clone_of(owner: Any) -> Any:
         return owner
     if hasattr(cls, "__del__"):
         cls = _without_finalizer(cls)
-    bases = (OrderedDict, defaultdict, dict, list, set, deque, bytearray, SimpleNamespace, object)
+    bases = (defaultdict, *COLLECTIONS, SimpleNamespace, object)
     base: Any = next(item for item in bases if issubclass(cls, item))
     clone = base.__new__(cls)
     if base is deque:
