@@ -896,6 +896,87 @@ def test_a_store_that_cannot_be_copied_warns(load):
         fuzzed(load(BINDING.format("dict", "partial(store.__setitem__)"), test, "data").Test)
 
 
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
+@pytest.mark.parametrize("view", ["None", "store.keys()", "store.keys().mapping"])
+def test_a_store_is_found_through_its_bound_methods(load, kind, view):
+    program = BINDING.format(kind, "store.__setitem__") + f"store = {view}"
+    module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
+    with pytest.raises(WrongUsage, match=r"opens fails.*shared_globals = \['renamed_program.get'\]"):
+        fuzzed(module.Test)
+    assert "5 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("records", ["[]", "program.Fake.rows"])
+def test_a_bound_method_may_write_to_the_test_or_to_a_listed_fake(load, records):
+    program = "class Fake: rows = []\nhook = Fake.rows.append\ndef start(): hook(1)"
+    test = f"""
+    shared_globals = ["renamed_program.Fake"]
+    def before_run(self):
+        self.records = {records}
+        self.records.clear()
+        program.hook = self.records.append
+    async def boot(self, host): program.start()
+    @after_recovery
+    def all_started(self): assert len(self.records) == 2
+"""
+    assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+def test_a_record_does_not_hide_a_brief_variable_of_its_module(load):
+    test = using_two_apps("first.swap(1); assert second.swap(None); program.checked += 1")
+    with pytest.raises(WrongUsage, match=r"renamed_program\.slot.*opens fails"):
+        fuzzed(load(HANDING_OVER + "checked = 0", test, "data").Test)
+
+
+@pytest.mark.slow
+def test_a_check_that_needs_a_hosts_globals_does_not_hide_timeouts(load):
+    program = """
+store = {}
+def has_started(): return "started" in store
+class Node:
+    def __init__(self): store["started"] = True
+    data = property(lambda self: store)
+"""
+    use = """host.app.data[host.name] = 1
+        async with timeout(1):
+            while host.name not in other.app.data: await sleep(0.1)"""
+    test = POLLING.format(use).replace(
+        "assert self.live", "assert self.live[0].app and program.has_started()"
+    )
+    with pytest.warns(ModelWarning, match="write succeeds less often"):
+        fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+def test_timeouts_do_not_excuse_a_history_that_needs_a_shared_record(load):
+    test = """
+    specification = Register
+    async def boot(self, host): return asyncio.create_task(answer(host.name))
+    @operation
+    async def write(self, host, value):
+        mail.add(host.peers[0].name)
+        await answered(host.peers[0].name)
+        store["x"] = value
+    @operation
+    async def read(self, host): return store.get("x")
+import asyncio
+store = {}
+mail = set()
+async def answered(name):
+    async with asyncio.timeout(1):
+        while name in mail: await asyncio.sleep(0.01)
+async def answer(name):
+    while True:
+        await asyncio.sleep(0.05)
+        mail.discard(name)
+"""
+    with pytest.raises(WrongUsage, match=r"renamed_test\.store"):
+        fuzzed(load("", test).Test, runs=20)
+
+
 WATCHING = """
 import asyncio
 store = {}

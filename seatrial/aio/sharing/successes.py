@@ -29,6 +29,8 @@ def lost_successes(
         for plan, original in plans:
             if original:
                 result = run(plan, kind=kind)
+                if result.failure and issubclass(kind, SteadyClient):
+                    result = run(plan, kind=Duplicator)
                 total += original if result.failure else successes_of(result)  # `Comparison` judges failures
         return total
 

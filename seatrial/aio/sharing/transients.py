@@ -16,7 +16,7 @@ from seatrial.aio.restoring.cells import Cell, attributes
 from seatrial.aio.restoring.records import is_in_library
 
 COMPARISONS = 100_000
-"""Limits the cells that are compared, and the items of each. It applies anew to each check after recovery."""
+"""Limits the cells that are compared, and the items of each. Each check after recovery has its own count."""
 
 COMPARISONS_OF_EMPTY = 1_000_000
 """The limit for empty collections, which are cheap to compare."""

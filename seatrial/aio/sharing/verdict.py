@@ -109,10 +109,9 @@ class SharedGlobals:
         if len(self._plans) < (REPEATED_FOR_CHECKS if self._changed else REPEATED_RUNS):
             self._plans.append((plan, successes_of(result)))
         if observer is not None:
-            for path, variables in observer.changed.items():
-                self._changed[path] |= variables
+            _add_changes(self._changed, observer.changed)
             self._shared |= {name for name, programs in observer.writers.items() if len(programs) > 1}
-            self._transient.update(observer.transient)
+            _add_changes(self._transient, observer.transient)
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
         if result.failure and result.failure.title != STALLED:
@@ -127,7 +126,7 @@ class SharedGlobals:
             return False
         observer = Observer(self._find_cells, self._changed)
         run_plan(self._directory, self._definition, plan, monitor=observer)
-        self._changed.update(observer.changed)
+        _add_changes(self._changed, observer.changed)
         if not observer.changed or self._run_separately(plan, observer.changed, with_records=True).failure:
             return False
         environment.is_shared = True
@@ -226,7 +225,7 @@ class SharedGlobals:
         """Find the shared variables that a failure needs. Raise WrongUsage for a lock or the like."""
         observer = PrimitiveObserver(self._find_cells, self._changed)
         result = run_plan(self._directory, self._definition, plan, monitor=observer)
-        self._changed.update(observer.changed)
+        _add_changes(self._changed, observer.changed)
 
         def is_cause(paths: Collection[str], *, with_records: bool = False) -> bool:
             if not paths or not failure.is_like(result.failure):
@@ -254,12 +253,12 @@ class SharedGlobals:
                 self._repeat(with_records=False)
             if any(are_records) and self._definition.specification is not None:
                 self._repeat(with_records=True)
-            warnings = self._judge_checks()
+            warnings = self._judge_copies()
         for warning in warnings:
             warn(warning, ModelWarning, stacklevel=1)
 
-    def _judge_checks(self) -> list[str]:
-        """Raise WrongUsage if a check has compared a shared object with itself. Return any warnings."""
+    def _judge_copies(self) -> list[str]:
+        """Raise WrongUsage if the test fails when each host has its own objects. Return any warnings."""
         changed = self._all_changes()
         paths = [path for path, names in changed.items() if not all(map(self._is_internal, names))]
         records = [path for path in paths if any(map(self._records.has, changed[path]))]
@@ -268,9 +267,9 @@ class SharedGlobals:
         comparison = Comparison(plans, self._run_separately, self._refusal)
         unclear = comparison.judge_variables(others, REPEATED_RUNS) if others else set()
         warnings = [
-            f"A check passes only because it shares {_listed(changed[path])} with all hosts, which can hide "
-            f"bugs. If that is intended, set shared_globals = {sorted(changed[path])!r}. Otherwise load the "
-            "program in boot with host.import_private"
+            f"The test passes only because it shares {_listed(changed[path])} with all hosts, which can "
+            f"hide bugs. If that is intended, set shared_globals = {sorted(changed[path])!r}. Otherwise load "
+            "the program in boot with host.import_private"
             for path in sorted(unclear)
         ]
         warnings += self._judge_successes(others, with_records=False)
@@ -283,7 +282,9 @@ class SharedGlobals:
 
     def _all_changes(self) -> dict[str, set[str]]:
         """Return the changed variables by their cells, including those that were soon changed back."""
-        return {**self._transient, **self._changed}
+        changes = dict(self._transient)
+        _add_changes(changes, self._changed)
+        return changes
 
     def _is_internal(self, path: str) -> bool:
         """Return whether a package's variable is out of the test's sight. It may fake a service."""
@@ -340,7 +341,10 @@ class SharedGlobals:
             run = partial(self._run_separately, plan, with_records=with_records)
             result = run(self._changed)
             if result.failure and self._transient.keys() - self._changed.keys():
-                result = run(self._all_changes())  # a counter may number the entries of such a table
+                retry = run(self._all_changes())  # a counter may number the entries of such a table
+                # A history without answers is linearizable, so it excuses nothing.
+                if not with_records or successes_of(result).keys() <= successes_of(retry).keys():
+                    result = retry
             if result.failure and not with_records:
                 # An operation may have read its own variable through the app of another host.
                 exact = run(self._all_changes(), kind=Duplicator)
@@ -430,6 +434,11 @@ class SharedGlobals:
         if self._first_cells is None:
             self._first_cells = cells
         return cells
+
+
+def _add_changes(changes: dict[str, set[str]], new: dict[str, set[str]]) -> None:
+    for path, variables in new.items():
+        changes[path] = changes.get(path, set()) | variables
 
 
 def _require_variable(test: str, path: str) -> None:
