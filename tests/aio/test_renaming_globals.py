@@ -898,7 +898,7 @@ def test_a_store_that_cannot_be_copied_warns(load):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
-@pytest.mark.parametrize("view", ["None", "store.keys()", "store.keys().mapping"])
+@pytest.mark.parametrize("view", ["None", "store.keys()", "store.keys().mapping", "put(9, [store])"])
 def test_a_store_is_found_through_its_bound_methods(load, kind, view):
     program = BINDING.format(kind, "store.__setitem__") + f"store = {view}"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
@@ -922,6 +922,24 @@ def test_a_bound_method_may_write_to_the_test_or_to_a_listed_fake(load, records)
     def all_started(self): assert len(self.records) == 2
 """
     assert "5 runs" in fuzzed(load(program, test).Test)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("listed", ["Fake", "Fake.get", "Fake.put", "put"])
+def test_any_name_of_a_bound_method_lists_its_store(load, listed):
+    program = BINDING.format("dict", "store.__setitem__") + "del store\nclass Fake: get, put = get, put"
+    module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
+    assert "5 runs" in fuzzed(module.Test, shared_globals=[f"renamed_program.{listed}"])
+
+
+@pytest.mark.slow
+def test_a_check_may_read_its_record_through_a_bound_method(load):
+    test = """
+    async def boot(self, host): program.record(host.name)
+    @after_recovery
+    def all_started(self): assert program.count("n1") and program.count("n2")
+"""
+    assert "5 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
 
 
 @pytest.mark.slow

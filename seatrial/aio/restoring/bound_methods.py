@@ -1,18 +1,26 @@
-"""Recognize a collection that has no variable of its own, as in ``remember = {}.setdefault``."""
+"""Recognize a collection that has no variable of its own, as in ``remember = {}.setdefault``.
+
+A collection with a holder belongs to that holder, which may be the test or a fake in ``shared_globals``.
+"""
 
 import gc
-from collections import OrderedDict, deque
-from collections.abc import Container, MappingView
-from functools import lru_cache
-from types import BuiltinMethodType, MappingProxyType, MethodWrapperType
+from collections import OrderedDict, defaultdict, deque
+from collections.abc import Collection, MappingView
+from types import BuiltinMethodType, FunctionType, MappingProxyType, MethodWrapperType, ModuleType
 from typing import Any
 
 COLLECTIONS = (OrderedDict, dict, list, set, deque, bytearray)
 _METHODS = (BuiltinMethodType, MethodWrapperType)
 _ACCESSORS = (*_METHODS, MappingView, MappingProxyType)
 
-_hidden: dict[int, object] = {}
-"""The collections that were recognized, by their ids. Their cells refer to them too from then on."""
+_PART_DEPTH = 4
+"""The number of references within which one object counts as a part of another."""
+
+_examined: dict[int, Any] = {}
+"""A method of each collection that was examined, by the id of the collection, which it keeps in use."""
+
+_hidden: set[int] = set()
+"""The ids of those without a holder. Only the first examination tells, because a cell is a holder too."""
 
 
 def is_method_of_collection(value: Any) -> bool:
@@ -20,19 +28,41 @@ def is_method_of_collection(value: Any) -> bool:
     return type(value) in _METHODS and issubclass(type(value.__self__), COLLECTIONS)
 
 
-def hidden_in(value: Any, seen: Container[int] = ()) -> list[object]:
-    """Return the collection that a method hides, if there is one and its id is not in `seen`."""
-    if is_method_of_collection(value) and id(value.__self__) not in seen and _hides_collection(value):
-        return [value.__self__]
-    return []
+def unwrapped(value: Any) -> object:
+    """Return the collection that a method is known to hide, or else the value itself."""
+    is_hiding = is_method_of_collection(value) and id(value.__self__) in _hidden
+    return value.__self__ if is_hiding else value
 
 
-@lru_cache(maxsize=1024)  # each answer takes a search of all objects
-def _hides_collection(method: Any) -> bool:
-    """Return whether only methods and views refer to the collection of a method.
+def hidden_collections(methods: dict[Any, str], exempt: Collection[object]) -> list[tuple[str, object]]:
+    """Return the collections that some methods hide, with their paths, except the parts of exempt objects."""
+    if new := [method for method in methods if id(method.__self__) not in _examined]:
+        _examine(new)
+    hiding = [method for method in methods if id(method.__self__) in _hidden]
+    excluded = _part_ids(exempt) if hiding else set()
+    return [(methods[method], method.__self__) for method in hiding if id(method.__self__) not in excluded]
 
-    Any other collection belongs to its holder, which may be the test or a fake in ``shared_globals``.
-    """
-    if all(issubclass(type(holder), _ACCESSORS) for holder in gc.get_referrers(method.__self__)):
-        _hidden[id(method.__self__)] = method.__self__
-    return id(method.__self__) in _hidden
+
+def _examine(methods: list[Any]) -> None:
+    """Note the collections to which only methods, views and their own parts refer."""
+    _examined.update((id(method.__self__), method) for method in methods)
+    candidates = tuple(method.__self__ for method in methods)
+    holders = defaultdict[int, set[int]](set)
+    for holder in gc.get_referrers(*candidates):  # this searches all objects, so it is called only once
+        if holder is not candidates and not issubclass(type(holder), _ACCESSORS):
+            for item in gc.get_referents(holder):
+                holders[id(item)].add(id(holder))
+    _hidden.update(id(item) for item in candidates if holders[id(item)] <= _part_ids([item]))
+
+
+def _part_ids(values: Collection[object]) -> set[int]:
+    """Return the ids of some objects and of the data in them."""
+    found = set(map(id, values))
+    level = [value for value in values if not issubclass(type(value), FunctionType | ModuleType)]
+    for _ in range(_PART_DEPTH):
+        new = {id(item): item for item in gc.get_referents(*level) if id(item) not in found}
+        found.update(new)
+        level = [
+            item for item in new.values() if not issubclass(type(item), type | FunctionType | ModuleType)
+        ]
+    return found

@@ -28,7 +28,7 @@ from types import (
 )
 from typing import Any, NamedTuple
 
-from seatrial.aio.restoring.bound_methods import COLLECTIONS, hidden_in, is_method_of_collection
+from seatrial.aio.restoring.bound_methods import COLLECTIONS, hidden_collections, is_method_of_collection
 from seatrial.registry.modules import is_installed
 from seatrial.testing.time_budget import FuzzTest
 
@@ -465,22 +465,35 @@ class CellFinder:
         self._names = {module.__name__ for module in modules}
         self._is_exempt = is_exempt
         self._is_skipped = is_skipped
+        self._exempt_values: list[object] = []
 
     def exempt_objects(self, modules: Iterable[ModuleType]) -> dict[int, object]:
         """Return the values of the exempt variables of some modules, by their ids."""
-        values = [
-            value
+        return {
+            id(value): value
             for module in modules
             for name, value in vars(module).items()
             if self._is_exempt(f"{module.__name__}.{name}") and type(value) is not ModuleType
-        ]
-        values += [collection for value in values for collection in hidden_in(value)]
-        return {id(value): value for value in values}
+        }
 
     def cells(self, known: Collection[int] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
         """Return the cells as they are now. The search also starts at `roots`, and skips the `known` ids."""
         modules = [module for module in self._modules if id(module) not in known]
         seen = {id(sys.modules), *self.exempt_objects(modules)}
+        starts: list[tuple[str, object]] = [(module.__name__, module) for module in modules]
+        starts += [(cell.variable, cell.owner) for cell in roots]
+        cells: list[Cell] = []
+        while starts:
+            found, methods = self._search(starts, seen, known)
+            cells += found
+            unseen = {method: path for method, path in methods.items() if id(method.__self__) not in seen}
+            starts = hidden_collections(unseen, self._exempt_values)
+        return cells
+
+    def _search(
+        self, starts: list[tuple[str, object]], seen: set[int], known: Collection[int]
+    ) -> tuple[list[Cell], dict[Any, str]]:
+        """Return the cells that some objects lead to, and the paths of the bound methods of collections."""
         queue = deque[tuple[str, Any, int]]()
 
         def add(path: str, values: Iterable[object], depth: int = 0) -> None:
@@ -489,11 +502,10 @@ class CellFinder:
                     seen.add(id(value))
                     queue.append((path, value, depth))
 
-        for module in modules:
-            add(module.__name__, [module])
-        for cell in roots:
-            add(cell.variable, [cell.owner])
+        for path, start in starts:
+            add(path, [start])
         cells = []
+        methods: dict[Any, str] = {}
         while queue:
             path, value, depth = queue.popleft()
             for cell in () if type(value) in {FunctionType, tuple} else self._cells_of(path, value):
@@ -505,8 +517,9 @@ class CellFinder:
                 else:
                     add(path, cell.initial, depth + 1)
             add(path, self._parts(value), depth + 1)
-            add(path, hidden_in(value, seen), depth + 1)
-        return cells
+            if is_method_of_collection(value):
+                methods.setdefault(value, path)
+        return cells, methods
 
     def _cells_of(self, path: str, value: Any) -> Iterator[Cell]:
         cls = type(value)
@@ -538,7 +551,10 @@ class CellFinder:
         if name.startswith("__") and name.endswith("__") and type(value) not in {FunctionType, staticmethod}:
             return False
         variable = f"{path}.{name}"
-        return not self._is_exempt(variable) and not self._is_skipped(variable, value, holder)
+        if self._is_exempt(variable):
+            self._exempt_values.append(value)
+            return False
+        return not self._is_skipped(variable, value, holder)
 
     def _parts(self, value: Any) -> list[Any]:
         """Return the objects that a function or an immutable object holds."""

@@ -10,6 +10,7 @@ from types import CodeType, FunctionType, ModuleType
 from typing import Any
 
 from seatrial.aio.definition import Definition
+from seatrial.aio.restoring.bound_methods import unwrapped
 from seatrial.aio.restoring.cells import is_library, methods_of, modules_used_by, names_in, package_of
 from seatrial.objects.inspection.instructions import Op, instructions_of
 
@@ -122,7 +123,7 @@ def _leads_to(path: str, variables: Variables) -> bool:
 
 
 def _value_of(module: str, name: str) -> object:
-    return vars(sys.modules[module]).get(name) if module in sys.modules else None
+    return unwrapped(vars(sys.modules[module]).get(name)) if module in sys.modules else None
 
 
 class Records:
