@@ -902,7 +902,7 @@ def test_a_store_that_cannot_be_copied_warns(load):
 def test_a_store_is_found_through_its_bound_methods(load, kind, view):
     program = BINDING.format(kind, "store.__setitem__") + f"store = {view}"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
-    with pytest.raises(WrongUsage, match=r"opens fails.*shared_globals = \['renamed_program.get'\]"):
+    with pytest.warns(ModelWarning, match=r"may be a fake.*shared_globals = \['renamed_program.get'\]"):
         fuzzed(module.Test)
     assert "5 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
 
@@ -930,6 +930,21 @@ def test_any_name_of_a_bound_method_lists_its_store(load, listed):
     program = BINDING.format("dict", "store.__setitem__") + "del store\nclass Fake: get, put = get, put"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
     assert "5 runs" in fuzzed(module.Test, shared_globals=[f"renamed_program.{listed}"])
+
+
+@pytest.mark.slow
+def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
+    program = BINDING.format("dict", "store.__setitem__") + "Node.data = store\ndel Node.__init__"
+    module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
+    fake = {}
+    module.program.get = fake.get
+    module.program.put = fake.__setitem__
+    with pytest.warns(ModelWarning, match="may be a fake"):
+        fuzzed(module.Test)
+    module.program.Node.has = lambda self: module.program.get(0) and self.data.get(0)
+    module.program.Node.put = lambda self: module.program.put(0, self.data.setdefault(0, 1))
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.store"):
+        fuzzed(module.Test)
 
 
 @pytest.mark.slow

@@ -28,9 +28,14 @@ def is_method_of_collection(value: Any) -> bool:
     return type(value) in _METHODS and issubclass(type(value.__self__), COLLECTIONS)
 
 
+def is_hidden(collection: object) -> bool:
+    """Return whether a collection is known to have no holder. A fixture may have made it as a fake."""
+    return id(collection) in _hidden
+
+
 def unwrapped(value: Any) -> object:
     """Return the collection that a method is known to hide, or else the value itself."""
-    is_hiding = is_method_of_collection(value) and id(value.__self__) in _hidden
+    is_hiding = is_method_of_collection(value) and is_hidden(value.__self__)
     return value.__self__ if is_hiding else value
 
 
@@ -38,7 +43,7 @@ def hidden_collections(methods: dict[Any, str], exempt: Collection[object]) -> l
     """Return the collections that some methods hide, with their paths, except the parts of exempt objects."""
     if new := [method for method in methods if id(method.__self__) not in _examined]:
         _examine(new)
-    hiding = [method for method in methods if id(method.__self__) in _hidden]
+    hiding = [method for method in methods if is_hidden(method.__self__)]
     excluded = _part_ids(exempt) if hiding else set()
     return [(methods[method], method.__self__) for method in hiding if id(method.__self__) not in excluded]
 

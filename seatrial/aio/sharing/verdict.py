@@ -22,6 +22,7 @@ from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.liveness.watchdog import STALLED
 from seatrial.aio.plan import Plan
+from seatrial.aio.restoring.bound_methods import is_hidden
 from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
@@ -205,8 +206,14 @@ class SharedGlobals:
                 cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
             }
             fakes.update(filter(self._records.is_fake, changed))
+            # The items of a collection have its path, so only the first cell of a path is the variable.
+            owners = {cell.path: cell.owner for cell in reversed(self._first_cells or [])}
+            hidden = {path for path, owner in owners.items() if is_hidden(owner)}
+            fakes |= hidden
             self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
             origin = "the test resets" if self._excused else "an installed package holds"
+            if self._excused & hidden:
+                origin = "may be a fake"
             internals = set(filter(self._is_internal, changed))
             named = sorted(self._excused or internals)
             if not named:
