@@ -948,6 +948,14 @@ def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
 
 
 @pytest.mark.slow
+def test_a_bound_method_that_hosts_assign_is_no_fake(load):
+    program = BINDING.format("dict", "lambda key, value: globals().update(get={key: value}.get)")
+    module = load(program + "del store", using_two_apps("first.put(); assert second.has()"), "data")
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.get"):
+        fuzzed(module.Test)
+
+
+@pytest.mark.slow
 def test_a_check_may_read_its_record_through_a_bound_method(load):
     test = """
     async def boot(self, host): program.record(host.name)

@@ -206,9 +206,7 @@ class SharedGlobals:
                 cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
             }
             fakes.update(filter(self._records.is_fake, changed))
-            # The items of a collection have its path, so only the first cell of a path is the variable.
-            owners = {cell.path: cell.owner for cell in reversed(self._first_cells or [])}
-            hidden = {path for path, owner in owners.items() if is_hidden(owner)}
+            hidden = self._hidden_paths()
             fakes |= hidden
             self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
             origin = "the test resets" if self._excused else "an installed package holds"
@@ -227,6 +225,13 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
+
+    def _hidden_paths(self) -> set[str]:
+        """Return the variables that lead to a collection without a holder, unless a run has assigned them."""
+        # The items of a collection have its path, so only the first cell of a path is the variable.
+        owners = {cell.path: cell.owner for cell in reversed(self._first_cells or [])}
+        assigned = {name for path, names in self._all_changes().items() for name in names if name != path}
+        return {path for path, owner in owners.items() if is_hidden(owner)} - assigned
 
     def _find_causes(self, plan: Plan, failure: Failure) -> None:
         """Find the shared variables that a failure needs. Raise WrongUsage for a lock or the like."""
