@@ -43,6 +43,8 @@ def plans(tmp_path, monkeypatch):
 
 def variant(*, is_broken=False, **options):
     members = {"settings": settings(derandomize=False, **options), "is_broken": is_broken}
+    if is_broken:  # the first run must fail with any seed, but a few calls may all come before the host is up
+        members["operations_per_second"] = 200
     return type("Test", (Idle,), {"__qualname__": "<locals>.Test", "__module__": __name__, **members})
 
 
