@@ -162,7 +162,15 @@ class Survival:
     def _interruption_sentences(self) -> Iterator[str]:
         if (found := self._notable_interruption()) is not None:
             events = found.events or say("no event")
-            yield say("The application can still go down for a while: {} ({}).", events, found.cause)
+            if self._recovers_from(found):
+                yield say("The application can still go down for a while: {} ({}).", events, found.cause)
+            else:
+                yield say("The application can go down: {} ({}).", events, found.cause)
+
+    def _recovers_from(self, found: Finding) -> bool:
+        """Return whether the search has shown that so few events cause no lasting outage."""
+        is_judged = bool(self.tolerated) and not self.left_out and len(found.events) <= self.events
+        return is_judged and (self.outage is None or len(found.events) < len(self.outage))
 
     def _notable_interruption(self) -> Finding | None:
         """Return the interruption, unless the outage needs the same events or fewer."""

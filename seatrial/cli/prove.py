@@ -45,6 +45,7 @@ from seatrial.render.text.induction import (
     induction_json,
     render_analysis,
     render_induction,
+    step_after_proof,
 )
 from seatrial.render.text.tables import (
     lemma_caveats,
@@ -143,6 +144,7 @@ def prove(
     else:
         lines: list[tuple[str, str | None]] = [(text, None)]
         lines += lemma_caveats(language) if name and proofs else []
+        lines += step_after_proof(results[0]) if name and results else []
         publish(report, lambda _: text, form, output, language=language, summary=lambda _: lines)
     return exit_code(
         has_violation=any(

@@ -46,7 +46,8 @@ _GAPS = frozenset(
 """The labels of the names that a short line lists as not covered."""
 
 _ALWAYS_SHOWN = re.compile(
-    r"  (the mutated rule|violated only in|NOT |still waiting|"
+    r"  (the mutated rule|violated only in|NOT |still waiting|0 faults|uncaught but tolerated|"
+    r"succeeded: .* 0 of |"
     r".*\([1-9][\d,]* (inconclusive|more undecided)\))"
 )
 """The facts that qualify a pass, and so keep their own lines."""

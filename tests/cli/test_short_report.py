@@ -123,6 +123,36 @@ def test_an_answer_for_some_goals_claims_nothing_about_the_others(run):
     assert "The cluster survives" not in text
 
 
+@pytest.mark.parametrize("options", ["--zones 2 --events 1 --property at-most-one", "--zones 3 --events 2"])
+def test_an_outage_that_may_last_is_not_called_brief(run, options):
+    text = run(f"kubernetes-stacked --cuts 0 {options}")
+    assert "The application can go down: the zone a is lost" in " ".join(text.split())
+
+
+def test_a_pass_names_the_actions_that_never_occurred(run):
+    text = " ".join(click.unstyle(run("kubernetes-writes")).split())
+    assert "these actions, which never occurred: turn-away" in text
+
+
+def test_a_pass_names_the_situations_that_no_run_reached(run):
+    text = " ".join(click.unstyle(run("kubernetes-stacked --zones 3 --events 1")).split())
+    assert "these situations, which no run reached: pod-evicted-after-failover" in text
+
+
+def test_a_simulation_names_the_limit_that_stopped_its_search(monkeypatch, capsys):
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    command = "simulate raft --strategy macro-steps --max-memory 1"
+    text = " ".join(click.unstyle(run_in_process(capsys, *command.split()).out).split())
+    assert "arrive at once (stopped at the limit of 1 MiB of memory)" in text
+    assert "chance" not in text
+
+
+def test_a_proof_of_a_protocol_ends_with_the_next_step(monkeypatch, capsys):
+    monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
+    text = " ".join(click.unstyle(run_in_process(capsys, "prove", "raft").out).split())
+    assert text.endswith("within bounds: seatrial check raft")
+
+
 def test_vacuous_summary_names_the_option_that_helps(run):
     assert "with --servers 3" in run("raft --servers 2 --no-deepen")
     assert "HOLDS" in run("raft --servers 3 --no-deepen")

@@ -17,6 +17,7 @@ def test_a_line_names_the_test_and_its_gaps():
 
 def test_many_gaps_are_counted():
     lines = ["TestRaft: 2 runs", "  never injected: a, b, c, d, e", "  recovery checks: 5 (0 inconclusive)"]
+    lines += ["  10 faults, 0 messages", "  succeeded: write 10 of 20, read 1,000 of 1,000"]
     assert ["TestRaft: 2 runs. Not covered: a, b, c and 2 more."] == [*short_lines(TEST, lines)]
 
 
@@ -26,6 +27,9 @@ def test_many_gaps_are_counted():
         "NOT checked: one-vote-per-term",
         "NOT tested under power: files that C code such as sqlite3 writes",
         "still waiting after recovery: 19 operations",
+        "0 faults, 12 messages",
+        "succeeded: write 1,200 of 1,310, read 0 of 211",
+        "uncaught but tolerated: 15, such as KeyError: 'x'",
         "recovery checks: 50 (49 inconclusive)",
         "linearizable histories: 91 (9 more undecided)",
         "the mutated rule vote_is_free was never called, so the runs did not test it",

@@ -28,6 +28,13 @@ def render_induction(result: InductionResult) -> str:
     return "\n".join(_lines(result))
 
 
+def step_after_proof(result: InductionResult) -> list[tuple[str, str | None]]:
+    """Return the coloured lines that end the report of a proof on a terminal."""
+    step = "next: the proof is about the steps above. This checks the Python model, within bounds:"
+    command = f"    seatrial check {result.induction.scenario}"
+    return [(line, "cyan") for line in (*paragraph(step, "  "), command)]
+
+
 def _lines(result: InductionResult) -> Iterator[str]:
     induction = result.induction
     yield f"{induction.name}: {'NOT PROVED' if result.unproved else 'PROVED'}"

@@ -195,9 +195,7 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
         yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
     if result.taken and verbose and not result.method:
         yield say("actions taken: {}", names_of(f"{kind} {count:,}" for kind, count in result.taken.items()))
-    taken = _occurred(report)
-    exempt = [kind for kind in result.taken if kind not in taken and kind not in report.unexercised]
-    if exempt and result.verdict is Verdict.HOLDS and not result.method:  # a reduction only samples actions
+    if exempt := untaken_actions(report):
         yield say("actions never taken, and not required here: {}", names_of(exempt))
     yield from _rule_coverage(report)
 
@@ -216,6 +214,15 @@ def _occurred(report: Report) -> set[str]:
     """Return the witnesses and kinds of action that occurred in any search."""
     counts = (item for search in _counted_searches(report) for item in search.result.taken.items())
     return {*_witnesses(report), *(kind for kind, count in counts if count)}
+
+
+def untaken_actions(report: Report) -> list[str]:
+    """Return the kinds of action that a check which holds has never taken."""
+    result = report.result
+    if result.verdict is not Verdict.HOLDS or result.method:  # a reduction only samples actions
+        return []
+    taken = _occurred(report)
+    return [kind for kind in result.taken if kind not in taken and kind not in report.unexercised]
 
 
 def unreached_witnesses(report: Report) -> tuple[str, ...]:

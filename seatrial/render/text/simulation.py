@@ -103,9 +103,15 @@ def _tried(report: SimulationReport) -> Iterator[str]:
         runs = say("{} random run" if count == 1 else "{} random runs", f"{count:,}")
         yield say("{} of up to {} (seed {})", runs, describe_length(report.plan.steps), report.plan.seed)
     if report.wide is not None:
-        yield say("{} with the larger bounds", _more_runs(report.wide.simulation.runs))
+        wide = report.wide.simulation
+        yield _until_limit(say("{} with the larger bounds", _more_runs(wide.runs)), wide.stopped_by)
     if report.macro_searches:
-        yield say("a search in which most messages arrive at once")
+        limits = (search.stopped_by for search in report.macro_searches if search.stopped_by)
+        yield _until_limit(say("a search in which most messages arrive at once"), next(limits, None))
+
+
+def _until_limit(attempt: str, limit: str | None) -> str:
+    return say("{}{}", attempt, say(" (stopped at {})", describe_limit(limit))) if limit else attempt
 
 
 def _bounds_table(report: SimulationReport, language: str) -> list[str]:
@@ -129,7 +135,10 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
 
 
 def _gaps(report: SimulationReport) -> Iterator[str]:
-    yield say("the runs that chance did not choose, so a bug may remain")
+    if report.simulation.runs:
+        yield say("the runs that chance did not choose, so a bug may remain")
+    else:
+        yield say("the runs that this search leaves out, so a bug may remain")
     if off := faults_never_taken(report.case, report.plan.weights):
         yield say("these faults, which were off: {}", names_of(off))
     if missed := _missed_witnesses(report):
@@ -165,9 +174,9 @@ def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
         yield from _runs(report, verbose=verbose)
     for search in report.macro_searches:
         yield say(
-            "macro-step search, delayed messages: {}; {} states, depth {}, {}{}",
+            "macro-step search, delayed messages: {}; {}, depth {}, {}{}",
             search.late,
-            f"{search.states:,}",
+            say("{} state" if search.states == 1 else "{} states", f"{search.states:,}"),
             search.depth,
             _seconds(search.seconds),
             say(" (stopped at {})", describe_limit(search.stopped_by)) if search.stopped_by else "",

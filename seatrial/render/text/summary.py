@@ -186,8 +186,6 @@ def _body(report: Report) -> Iterator[_Paragraph]:
         caveats += _caveats(report)
     yield from (_Paragraph(text, "yellow") for text in (*diagnosis[:1], *caveats))
     yield from _details([*full.deepening_lines(report), *diagnosis[1:], *full.growth_lines(report)])
-    if report.result.verdict is Verdict.HOLDS and not scope and (missed := full.unreached_witnesses(report)):
-        yield from _details([say("witnesses not reached: {}", full.names_of(missed))])
 
 
 def _covered(report: Report) -> Iterator[str]:
@@ -220,7 +218,8 @@ def _caveats(report: Report) -> Iterator[str]:
 def _gaps(report: Report) -> Iterator[str]:
     """Yield what this check has left out, besides everything beyond its bounds."""
     if count_unfinished(report):
-        yield say("the rest of each UNFINISHED search")
+        is_listed = _has_search_table(report)
+        yield say("the rest of each UNFINISHED search") if is_listed else say("the rest of the search")
     if any(search.omits_added and not search.result.stopped_by for search in report.other_searches):
         yield say("your properties in the rows with a star (*)")
     if report.skipped_searches:
@@ -232,6 +231,10 @@ def _gaps(report: Report) -> Iterator[str]:
     unchecked = [name for name, status in report.property_statuses().items() if status == "unchecked"]
     if unchecked:
         yield full.names_of(unchecked) if len(unchecked) <= 2 else say("{} properties", len(unchecked))
+    if untaken := full.untaken_actions(report):
+        yield say("these actions, which never occurred: {}", full.names_of(untaken))
+    if report.result.verdict is Verdict.HOLDS and (unreached := full.unreached_witnesses(report)):
+        yield say("these situations, which no run reached: {}", full.names_of(unreached))
     if missed := report.case.scenario.never_received(report.case.system):
         yield say("the handling of {} (never received)", full.names_of(missed))
 

@@ -76,7 +76,7 @@ def render_summary(proofs: Sequence[Proof], language: str = ENGLISH) -> str:
 def lemma_caveats(language: str) -> list[tuple[str, str | None]]:
     """Return the coloured lines that end the report of a lemma on a terminal."""
     gap = say("not checked: whether a program or a real cluster behaves as the statement assumes")
-    step = say("next: add --format smt2 to give the statement to another solver, or run seatrial prove")
+    step = say("next: add --format smt2 for another solver, or omit the name to prove all lemmas")
     lines: list[tuple[str, str | None]] = [
         (line, "yellow") for line in paragraph(gap, "  ", language=language)
     ]
