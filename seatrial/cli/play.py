@@ -19,6 +19,7 @@ from seatrial.checker.start import recorded_run
 from seatrial.checker.trace.file import Trace, make_trace, serialize
 from seatrial.checker.trace.link import encode_link, is_link
 from seatrial.checker.trace.replay import Replay, replay
+from seatrial.checker.trace.trust import trust_options
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.options import COUNT, Output, language_option, mutant_option
 from seatrial.cli.output import format_for, write_text
@@ -139,7 +140,11 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
     is_raft = is_playable(replayed)
     if output is not None:
         if not is_raft:
-            raise WrongUsage("--play -o records only traces of Raft; use seatrial show TRACE -o page.html")
+            trace = replayed.trace
+            options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+            raise WrongUsage(
+                "--play -o records only traces of Raft; use seatrial show TRACE -o page.html" + options
+            )
         format_for(output, {".html": "html", ".htm": "html"})  # refuses the suffix of another format
         write_text(output, recording_from(Setup.playing(replayed)))
         print_result(f"Wrote the page to {output}")

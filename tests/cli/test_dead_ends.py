@@ -237,3 +237,13 @@ def test_nodes_that_are_separated_by_a_space_get_a_hint(run, option):
 def test_python_suggests_servers_for_nodes():
     with pytest.raises(WrongUsage, match=r"no parameter 'nodes'; did you mean servers\?"):
         check("raft", nodes=3)
+
+
+@pytest.mark.slow
+def test_a_suggestion_for_the_trace_of_a_model_imports_that_model(run):
+    run("new my_model")
+    assert 12 == run("check my_model.py --mutant trusting -o trace.json").code
+    suggested = run("replay trace.json --import my_model.py --play -o page.html").err.rpartition("seatrial ")[
+        2
+    ]
+    assert 0 == run(suggested.replace("TRACE", "trace.json")).code

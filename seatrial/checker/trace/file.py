@@ -126,7 +126,11 @@ class Trace:
             raise WrongUsage(f"{file} cannot be written: {error.strerror}; choose another path") from None
 
     def cite(self, path: str | PathLike[str] | None = None, *, url: str | None = None) -> str:
-        """Return the text of ``seatrial cite`` for this trace, saved as `path` (default: ``ID.json``)."""
+        """Return the text of ``seatrial cite`` for this trace.
+
+        If only a file can reproduce the trace, the text names `path`, which defaults to ``ID.json``.
+        Write that file with `save`.
+        """
         return str(resolve_name(COMPONENTS["citation"])(self, Path(path or f"{self.id}.json"), url))
 
     def as_json(self) -> Json:
