@@ -518,6 +518,17 @@ def test_a_store_deep_inside_an_installed_client_may_be_a_fake(load_installed, c
 
 
 @pytest.mark.slow
+def test_a_store_behind_a_bound_method_keeps_its_depth_in_an_installed_client(load_installed):
+    hiding = "def hide(): return Client([[[Client([{0: Client({})}.get])]]])"
+    store = "program.OWN._data[0][0][0]._data[0](0)._data"
+    test = STORING.format(reset=f"{store}.clear()", store=store)
+    module = load_installed(CLIENTS + hiding, test, has_adapter=True)
+    module.program.OWN = module.program.hide()
+    with pytest.warns(ModelWarning, match="which an installed package holds"):
+        fuzzed(module.Test)
+
+
+@pytest.mark.slow
 def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
     test = "    @after_recovery\n    def calls(self): SEEN.append(program.call())\nSEEN = []\n"
     module = load_installed("_MEMO = {}\ndef call(): return _MEMO.setdefault(0, object())", test)

@@ -10,8 +10,8 @@ from types import BuiltinMethodType, FunctionType, MappingProxyType, MethodWrapp
 from typing import Any
 
 COLLECTIONS = (OrderedDict, dict, list, set, deque, bytearray)
-_METHODS = (BuiltinMethodType, MethodWrapperType)
-_ACCESSORS = (*_METHODS, MappingView, MappingProxyType)
+METHODS = (BuiltinMethodType, MethodWrapperType)
+_ACCESSORS = (*METHODS, MappingView, MappingProxyType)
 
 _PART_DEPTH = 4
 """The number of references within which one object counts as a part of another."""
@@ -25,7 +25,7 @@ _hidden: set[int] = set()
 
 def is_method_of_collection(value: Any) -> bool:
     """Return whether a value is a built-in method that is bound to a mutable collection."""
-    return type(value) in _METHODS and issubclass(type(value.__self__), COLLECTIONS)
+    return type(value) in METHODS and issubclass(type(value.__self__), COLLECTIONS)
 
 
 def is_hidden(collection: object) -> bool:
@@ -39,13 +39,12 @@ def unwrapped(value: Any) -> object:
     return value.__self__ if is_hiding else value
 
 
-def hidden_collections(methods: dict[Any, str], exempt: Collection[object]) -> list[tuple[str, object]]:
-    """Return the collections that some methods hide, with their paths, except the parts of exempt objects."""
+def hidden_collections(methods: list[Any], exempt: Collection[object]) -> set[int]:
+    """Return the ids of the collections that some methods hide, except the parts of exempt objects."""
     if new := [method for method in methods if id(method.__self__) not in _examined]:
         _examine(new)
-    hiding = [method for method in methods if is_hidden(method.__self__)]
-    excluded = _part_ids(exempt) if hiding else set()
-    return [(methods[method], method.__self__) for method in hiding if id(method.__self__) not in excluded]
+    hidden = {id(method.__self__) for method in methods} & _hidden
+    return hidden - _part_ids(exempt) if hidden else hidden
 
 
 def _examine(methods: list[Any]) -> None:

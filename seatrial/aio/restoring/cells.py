@@ -51,6 +51,9 @@ _CACHED_FUNCTION = type(cache(len))
 
 Content = list[Any]
 
+_Step = tuple[str, Any, int]
+"""An object that a search has reached, between its path and its depth."""
+
 
 class Cell:
     """A mutable collection, with a path that leads to it, such as ``store.Node.peers``."""
@@ -480,32 +483,37 @@ class CellFinder:
         """Return the cells as they are now. The search also starts at `roots`, and skips the `known` ids."""
         modules = [module for module in self._modules if id(module) not in known]
         seen = {id(sys.modules), *self.exempt_objects(modules)}
-        starts: list[tuple[str, object]] = [(module.__name__, module) for module in modules]
-        starts += [(cell.variable, cell.owner) for cell in roots]
+        starts: list[_Step] = [(module.__name__, module, 0) for module in modules]
+        starts += [(cell.variable, cell.owner, 0) for cell in roots]
         cells: list[Cell] = []
         while starts:
             found, methods = self._search(starts, seen, known)
             cells += found
-            unseen = {method: path for method, path in methods.items() if id(method.__self__) not in seen}
-            starts = hidden_collections(unseen, self._exempt_values)
+            unseen = [method for _, method, _ in methods if id(method.__self__) not in seen]
+            hidden = hidden_collections(unseen, self._exempt_values)
+            starts = [
+                (path, method.__self__, depth)
+                for path, method, depth in methods
+                if id(method.__self__) in hidden
+            ]
         return cells
 
     def _search(
-        self, starts: list[tuple[str, object]], seen: set[int], known: Collection[int]
-    ) -> tuple[list[Cell], dict[Any, str]]:
-        """Return the cells that some objects lead to, and the paths of the bound methods of collections."""
-        queue = deque[tuple[str, Any, int]]()
+        self, starts: list[_Step], seen: set[int], known: Collection[int]
+    ) -> tuple[list[Cell], list[_Step]]:
+        """Return the cells and the bound methods of collections that some objects lead to."""
+        queue = deque[_Step]()
 
-        def add(path: str, values: Iterable[object], depth: int = 0) -> None:
+        def add(path: str, values: Iterable[object], depth: int) -> None:
             for value in values:
                 if type(value) not in _ATOMS and id(value) not in seen and id(value) not in known:
                     seen.add(id(value))
                     queue.append((path, value, depth))
 
-        for path, start in starts:
-            add(path, [start])
+        for path, start, depth in starts:
+            add(path, [start], depth)
         cells = []
-        methods: dict[Any, str] = {}
+        methods = []
         while queue:
             path, value, depth = queue.popleft()
             for cell in () if type(value) in {FunctionType, tuple} else self._cells_of(path, value):
@@ -518,7 +526,7 @@ class CellFinder:
                     add(path, cell.initial, depth + 1)
             add(path, self._parts(value), depth + 1)
             if is_method_of_collection(value):
-                methods.setdefault(value, path)
+                methods.append((path, value, depth))
         return cells, methods
 
     def _cells_of(self, path: str, value: Any) -> Iterator[Cell]:
