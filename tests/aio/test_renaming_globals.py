@@ -666,6 +666,14 @@ def test_hosts_must_not_share_a_variable_for_a_moment(load, use):
 
 
 @pytest.mark.slow
+def test_a_large_table_does_not_hide_a_brief_variable(load, monkeypatch):
+    monkeypatch.setattr("seatrial.aio.sharing.transients.COMPARISONS", 500)
+    program = HANDING_OVER + "TABLE = [[number] for number in range(500)]"
+    with pytest.raises(WrongUsage, match="opens fails"):
+        fuzzed(load(program, using_two_apps("first.swap(1); assert second.swap(None)"), "data").Test)
+
+
+@pytest.mark.slow
 def test_no_run_is_repeated_if_no_global_changes(load):
     module = load(HANDING_OVER, using_two_apps("Test.checked += 1") + "Test.checked = 0", "data")
     fuzzed(module.Test)

@@ -1,6 +1,7 @@
 """Notice the globals that change only for a moment, such as a mailbox or a table of waiters."""
 
 from asyncio import Handle
+from collections import Counter, defaultdict
 from collections.abc import Iterator
 from contextlib import contextmanager
 from contextvars import Context
@@ -21,6 +22,9 @@ COMPARISONS = 100_000
 COMPARISONS_OF_EMPTY = 1_000_000
 """The limit for empty collections, which are cheap to compare."""
 
+LARGE_TABLE = 10
+"""A variable with more cells than this is a table."""
+
 
 class Transients:
     """Compares the user's cells at each step of a check, and when code turns to the app of another host.
@@ -32,8 +36,12 @@ class Transients:
     def __init__(self, world: World[HostLoop], cells: list[Cell]) -> None:
         self.changed: dict[str, set[str]] = {}
         own = [cell for cell in cells if not is_in_library(cell.path)]
-        self._empty = [cell for cell in own if type(cell) is Cell and not cell.initial]
-        self._others = [cell for cell in own if type(cell) is not Cell or cell.initial]
+        # The items of a table have one path. They get limits of their own, so that they use up no others.
+        sizes = Counter(cell.path for cell in own)
+        self._groups = defaultdict[tuple[int, bool], list[Cell]](list)
+        for cell in own:
+            limit = COMPARISONS_OF_EMPTY if type(cell) is Cell and not cell.initial else COMPARISONS
+            self._groups[limit, sizes[cell.path] > LARGE_TABLE].append(cell)
         self._interceptable = {id(cell.owner) for cell in own}
         self._world = world
         self._scans = 0
@@ -50,7 +58,7 @@ class Transients:
     def scan(self) -> None:
         """Note the cells that differ from their state before the run."""
         self._scans += 1
-        for cells, limit in ((self._empty, COMPARISONS_OF_EMPTY), (self._others, COMPARISONS)):
+        for (limit, _), cells in self._groups.items():
             if self._scans * len(cells) > limit:
                 continue
             for cell in cells:
