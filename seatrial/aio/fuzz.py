@@ -269,7 +269,7 @@ def search(
     if endings and isinstance(endings[0], WrongUsage):
         raise endings[0]
     if sharing.failed is None:
-        sharing.require_independence()
+        coverage.unchecked = sharing.require_independence()
         stale.finish()
     return sharing.failed
 

@@ -27,6 +27,7 @@ class Coverage:
 
     Attributes:
         shared: The part of the summary that is about shared global variables.
+        unchecked: The part that names those whose sharing could not be judged.
         advice: The sentences to add to the message of a failure.
     """
 
@@ -38,6 +39,7 @@ class Coverage:
         self._warnings: dict[str, str] = {}
         self._first_counts = Counter[tuple[str, str]]()
         self.shared = ""
+        self.unchecked = ""
         self.advice: list[str] = []
 
     def add(self, plan: Plan, result: Result) -> None:
@@ -183,6 +185,7 @@ class Coverage:
             if counts["", "native files"]
             else "",
             self.shared,
+            self.unchecked,
         ]
         if definition.has_raft_view:
             parts += self._raft_summary()

@@ -38,6 +38,9 @@ _OPERATORS = (
 
 CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
+Copier = Callable[[], dict[int, Any]]
+"""Returns new copies of some objects, by the ids of the originals."""
+
 
 class _Defaults(Cell):
     """The default arguments of a function."""
@@ -66,7 +69,8 @@ class Duplicator(Separator):
     """Gives each program its own objects, and shows a check the variables of the app that it reads.
 
     A check may take the apps of all hosts first, or parts of them, and read their attributes later.
-    If `readings` is given, it collects what checks get from the apps.
+    If `readings` is given, it collects what checks get from the apps. `start_copying` is called at the
+    start of the run, and returns a `Copier` for objects that have no cells.
     """
 
     def __init__(
@@ -75,9 +79,11 @@ class Duplicator(Separator):
         paths: Collection[str],
         first_cells: list[Cell],
         readings: Readings | None = None,
+        start_copying: Callable[[], Copier] = lambda: dict,
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
         self._readings = readings
+        self._start_copying = start_copying
         self._duplicates: dict[int, object] = {}
 
     def start(self, world: World[HostLoop]) -> None:
@@ -86,6 +92,7 @@ class Duplicator(Separator):
         self._is_active = True
         self._callers: set[object] = set()
         self._cleanup = Patches()
+        self._copy_opaque = self._start_copying()
         super().start(world)
         self._follow_subtasks()
 
@@ -130,6 +137,7 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
+        copies |= self._copy_opaque()
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)

@@ -38,9 +38,10 @@ from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
-from seatrial.aio.sharing.duplicator import Duplicator
+from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
+from seatrial.aio.sharing.opaque_verdict import OpaqueStores
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 from seatrial.core.errors import ModelWarning, WrongUsage
@@ -83,6 +84,7 @@ class SharedGlobals:
         self._aliases: set[tuple[str, str]] = set()
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
+        self._opaque = OpaqueStores(definition, self._records)
         self._installed = module_state(definition).installed
         self._carryover = Carryover(directory, definition)
         self._setup = OneTimeSetup(directory, definition)
@@ -94,7 +96,8 @@ class SharedGlobals:
         self._runs += 1
         module_state(self._definition).count_next_run()
         observer = Observer(self._find_cells, self._changed) if self._runs.bit_count() == 1 else None
-        result = self._setup.run(plan, observer)
+        with self._opaque.watching_imports():
+            result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
         failure = result.failure if result.failure and result.failure.title != STALLED else None
         if failure and (self._setup.explains(plan, failure) or self._shares_environment(plan, failure)):
@@ -167,8 +170,11 @@ class SharedGlobals:
             notes.append(f"registries of which each host has a copy: {_listed(copied)}")
         return "; ".join(notes)
 
-    def require_independence(self) -> None:
-        """Raise WrongUsage if the runs have passed only because of shared variables. Warn of fakes."""
+    def require_independence(self) -> str:
+        """Raise WrongUsage if the runs have passed only because of shared variables. Warn of fakes.
+
+        Returns the part of the summary that names the variables that could not be judged.
+        """
         for path in self._definition.shared_globals:
             _require_variable(self._definition.name, path)
         self._setup.repair()
@@ -225,6 +231,25 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
+        return self._judge_opaque_stores()
+
+    def _judge_opaque_stores(self) -> str:
+        """The other variables are separate too, since a cache can stand in for its store."""
+        if self._opaque.paths:
+            state = module_state(self._definition)
+
+            def run(plan: Plan, kind: type[Duplicator], start_copying: Callable[[], Copier]) -> Result:
+                separator = partial(kind, start_copying=start_copying)
+                with state.keeping_results(are_hidden=False):
+                    return self._run_separately(plan, self._all_changes(), with_records=False, kind=separator)
+
+            with self._installed.experiment():
+                paths, reason = self._opaque.find_dependence(self._plans[:REPEATED_RUNS], run)
+            if paths:
+                warn(self._dependence(paths, reason, "passes"), ModelWarning, stacklevel=1)
+        if not self._opaque.unchecked:
+            return ""
+        return f"NOT checked: whether the hosts must share {_listed(self._opaque.unchecked)}"
 
     def _hidden_paths(self) -> set[str]:
         """Return the variables that lead to a collection without a holder, unless a run has assigned them."""
@@ -424,14 +449,18 @@ class SharedGlobals:
         return [*chain(*first, *others)]
 
     def _refusal(self, paths: Collection[str], reason: str, verdict: str = "passes") -> WrongUsage:
-        variables = sorted(set[str]().union(*(self._all_changes()[path] for path in paths)))
+        changes = self._all_changes()
+        variables = sorted(set[str]().union(*(changes[path] for path in paths)))
+        return WrongUsage(self._dependence(variables, reason, verdict))
+
+    def _dependence(self, variables: list[str], reason: str, verdict: str) -> str:
         if any(variables[0].startswith(f"{module}.") for module in self._records.modules):
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:
             remedy = f"Load the program in boot with host.import_private({variables[0].partition('.')[0]!r})"
         if verdict != "fails":
             remedy += f". If it stands for an external service, set shared_globals = {variables!r}"
-        return WrongUsage(
+        return (
             f"{self._definition.name} {verdict} only because its hosts share {_listed(variables)}, which "
             f"also survives their crashes. {reason}. {remedy}"
         )
@@ -445,6 +474,7 @@ class SharedGlobals:
         cells = self._installed.all_cells(is_exempt, self._changed)
         if self._first_cells is None:
             self._first_cells = cells
+            self._opaque.take_snapshots()
         return cells
 
 

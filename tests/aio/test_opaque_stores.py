@@ -1,0 +1,179 @@
+"""Hosts must not pass by sharing a store whose content is not in Python's variables and collections.
+
+The oracle is ``host.import_private``, which gives each host a real copy of the program.
+"""
+
+import sys
+from importlib import import_module
+
+import pytest
+from simulated import fuzzed
+
+from seatrial import CheckFailed, ModelWarning
+
+pytestmark = pytest.mark.slow
+
+PROGRAM = """
+import array, collections, configparser, functools, io, queue, sqlite3, weakref
+class Box:
+    def __init__(self, value): self.value = value
+def connect(**options):
+    database = sqlite3.connect(":memory:", **options)
+    database.execute("create table t(v)")
+    return database
+{}
+class Node:
+    def __init__(self): self.kept = []
+    def box(self, value):
+        self.kept.append(Box(value))
+        return self.kept[-1]
+    def put(self, value): {}
+    def has(self, value): return {}
+"""
+
+INSERT = "execute('insert into t values (?)', [value])"
+SELECT = "execute('select v from t where v = ?', [value]).fetchone()"
+
+STORES = {
+    "sqlite": ("S = connect()", f"S.{INSERT}", f"S.{SELECT}"),
+    "row factory": (
+        "S = connect(); S.row_factory = sqlite3.Row",
+        f"S.{INSERT}",
+        "any(row['v'] == value for row in S.execute('select v from t'))",
+    ),
+    "empty database": (
+        "S = sqlite3.connect(':memory:')",
+        "S.execute(f'pragma user_version = {value}')",
+        "S.execute('pragma user_version').fetchone() == (value,)",
+    ),
+    "cursor": ("S = connect(); C = S.cursor()", f"C.{INSERT}; S.commit()", f"C.{SELECT}"),
+    "method": ("S = connect().execute; execute = S", INSERT, SELECT),
+    "item": ("S = {'main': connect()}", f"S['main'].{INSERT}", f"S['main'].{SELECT}"),
+    "cache": (
+        "S = connect(); CACHE = set()",
+        f"CACHE.add(value); S.{INSERT}",
+        f"value in CACHE or S.{SELECT}",
+    ),
+    "array": ("S = array.array('q')", "S.append(value)", "value in S"),
+    "numpy": ("import numpy; S = numpy.zeros(1)", "S[0] = value", "S[0] == value"),
+    "stream": ("S = io.StringIO()", "S.write(f'<{value}>')", "f'<{value}>' in S.getvalue()"),
+    "settings": ("S = configparser.ConfigParser()", "S[str(value)] = {}", "str(value) in S"),
+    "weak values": ("S = weakref.WeakValueDictionary()", "S[value] = self.box(value)", "value in S"),
+    "weak set": ("S = weakref.WeakSet()", "S.add(self.box(value))", "any(box.value == value for box in S)"),
+}
+"""Programs that replicate nothing: the variables, and the code to put a value and to look for it."""
+
+UNCHECKED = {
+    "no copy": ("S = queue.SimpleQueue()", "S.put(value)", "S.qsize()"),
+    "unfaithful copy": (
+        "S = connect(); S.create_function('same', 1, lambda value: value)",
+        "S.execute('insert into t values (same(?))', [value])",
+        f"S.{SELECT}",
+    ),
+    "tuple": ("S = connect(); ALL = (S,)", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}"),
+    "large": ("S = array.array('b', bytes(11_000_000))", "S[0] = value", "S[0] == value"),
+}
+
+TEST = """
+import asyncio
+from seatrial import *
+{imports}
+
+class Test(FuzzAsyncio):
+    hosts = 2
+    faults = []
+    seconds = 2
+    never = ["message"]
+    async def boot(self, host):
+        {boot}
+        host.app = program.Node()
+"""
+
+WAYS_TO_IMPORT = {
+    "module": ("import opaque_program as program", ""),
+    "boot": ("", "import opaque_program as program"),
+    "private": ("", "program = host.import_private('opaque_program')"),
+}
+
+REPLICATES = """
+    @after_recovery
+    def replicates(self):
+        first, second = [host.app for host in self.cluster]
+        first.put(7)
+        assert second.has(7)
+"""
+
+REMEMBERS = """
+    @operation
+    async def remember(self, host):
+        host.app.put(7)
+        assert host.app.has(7)
+"""
+
+
+@pytest.fixture
+def load(tmp_path, monkeypatch):
+    def load(store, methods, way="module"):
+        imports, boot = WAYS_TO_IMPORT[way]
+        (tmp_path / "opaque_program.py").write_text(PROGRAM.format(*store))
+        (tmp_path / "opaque_test.py").write_text(TEST.format(imports=imports, boot=boot) + methods)
+        monkeypatch.syspath_prepend(tmp_path)
+        monkeypatch.chdir(tmp_path)
+        return import_module("opaque_test").Test
+
+    yield load
+    for name in ("opaque_program", "opaque_test"):
+        sys.modules.pop(name, None)
+
+
+@pytest.mark.parametrize("store", STORES)
+def test_a_pass_that_needs_a_shared_store_warns(load, store):
+    with pytest.warns(ModelWarning, match=r"share opaque_program\.S, .* replicates fails"):
+        assert "NOT checked" not in fuzzed(load(STORES[store], REPLICATES))
+
+
+@pytest.mark.parametrize("store", ["sqlite", "array", "settings", "weak set"])
+def test_the_same_test_fails_with_private_imports(load, store):
+    with pytest.raises(CheckFailed, match="replicates fails"):
+        fuzzed(load(STORES[store], REPLICATES, "private"))
+
+
+@pytest.mark.parametrize("store", STORES)
+def test_a_store_that_need_not_be_shared_passes_silently(load, store):
+    assert "NOT checked" not in fuzzed(load(STORES[store], REMEMBERS))
+
+
+def test_a_store_is_found_if_boot_imports_it(load):
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(load(STORES["sqlite"], REPLICATES, "boot"))
+
+
+def test_a_store_is_found_if_before_run_creates_it(load):
+    methods = REPLICATES + "    def before_run(self): program.S = program.connect()"
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(load(("S = None", *STORES["sqlite"][1:]), methods))
+
+
+def test_an_operation_must_not_wait_for_a_shared_store(load):
+    methods = """
+    may_hang = ["replicate"]
+    @operation
+    async def replicate(self, host, value):
+        host.app.put(value)
+        async with asyncio.timeout(1):
+            while not host.peers[0].app.has(value):
+                await asyncio.sleep(0.1)
+"""
+    with pytest.warns(ModelWarning, match="replicate succeeds less often"):
+        fuzzed(load(STORES["array"], methods))
+
+
+@pytest.mark.parametrize("store", UNCHECKED)
+def test_the_summary_names_a_store_that_cannot_be_separated(load, store):
+    summary = fuzzed(load(UNCHECKED[store], REPLICATES))
+    assert "NOT checked: whether the hosts must share opaque_program.S" in summary
+
+
+@pytest.mark.parametrize("store", [STORES["sqlite"], UNCHECKED["no copy"]])
+def test_a_listed_store_is_left_alone(load, store):
+    assert "NOT checked" not in fuzzed(load(store, REPLICATES), shared_globals=["opaque_program.S"])
