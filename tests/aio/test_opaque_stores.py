@@ -9,7 +9,7 @@ from importlib import import_module
 import pytest
 from simulated import fuzzed
 
-from seatrial import CheckFailed, ModelWarning
+from seatrial import CheckFailed, ModelWarning, WrongUsage
 
 pytestmark = pytest.mark.slow
 
@@ -57,11 +57,12 @@ STORES = {
     "array": ("S = array.array('q')", "S.append(value)", "value in S"),
     "numpy": ("import numpy; S = numpy.zeros(1)", "S[0] = value", "S[0] == value"),
     "stream": ("S = io.StringIO()", "S.write(f'<{value}>')", "f'<{value}>' in S.getvalue()"),
-    "settings": ("S = configparser.ConfigParser()", "S[str(value)] = {}", "str(value) in S"),
     "weak values": ("S = weakref.WeakValueDictionary()", "S[value] = self.box(value)", "value in S"),
     "weak set": ("S = weakref.WeakSet()", "S.add(self.box(value))", "any(box.value == value for box in S)"),
 }
 """Programs that replicate nothing: the variables, and the code to put a value and to look for it."""
+
+SETTINGS = ("S = configparser.ConfigParser()", "S[str(value)] = {}", "str(value) in S")
 
 UNCHECKED = {
     "no copy": ("S = queue.SimpleQueue()", "S.put(value)", "S.qsize()"),
@@ -110,6 +111,13 @@ REMEMBERS = """
         assert host.app.has(7)
 """
 
+STARTS_EMPTY = """
+    @after_recovery
+    def starts_empty(self):
+        assert not self.cluster[0].app.has(7)
+        self.cluster[0].app.put(7)
+"""
+
 
 @pytest.fixture
 def load(tmp_path, monkeypatch):
@@ -132,7 +140,7 @@ def test_a_pass_that_needs_a_shared_store_warns(load, store):
         assert "NOT checked" not in fuzzed(load(STORES[store], REPLICATES))
 
 
-@pytest.mark.parametrize("store", ["sqlite", "array", "settings", "weak set"])
+@pytest.mark.parametrize("store", ["sqlite", "array", "weak set"])
 def test_the_same_test_fails_with_private_imports(load, store):
     with pytest.raises(CheckFailed, match="replicates fails"):
         fuzzed(load(STORES[store], REPLICATES, "private"))
@@ -177,3 +185,28 @@ def test_the_summary_names_a_store_that_cannot_be_separated(load, store):
 @pytest.mark.parametrize("store", [STORES["sqlite"], UNCHECKED["no copy"]])
 def test_a_listed_store_is_left_alone(load, store):
     assert "NOT checked" not in fuzzed(load(store, REPLICATES), shared_globals=["opaque_program.S"])
+
+
+def test_a_failure_names_the_store_that_an_earlier_run_has_filled(load):
+    setup, put, has = STORES["sqlite"]
+    with pytest.raises(
+        CheckFailed, match=r"before_run resets them: opaque_program\.S\.$"
+    ):
+        fuzzed(load((f"{setup}; OTHER = connect()", put, has), STARTS_EMPTY))
+
+
+def test_a_store_is_not_blamed_for_another_failure(load):
+    methods = REMEMBERS + "    @after_recovery\n    def ends(self): assert next(RUNS) < 3\n"
+    test = load(STORES["sqlite"], methods + "RUNS = iter(range(1000))")
+    with pytest.raises(CheckFailed, match="ends fails") as failure:
+        fuzzed(test)
+    assert "opaque_program.S" not in str(failure.value)
+
+
+def test_a_config_parser_is_restored_like_a_dict(load):
+    assert "5 runs" in fuzzed(load(SETTINGS, STARTS_EMPTY))
+
+
+def test_a_shared_config_parser_is_refused_like_a_dict(load):
+    with pytest.raises(WrongUsage, match="replicates fails"):
+        fuzzed(load(SETTINGS, REPLICATES))

@@ -44,7 +44,7 @@ PRIMITIVES = (
 
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "loguru", "structlog", "unittest"})
 _WRAPPERS = (tuple, frozenset, MethodType, staticmethod, classmethod, property, partial)
-_PLAIN_PACKAGES = frozenset({"argparse", "collections", "queue"})
+_PLAIN_PACKAGES = frozenset({"argparse", "collections", "configparser", "queue"})
 _ATOMS = frozenset({str, bytes, int, float, bool, type(None)})
 _MISSING = object()
 _CACHED_FUNCTION = type(cache(len))

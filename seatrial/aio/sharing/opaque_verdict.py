@@ -68,6 +68,17 @@ class OpaqueStores:
         finally:
             imports.observers.pop()
 
+    def find_leftovers(self, plan: Plan, run: Callable[..., Result]) -> list[str]:
+        """Return the stores in which earlier runs have left something that makes a plan fail."""
+
+        def passes(paths: Collection[str]) -> bool:
+            start_copying = partial(self._start_copying, paths)
+            return not run(plan, kind=DuplicatorControl, start_copying=start_copying).failure
+
+        if not self.paths or not passes(self.paths) or passes(()):
+            return []
+        return sorted(path for path in self.paths if passes([path])) or sorted(self.paths)
+
     def find_dependence(
         self, plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
     ) -> tuple[list[str], str]:

@@ -81,6 +81,7 @@ class SharedGlobals:
         self._written: set[str] = set()
         self._excused: set[str] = set()
         self._causes: set[str] = set()
+        self._leftovers: list[str] = []
         self._aliases: set[tuple[str, str]] = set()
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
@@ -159,7 +160,7 @@ class SharedGlobals:
         notes = []
         if shared := (self._causes if self.failed else self._written):
             notes.append(f"globals that hosts share (see host.import_private): {_listed(shared)}")
-        unrestored = module_state(self._definition).unrestored()
+        unrestored = module_state(self._definition).unrestored().union(self._leftovers)
         if unrestored and not (self.failed and self._runs == 1):
             notes.append(f"globals that outlive a run unless before_run resets them: {_listed(unrestored)}")
         lasting = {name for cell in self._installed.changed() for name in cell.changes_since(cell.initial)}
@@ -236,13 +237,7 @@ class SharedGlobals:
     def _judge_opaque_stores(self) -> str:
         """The other variables are separate too, since a cache can stand in for its store."""
         if self._opaque.paths:
-            state = module_state(self._definition)
-
-            def run(plan: Plan, kind: type[Duplicator], start_copying: Callable[[], Copier]) -> Result:
-                separator = partial(kind, start_copying=start_copying)
-                with state.keeping_results(are_hidden=False):
-                    return self._run_separately(plan, self._all_changes(), with_records=False, kind=separator)
-
+            run = partial(self._run_with_copies, paths=self._all_changes())
             with self._installed.experiment():
                 paths, reason = self._opaque.find_dependence(self._plans[:REPEATED_RUNS], run)
             if paths:
@@ -250,6 +245,13 @@ class SharedGlobals:
         if not self._opaque.unchecked:
             return ""
         return f"NOT checked: whether the hosts must share {_listed(self._opaque.unchecked)}"
+
+    def _run_with_copies(
+        self, plan: Plan, paths: Collection[str], kind: type[Duplicator], start_copying: Callable[[], Copier]
+    ) -> Result:
+        separator = partial(kind, start_copying=start_copying)
+        with module_state(self._definition).keeping_results(are_hidden=False):
+            return self._run_separately(plan, paths, with_records=False, kind=separator)
 
     def _hidden_paths(self) -> set[str]:
         """Return the variables that lead to a collection without a holder, unless a run has assigned them."""
@@ -275,6 +277,7 @@ class SharedGlobals:
         paths = [*observer.changed] if is_cause(observer.changed) else []
         culprits = [path for path in paths if is_cause([path])] or paths
         self._causes = {name for path in culprits for name in observer.changed[path]}
+        self._leftovers = self._opaque.find_leftovers(plan, partial(self._run_with_copies, paths=()))
 
     def _judge(self) -> None:
         for name, path in sorted(self._aliases):
