@@ -46,6 +46,12 @@ STORES = {
         "S.execute(f'pragma user_version = {value}')",
         "S.execute('pragma user_version').fetchone() == (value,)",
     ),
+    "large constants": (
+        "import numpy; S = connect(); TABLES = (numpy.ones(2_000_000).reshape(2, -1), numpy.ones(9))",
+        f"S.{INSERT}",
+        f"S.{SELECT}",
+    ),
+    "closed connection": ("S = connect(); OLD = connect(); OLD.close()", f"S.{INSERT}", f"S.{SELECT}"),
     "cursor": ("S = connect(); C = S.cursor()", f"C.{INSERT}; S.commit()", f"C.{SELECT}"),
     "method": ("S = connect().execute; execute = S", INSERT, SELECT),
     "item": ("S = {'main': connect()}", f"S['main'].{INSERT}", f"S['main'].{SELECT}"),
@@ -72,6 +78,11 @@ UNCHECKED = {
         f"S.{SELECT}",
     ),
     "tuple": ("S = connect(); ALL = (S,)", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}"),
+    "failing baseline": (
+        "S = connect(); HITS = {}; ALL = (HITS,)",
+        f"HITS[value] = 1; assert ALL[0][value]; S.{INSERT}",
+        f"S.{SELECT}",
+    ),
     "large": ("S = array.array('b', bytes(11_000_000))", "S[0] = value", "S[0] == value"),
 }
 
@@ -121,6 +132,8 @@ STARTS_EMPTY = """
 
 @pytest.fixture
 def load(tmp_path, monkeypatch):
+    monkeypatch.setattr("seatrial.aio.sharing.opaque_verdict._changed_by_tests", set())
+
     def load(store, methods, way="module"):
         imports, boot = WAYS_TO_IMPORT[way]
         (tmp_path / "opaque_program.py").write_text(PROGRAM.format(*store))
@@ -189,9 +202,7 @@ def test_a_listed_store_is_left_alone(load, store):
 
 def test_a_failure_names_the_store_that_an_earlier_run_has_filled(load):
     setup, put, has = STORES["sqlite"]
-    with pytest.raises(
-        CheckFailed, match=r"before_run resets them: opaque_program\.S\.$"
-    ):
+    with pytest.raises(CheckFailed, match=r"before_run resets them: opaque_program\.S\.$"):
         fuzzed(load((f"{setup}; OTHER = connect()", put, has), STARTS_EMPTY))
 
 
@@ -210,3 +221,54 @@ def test_a_config_parser_is_restored_like_a_dict(load):
 def test_a_shared_config_parser_is_refused_like_a_dict(load):
     with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(SETTINGS, REPLICATES))
+
+
+@pytest.mark.parametrize("store", ["sqlite", "numpy"])
+def test_the_data_of_an_earlier_test_does_not_give_a_silent_pass(load, store):
+    test = load(STORES[store], REPLICATES)
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(test)
+    assert "NOT checked" in fuzzed(test)
+
+
+@pytest.mark.parametrize("mode", ["delete", "wal"])
+def test_the_data_of_an_earlier_process_does_not_give_a_silent_pass(load, mode):
+    setup = (
+        f"S = sqlite3.connect('data.db', isolation_level=None); S.execute('pragma journal_mode = {mode}'); "
+        "S.execute('create table if not exists t(v)')"
+    )
+    test = load((setup, *STORES["sqlite"][1:]), REPLICATES)
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(test)
+    program = sys.modules["opaque_program"]
+    assert (5,) == program.S.execute("select count(*) from t").fetchone()
+    program.S = program.sqlite3.connect("data.db", isolation_level=None)
+    assert "NOT checked" in fuzzed(test)
+
+
+def test_a_check_may_read_its_own_database(load):
+    methods = f"""
+    @operation
+    async def record(self, host, value):
+        LOG.{INSERT}
+        self.recorded.append(value)
+    recorded = []
+    @after_recovery
+    def has_all(self): assert all(LOG.{SELECT} for value in self.recorded)
+LOG = program.connect()
+"""
+    assert "5 runs" in fuzzed(load(STORES["sqlite"], methods))
+
+
+def test_repeated_runs_add_nothing_to_the_records_of_the_test(load):
+    methods = REMEMBERS + "    @after_recovery\n    def count(self): RUNS[0] += 1\n"
+    summary = fuzzed(load(STORES["sqlite"], methods + "RUNS = program.array.array('q', [0])"))
+    assert "NOT checked: whether the hosts must share opaque_program.S" in summary
+    assert [5] == [*sys.modules["opaque_test"].RUNS]
+
+
+def test_no_run_is_repeated_for_a_constant(load):
+    methods = "    @after_recovery\n    def count(self): Test.checked += 1\nTest.checked = 0"
+    test = load(("S = connect(); TABLE = array.array('q', [1])", "pass", "True"), methods)
+    fuzzed(test)
+    assert 5 == test.checked

@@ -168,8 +168,11 @@ class Records:
     def has(self, path: str) -> bool:
         """Return whether a path leads to a record, or into one."""
         module, name = split_path(path)
-        if not module or callable(_value_of(module, name)):
-            return False
+        return bool(module) and not callable(_value_of(module, name)) and self.is_used(path)
+
+    def is_used(self, path: str) -> bool:
+        """Return whether the test uses a variable as it would a record, even if the value is callable."""
+        module, name = split_path(path)
         is_own = module in self.modules and (module, name) in self._used_by_others
         return is_own or _leads_to(path, self.used_by_checks)
 

@@ -79,7 +79,7 @@ class Duplicator(Separator):
         paths: Collection[str],
         first_cells: list[Cell],
         readings: Readings | None = None,
-        start_copying: Callable[[], Copier] = lambda: dict,
+        start_copying: Callable[[], Copier] | None = None,
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
         self._readings = readings
@@ -92,7 +92,7 @@ class Duplicator(Separator):
         self._is_active = True
         self._callers: set[object] = set()
         self._cleanup = Patches()
-        self._copy_opaque = self._start_copying()
+        self._copy_opaque = self._start_copying() if self._start_copying else None
         super().start(world)
         self._follow_subtasks()
 
@@ -137,7 +137,8 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
-        copies |= self._copy_opaque()
+        if self._copy_opaque is not None:
+            copies |= self._copy_opaque()
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)

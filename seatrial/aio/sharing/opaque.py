@@ -1,31 +1,17 @@
-"""Find and copy the stores whose content no cell can read, such as a SQLite database or an array."""
+"""Find the stores whose content no cell can read, such as a SQLite database or an array."""
 
-import sys
-from collections.abc import Callable, Iterator
-from copy import deepcopy
-from functools import partial
-from importlib import import_module
-from io import BytesIO, StringIO
-from operator import methodcaller
+from collections.abc import Iterator
 from queue import SimpleQueue
 from types import FunctionType
 from typing import Any
-from weakref import WeakKeyDictionary, WeakSet, WeakValueDictionary
+from weakref import WeakSet
 
 from attrs import define, field
 
 from seatrial.aio.restoring.bound_methods import COLLECTIONS, METHODS
 from seatrial.aio.restoring.cells import Cell, CellFinder, package_of
 from seatrial.aio.restoring.records import is_in_library, is_within
-
-MAX_BYTES = 10_000_000
-"""A larger store is not copied, because each program of each repeated run needs a copy."""
-
-_STREAMS = (BytesIO, StringIO)
-_WEAK_COLLECTIONS = (WeakKeyDictionary, WeakSet, WeakValueDictionary)
-
-Snapshot = Callable[[], Any]
-"""Returns a new copy of a store, as it was when the snapshot was taken."""
+from seatrial.aio.sharing.snapshots import STREAMS, Snapshot, is_sqlite
 
 
 @define
@@ -65,7 +51,7 @@ class StoreFinder(CellFinder):
     def _cells_of(self, path: str, value: Any) -> Iterator[Cell]:
         owner = _owner_of(value)
         is_inside = is_within(path.rpartition(".")[0], self._library_objects)
-        if _is_sqlite(owner, "Connection") or (not is_inside and self._is_opaque(owner)):
+        if is_sqlite(owner, "Connection") or (not is_inside and self._is_opaque(owner)):
             self._stores.setdefault(id(owner), OpaqueStore(path, owner)).handles.append(value)
         if is_in_library(str(type(value).__module__)):
             self._library_objects.add(path)
@@ -84,61 +70,16 @@ class StoreFinder(CellFinder):
         setter = getattr(cls, "__setitem__", None)
         if type(setter) is FunctionType:
             return not self._has_variables(value)
-        return setter is not None or issubclass(cls, (*_STREAMS, SimpleQueue, WeakSet))
-
-
-def take_snapshot(owner: Any) -> Snapshot | None:
-    """Remember the content of a store. Return None if it cannot be copied."""
-    try:
-        if _is_sqlite(owner, "Connection"):
-            return _database_snapshot(owner)
-        # Finalizing a copy would close what the original holds.
-        has_finalizer = hasattr(type(owner), "__del__") and type(owner) not in _STREAMS
-        if has_finalizer or sys.getsizeof(owner) > MAX_BYTES:
-            return None
-        # Nothing would keep the deep copies of weakly held items alive.
-        duplicate = methodcaller("copy") if isinstance(owner, _WEAK_COLLECTIONS) else deepcopy
-        return partial(duplicate, duplicate(owner))
-    except Exception:  # noqa: BLE001  # each class refuses in its own way
-        return None
-
-
-def _database_snapshot(connection: Any) -> Snapshot | None:
-    sqlite3 = import_module("sqlite3")
-    cursor = sqlite3.Cursor(connection)  # it ignores the row factory
-    (pages,) = cursor.execute("PRAGMA page_count").fetchone()
-    (page_size,) = cursor.execute("PRAGMA page_size").fetchone()
-    if pages * page_size > MAX_BYTES:
-        return None
-    content = connection.serialize() if pages else None
-    settings = {
-        name: getattr(connection, name) for name in ("isolation_level", "row_factory", "text_factory")
-    }
-    closing = type("Connection", (sqlite3.Connection,), {"__del__": sqlite3.Connection.close})
-
-    def connect() -> Any:
-        new = closing(":memory:", check_same_thread=False)
-        for name, value in settings.items():
-            setattr(new, name, value)
-        if content is not None:
-            new.deserialize(content)
-        return new
-
-    return connect
-
-
-def _is_sqlite(value: object, class_name: str) -> bool:
-    """Some builds of Python lack sqlite3, so it is not imported here."""
-    return issubclass(type(value), getattr(sys.modules.get("sqlite3"), class_name, ()))
+        return setter is not None or issubclass(cls, (*STREAMS, SimpleQueue, WeakSet))
 
 
 def _owner_of(handle: Any) -> Any:
     if type(handle) in METHODS:
         return _owner_of(handle.__self__)
-    return handle.connection if _is_sqlite(handle, "Cursor") else handle
+    return handle.connection if is_sqlite(handle, "Cursor") else handle
 
 
 def _rebound(handle: Any, owner: Any) -> Any:
     if type(handle) in METHODS:
         return getattr(_rebound(handle.__self__, owner), handle.__name__)
-    return owner.cursor() if _is_sqlite(handle, "Cursor") else owner
+    return owner.cursor() if is_sqlite(handle, "Cursor") else owner

@@ -1,7 +1,6 @@
 """Decide whether a test passes only because its hosts share an opaque store.
 
-A change to such a store cannot be seen, so the runs are repeated with copies whenever there is one. The
-store may stand for an external service, so the result is at most a warning.
+Such a store may stand for an external service, so the result is at most a warning.
 """
 
 from collections import Counter
@@ -9,6 +8,8 @@ from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
 from functools import partial
 from typing import Any
+
+from attrs import frozen
 
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
@@ -19,39 +20,80 @@ from seatrial.aio.restoring.records import Records
 from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl
-from seatrial.aio.sharing.opaque import OpaqueStore, Snapshot, StoreFinder, take_snapshot
+from seatrial.aio.sharing.opaque import OpaqueStore, StoreFinder
+from seatrial.aio.sharing.snapshots import Digest, Snapshot, digest_of, is_database_file, take_snapshot
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 
-MAX_STORES = 1000
-"""Further stores are not copied."""
+MAX_BYTES = 10_000_000
+"""The total size of the stores that are copied. Each program of each repeated run needs a copy."""
+
+LEAST_BYTES = 10_000
+"""A smaller store counts as this size, which limits their number."""
+
+_changed_by_tests: set[tuple[str, int]] = set()
+"""The paths and ids of the stores that any test has changed. A later test finds their data in its copies."""
+
+
+@frozen
+class _Watched:
+    """A store as it was before any run of this test used it."""
+
+    store: OpaqueStore
+    digest: Digest
+    snapshot: Snapshot | None
 
 
 class OpaqueStores:
-    """The opaque stores of one test.
+    """The opaque stores that the runs of one test change.
 
     Attributes:
-        paths: The variables of those that can be copied.
-        unchecked: The variables of those that the hosts may share even in an experiment.
+        paths: The variables of those of which each host can get a copy.
+        unchecked: The variables of those for which such an experiment may miss a dependence.
     """
 
     def __init__(self, definition: Definition, records: Records) -> None:
         self._test = type(definition.test)
         self._records = records
-        self._snapshots: dict[int, tuple[OpaqueStore, Snapshot | None]] = {}
+        self._watched: dict[int, _Watched] = {}
+        self._unchanged: list[_Watched] = []
+        self._room = MAX_BYTES
+        self._has_changed_records = False
         self.paths: set[str] = set()
         self.unchecked: set[str] = set()
 
     def take_snapshots(self) -> None:
         """Remember the stores that are new. They are not restored, so call this before a run uses them."""
         for store in self._find():
-            if id(store.owner) not in self._snapshots:
-                is_copied = len(self._snapshots) < MAX_STORES and not self._records.has(store.path)
-                snapshot = take_snapshot(store.owner) if is_copied else None
-                self._snapshots[id(store.owner)] = (store, snapshot)
-                if snapshot is not None:
-                    self.paths.add(store.path)
-                if snapshot is None or not store.is_replaceable:
-                    self.unchecked.add(store.path)
+            if id(store.owner) in self._watched:
+                continue
+            digest = digest_of(store.owner)
+            size = max(digest.size, LEAST_BYTES)
+            snapshot = take_snapshot(store.owner) if size <= self._room else None
+            if snapshot is not None:
+                self._room -= size
+            if (store.path, id(store.owner)) in _changed_by_tests:
+                self.unchecked.add(store.path)  # writing the same data again may not even change it
+            watched = _Watched(store, digest, snapshot)
+            self._watched[id(store.owner)] = watched
+            self._unchanged.append(watched)
+
+    def note_changes(self) -> None:
+        """Add the stores that have changed to `paths` or `unchecked`, or to both."""
+        unchanged = []
+        for watched in self._unchanged:
+            store = watched.store
+            if digest_of(store.owner) == watched.digest:
+                unchanged.append(watched)
+                continue
+            _changed_by_tests.add((store.path, id(store.owner)))
+            is_record = self._records.is_used(store.path)
+            self._has_changed_records |= is_record
+            is_copied = watched.snapshot is not None and not is_record
+            if is_copied:
+                self.paths.add(store.path)
+            if not (is_copied and store.is_replaceable) or is_database_file(store.owner):
+                self.unchecked.add(store.path)
+        self._unchanged = unchanged
 
     @contextmanager
     def watching_imports(self) -> Iterator[None]:
@@ -72,10 +114,11 @@ class OpaqueStores:
         """Return the stores in which earlier runs have left something that makes a plan fail."""
 
         def passes(paths: Collection[str]) -> bool:
-            start_copying = partial(self._start_copying, paths)
+            start_copying = partial(self._start_copying, separate=(), shared=paths)
             return not run(plan, kind=DuplicatorControl, start_copying=start_copying).failure
 
-        if not self.paths or not passes(self.paths) or passes(()):
+        self.note_changes()
+        if not self.paths or not passes(self.paths):
             return []
         return sorted(path for path in self.paths if passes([path])) or sorted(self.paths)
 
@@ -89,40 +132,54 @@ class OpaqueStores:
             run: Runs a plan with a `kind` of `Duplicator`, which gets `start_copying`.
         """
 
-        def run_copies(plan: Plan, paths: Collection[str], kind: type[Duplicator] = Duplicator) -> Result:
-            return run(plan, kind=kind, start_copying=partial(self._start_copying, paths))
+        def run_copies(plan: Plan, separate: Collection[str], kind: type[Duplicator] = Duplicator) -> Result:
+            return run(plan, kind=kind, start_copying=partial(self._start_copying, separate, self.paths))
 
+        if self._has_changed_records:  # repeated runs would add to them
+            self.unchecked |= self.paths
+            return [], ""
+        paths = sorted(self.paths)
         has_losses = False
         for plan, successes in plans:
-            result = run_copies(plan, self.paths)
+            result = run_copies(plan, paths)
             has_losses |= bool(successes - successes_of(result))
-            if not result.failure or run_copies(plan, ()).failure:
+            if not result.failure:
                 continue
-            # A copy can be unfaithful, for example if a database has a function of the user's.
-            unfaithful = {path for path in self.paths if run_copies(plan, [path], DuplicatorControl).failure}
-            self.paths -= unfaithful
-            self.unchecked |= unfaithful
-            paths = sorted(self.paths)
-            if failure := run_copies(plan, paths).failure:
+            if not run_copies(plan, ()).failure:
                 culprits = [path for path in paths if run_copies(plan, [path]).failure]
-                return culprits or paths, reason_for(failure)
-        if has_losses and self.paths:
-            _, rarer = lost_successes(plans, partial(run_copies, paths=self.paths))
-            if rarer := rarer - lost_successes(plans, partial(run_copies, paths=()))[1]:
-                return sorted(self.paths), f"If each has its own copy, {min(rarer)} succeeds less often"
+                return culprits or paths, reason_for(result.failure)
+            # A copy can be unfaithful, for example if a database has a function of the user's.
+            self.unchecked |= self.paths
+        if has_losses:
+            _, rarer = lost_successes(plans, partial(run_copies, separate=paths))
+            if rarer:
+                _, rarer_anyway = lost_successes(plans, partial(run_copies, separate=()))
+                rarer -= rarer_anyway
+            if rarer:
+                return paths, f"If each has its own copy, {min(rarer)} succeeds less often"
         return [], ""
 
-    def _start_copying(self, paths: Collection[str]) -> Copier:
-        """Call this at the start of a run, since ``before_run`` may have replaced a store."""
+    def _start_copying(self, separate: Collection[str], shared: Collection[str]) -> Copier:
+        """Give each program a copy of the `separate` stores, and all programs one of the `shared` ones.
+
+        Call this at the start of a run, since ``before_run`` may have replaced a store.
+        """
         sources = []
+        common: dict[int, Any] = {}
         for store in self._find():
-            if store.path in paths:
-                _, snapshot = self._snapshots.get(id(store.owner), (store, None))
-                if snapshot := snapshot or take_snapshot(store.owner):
-                    sources.append((store, snapshot))
+            if store.path not in separate and store.path not in shared:
+                continue
+            watched = self._watched.get(id(store.owner))
+            snapshot = take_snapshot(store.owner) if watched is None else watched.snapshot
+            if snapshot is None:
+                self.unchecked.add(store.path)
+            elif store.path in separate:
+                sources.append((store, snapshot))
+            else:
+                common |= store.copy_handles(snapshot)
 
         def copy_all() -> dict[int, Any]:
-            copies: dict[int, Any] = {}
+            copies = dict(common)
             for store, snapshot in sources:
                 copies |= store.copy_handles(snapshot)
             return copies

@@ -96,7 +96,7 @@ class SharedGlobals:
         """Execute a plan. The first, second, fourth, eighth run and so on are observed."""
         self._runs += 1
         module_state(self._definition).count_next_run()
-        observer = Observer(self._find_cells, self._changed) if self._runs.bit_count() == 1 else None
+        observer = Observer(self._start_observing, self._changed) if self._runs.bit_count() == 1 else None
         with self._opaque.watching_imports():
             result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
@@ -119,6 +119,7 @@ class SharedGlobals:
             _add_changes(self._transient, observer.transient)
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
+            self._opaque.note_changes()
         if result.failure and result.failure.title != STALLED:
             self._find_causes(plan, result.failure)
         result = self._stale.judge(plan, result)
@@ -236,15 +237,16 @@ class SharedGlobals:
 
     def _judge_opaque_stores(self) -> str:
         """The other variables are separate too, since a cache can stand in for its store."""
+        self._opaque.note_changes()
+        paths: list[str] = []
         if self._opaque.paths:
             run = partial(self._run_with_copies, paths=self._all_changes())
             with self._installed.experiment():
                 paths, reason = self._opaque.find_dependence(self._plans[:REPEATED_RUNS], run)
             if paths:
                 warn(self._dependence(paths, reason, "passes"), ModelWarning, stacklevel=1)
-        if not self._opaque.unchecked:
-            return ""
-        return f"NOT checked: whether the hosts must share {_listed(self._opaque.unchecked)}"
+        unchecked = self._opaque.unchecked.difference(paths)
+        return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
     def _run_with_copies(
         self, plan: Plan, paths: Collection[str], kind: type[Duplicator], start_copying: Callable[[], Copier]
@@ -468,6 +470,10 @@ class SharedGlobals:
             f"also survives their crashes. {reason}. {remedy}"
         )
 
+    def _start_observing(self) -> list[Cell]:
+        self._opaque.take_snapshots()
+        return self._find_cells()
+
     def _find_cells(self, *, with_records: bool = True) -> list[Cell]:
         listed = {*self._definition.shared_globals, *self._excused}
 
@@ -477,7 +483,6 @@ class SharedGlobals:
         cells = self._installed.all_cells(is_exempt, self._changed)
         if self._first_cells is None:
             self._first_cells = cells
-            self._opaque.take_snapshots()
         return cells
 
 
