@@ -272,3 +272,60 @@ def test_no_run_is_repeated_for_a_constant(load):
     test = load(("S = connect(); TABLE = array.array('q', [1])", "pass", "True"), methods)
     fuzzed(test)
     assert 5 == test.checked
+
+
+@pytest.mark.parametrize(
+    "store",
+    [
+        ("S = array.array('q')", "S.append(value)", "S and S.pop()"),
+        ("S = io.BytesIO()", "S.write(b'x')", "[S.seek(0), S.read(), S.seek(0), S.truncate()][1]"),
+    ],
+)
+def test_a_store_that_is_emptied_after_use_warns(load, store):
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(load(store, REPLICATES))
+
+
+def test_a_database_with_only_a_new_table_warns(load):
+    put = "S.execute('create table if not exists new(v)')"
+    has = "len(S.execute('select name from sqlite_master').fetchall()) == 2"
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(load(("S = connect()", put, has), REPLICATES))
+
+
+def test_the_callbacks_of_a_database_see_only_the_program(load):
+    setup = (
+        "S = connect(isolation_level=None); SEEN = []; S.set_trace_callback(SEEN.append); "
+        "S.set_authorizer(lambda action, *_: SEEN.append(action) if action == sqlite3.SQLITE_PRAGMA else 0)"
+    )
+    has = "all(str(statement).startswith('insert') for statement in SEEN)"
+    assert "5 runs" in fuzzed(load((setup, f"S.{INSERT}", has), REMEMBERS))
+
+
+def test_an_idle_transaction_gets_no_lock(load):
+    setup = (
+        "S = sqlite3.connect('data.db', isolation_level=None, timeout=0); S.execute('create table t(v)'); "
+        "IDLE = sqlite3.connect('data.db'); IDLE.execute('begin')"
+    )
+    assert "5 runs" in fuzzed(load((setup, *STORES["sqlite"][1:]), REMEMBERS))
+
+
+def test_an_unused_weak_collection_is_not_listed(load):
+    test = load(("S = weakref.WeakSet(); T = weakref.WeakKeyDictionary()", "pass", "True"), REMEMBERS)
+    assert "NOT checked" not in fuzzed(test) + fuzzed(test)
+
+
+@pytest.mark.parametrize("read", ["['name']", ".get('name')", ".getint('name')"])
+def test_the_sections_of_a_shared_config_parser_are_not_compared_with_themselves(load, read):
+    methods = f"""
+    async def boot(self, host):
+        host.app = program.Node()
+        host.app.section = program.S["node"]
+        host.app.section["name"] = host.name.removeprefix("n")
+    @after_recovery
+    def agree(self):
+        first, second = [host.app.section for host in self.cluster]
+        assert first{read} == second{read}
+"""
+    with pytest.raises(WrongUsage, match="agree fails"):
+        fuzzed(load(("S = configparser.ConfigParser(); S['node'] = {}", "pass", "True"), methods))

@@ -5,6 +5,7 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 
 from asyncio import Handle
 from collections.abc import Callable, Collection
+from configparser import SectionProxy
 from contextlib import suppress
 from contextvars import Context, ContextVar
 from copy import copy
@@ -128,6 +129,7 @@ class Duplicator(Separator):
             for cell in cells
             if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
+        self._sections = [cell.owner for cell in cells if type(cell.owner) is SectionProxy]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
@@ -137,6 +139,9 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
+        for section in self._sections:  # an app may keep one, which must lead to the copy of its parser
+            if id(section.parser) in copies:
+                copies[id(section)] = SectionProxy(copies[id(section.parser)], section.name)
         if self._copy_opaque is not None:
             copies |= self._copy_opaque()
         for cell in self._originals:

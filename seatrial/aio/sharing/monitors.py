@@ -37,8 +37,14 @@ class Observer:
         transient: The same as `changed`, from the frequent scans of the user's own variables.
     """
 
-    def __init__(self, find_cells: Callable[[], list[Cell]], suspected: Collection[str]) -> None:
+    def __init__(
+        self,
+        find_cells: Callable[[], list[Cell]],
+        suspected: Collection[str],
+        on_scan: Callable[[int], None] = lambda _count: None,
+    ) -> None:
         self._find_cells = find_cells
+        self._on_scan = on_scan
         self._suspected = suspected
         self._cells: list[Cell] = []
         self._watched: dict[Cell, Content] = {}
@@ -57,7 +63,7 @@ class Observer:
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
         self._countdown = SCAN_SPACING * len(self._cells)
         world.on_switch.append(self._on_switch)
-        self._transients = Transients(world, self._cells)
+        self._transients = Transients(world, self._cells, self._on_scan)
 
     def stop(self, world: World[HostLoop]) -> None:
         """Note the last changes, and release the objects of the run."""

@@ -21,7 +21,7 @@ from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl
 from seatrial.aio.sharing.opaque import OpaqueStore, StoreFinder
-from seatrial.aio.sharing.snapshots import Digest, Snapshot, digest_of, is_database_file, take_snapshot
+from seatrial.aio.sharing.snapshots import Digest, Snapshot, digest_of, has_rows, is_sqlite, take_snapshot
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 
 MAX_BYTES = 10_000_000
@@ -29,6 +29,9 @@ MAX_BYTES = 10_000_000
 
 LEAST_BYTES = 10_000
 """A smaller store counts as this size, which limits their number."""
+
+MAX_COMPARISONS = 10_000
+"""Limits the comparisons of small stores during a run or a check."""
 
 _changed_by_tests: set[tuple[str, int]] = set()
 """The paths and ids of the stores that any test has changed. A later test finds their data in its copies."""
@@ -55,7 +58,8 @@ class OpaqueStores:
         self._test = type(definition.test)
         self._records = records
         self._watched: dict[int, _Watched] = {}
-        self._unchanged: list[_Watched] = []
+        self._unchanged: dict[int, _Watched] = {}
+        self._small: list[_Watched] = []
         self._room = MAX_BYTES
         self._has_changed_records = False
         self.paths: set[str] = set()
@@ -75,25 +79,35 @@ class OpaqueStores:
                 self.unchecked.add(store.path)  # writing the same data again may not even change it
             watched = _Watched(store, digest, snapshot)
             self._watched[id(store.owner)] = watched
-            self._unchanged.append(watched)
+            self._unchanged[id(store.owner)] = watched
+            if digest.size <= LEAST_BYTES and not is_sqlite(store.owner, "Connection"):
+                self._small.append(watched)
 
     def note_changes(self) -> None:
         """Add the stores that have changed to `paths` or `unchecked`, or to both."""
-        unchanged = []
-        for watched in self._unchanged:
-            store = watched.store
-            if digest_of(store.owner) == watched.digest:
-                unchanged.append(watched)
-                continue
-            _changed_by_tests.add((store.path, id(store.owner)))
-            is_record = self._records.is_used(store.path)
-            self._has_changed_records |= is_record
-            is_copied = watched.snapshot is not None and not is_record
-            if is_copied:
-                self.paths.add(store.path)
-            if not (is_copied and store.is_replaceable) or is_database_file(store.owner):
-                self.unchecked.add(store.path)
-        self._unchanged = unchanged
+        self._compare([*self._unchanged.values()])
+
+    def scan(self, count: int) -> None:
+        """Notice brief changes of small stores, at the first scans of a run. A database counts its own."""
+        if count * len(self._small) <= MAX_COMPARISONS:
+            self._compare([watched for watched in self._small if id(watched.store.owner) in self._unchanged])
+
+    def _compare(self, candidates: list[_Watched]) -> None:
+        for watched in candidates:
+            if digest_of(watched.store.owner) != watched.digest:
+                self._note_change(watched.store, watched.snapshot)
+
+    def _note_change(self, store: OpaqueStore, snapshot: Snapshot | None) -> None:
+        del self._unchanged[id(store.owner)]
+        _changed_by_tests.add((store.path, id(store.owner)))
+        is_record = self._records.is_used(store.path)
+        self._has_changed_records |= is_record
+        if snapshot is None or is_record:
+            self.unchecked.add(store.path)
+            return
+        self.paths.add(store.path)
+        if not store.is_replaceable or (is_sqlite(store.owner, "Connection") and has_rows(snapshot)):
+            self.unchecked.add(store.path)
 
     @contextmanager
     def watching_imports(self) -> Iterator[None]:

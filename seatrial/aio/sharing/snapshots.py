@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Callable
+from contextlib import closing
 from copy import deepcopy
 from functools import partial
 from importlib import import_module
@@ -16,6 +17,9 @@ from attrs import define
 
 STREAMS = (BytesIO, StringIO)
 _WEAK_COLLECTIONS = (WeakKeyDictionary, WeakSet, WeakValueDictionary)
+
+_MAX_PAGES = 2500
+"""A larger database is not read to its end."""
 
 _FORMAT_VERSIONS = slice(18, 20)
 """The bytes of a SQLite header that select write-ahead logging, which needs a file."""
@@ -50,69 +54,89 @@ def digest_of(store: Any) -> Digest:
         return _digest_of_database(store)
     digest = Digest()
     try:
-        Pickler(digest, HIGHEST_PROTOCOL).dump(store)
+        is_weak = isinstance(store, _WEAK_COLLECTIONS)
+        Pickler(digest, HIGHEST_PROTOCOL).dump(_weakly_held(store) if is_weak else store)
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return Digest(version=object())
     return digest
 
 
-def is_database_file(store: Any) -> bool:
-    """Return whether a store is an open connection to a file, which may hold the data of an earlier process."""
-    if not is_sqlite(store, "Connection") or digest_of(store) == Digest():
-        return False
-    _, _, file = _pragma(store, "database_list")
-    return bool(file)
-
-
 def take_snapshot(store: Any) -> Snapshot | None:
     """Remember the content of a store. Return None if it cannot be copied."""
+    if is_sqlite(store, "Connection"):
+        return _snapshot_of_database(store)
+    if hasattr(type(store), "__del__") and type(store) not in STREAMS:
+        return None  # finalizing a copy would close what the original holds
+    # Nothing would keep the deep copies of weakly held items alive.
+    duplicate = methodcaller("copy") if isinstance(store, _WEAK_COLLECTIONS) else deepcopy
     try:
-        if is_sqlite(store, "Connection"):
-            return _snapshot_of_database(store)
-        if hasattr(type(store), "__del__") and type(store) not in STREAMS:
-            return None  # finalizing a copy would close what the original holds
-        # Nothing would keep the deep copies of weakly held items alive.
-        duplicate = methodcaller("copy") if isinstance(store, _WEAK_COLLECTIONS) else deepcopy
         return partial(duplicate, duplicate(store))
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return None
 
 
-def _pragma(connection: Any, name: str) -> Any:
-    cursor = import_module("sqlite3").Cursor(connection)  # it ignores the row factory
-    row, *_ = cursor.execute(f"PRAGMA {name}").fetchall()
-    return row
+def has_rows(snapshot: Snapshot) -> bool:
+    """Return whether a database had any rows, which an earlier process may have written."""
+    database = snapshot()
+    database.text_factory = str
+    cursor = import_module("sqlite3").Cursor(database)  # it ignores the row factory
+    # A virtual table has no page of its own, and its module may be missing.
+    tables = cursor.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND rootpage").fetchall()
+    quoted = (name.replace('"', '""') for (name,) in tables)
+    return any(cursor.execute(f'SELECT 1 FROM "{name}"').fetchone() for name in quoted)  # noqa: S608  # quoted
+
+
+def _weakly_held(store: Any) -> list[int]:
+    values = () if isinstance(store, WeakSet) else store.values()
+    return [*map(id, store), *map(id, values)]
+
+
+def _database_content(connection: Any) -> bytearray | None:
+    """Read a database without SQL, which its trace callback and its authorizer would see."""
+    sqlite3 = import_module("sqlite3")
+
+    def require_completion(status: int, _remaining: int, _total: int) -> None:
+        if status != sqlite3.SQLITE_DONE:
+            raise sqlite3.OperationalError("the database is locked or too large")
+
+    if connection.in_transaction:  # reading would take a lock until the transaction ends
+        return None
+    with closing(sqlite3.connect(":memory:")) as target:
+        try:
+            connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
+            content = bytearray(target.serialize())
+        except (sqlite3.Error, AttributeError):  # older versions of SQLite cannot serialize
+            return None
+    content[_FORMAT_VERSIONS] = _ROLLBACK_JOURNAL
+    return content
 
 
 def _digest_of_database(connection: Any) -> Digest:
+    try:
+        changes = connection.total_changes
+    except import_module("sqlite3").ProgrammingError:  # it is closed
+        return Digest()
+    content = _database_content(connection) or b""
+    return Digest(len(content), (changes, crc32(content)))
+
+
+def _snapshot_of_database(connection: Any) -> Snapshot | None:
     sqlite3 = import_module("sqlite3")
     try:
-        (pages,) = _pragma(connection, "page_count")
-        (page_size,) = _pragma(connection, "page_size")
-        versions = [_pragma(connection, name) for name in ("schema_version", "user_version")]
-    except sqlite3.ProgrammingError:  # it is closed, or belongs to another thread
-        return Digest()
-    except sqlite3.Error:
-        return Digest(version=object())
-    return Digest(pages * page_size, (connection.total_changes, versions))
-
-
-def _snapshot_of_database(connection: Any) -> Snapshot:
-    sqlite3 = import_module("sqlite3")
-    content = bytearray()
-    if _pragma(connection, "page_count") != (0,):
-        content += connection.serialize()
-        content[_FORMAT_VERSIONS] = _ROLLBACK_JOURNAL
+        content = _database_content(connection)
+    except sqlite3.ProgrammingError:  # it is closed
+        return None
+    if content is None:
+        return None
     names = ("isolation_level", "row_factory", "text_factory")
     settings = {name: getattr(connection, name) for name in names}
-    closing = type("Connection", (sqlite3.Connection,), {"__del__": sqlite3.Connection.close})
+    self_closing = type("Connection", (sqlite3.Connection,), {"__del__": sqlite3.Connection.close})
 
     def connect() -> Any:
-        new = closing(":memory:", check_same_thread=False)
+        new = self_closing(":memory:", check_same_thread=False)
         for name, value in settings.items():
             setattr(new, name, value)
-        if content:
-            new.deserialize(content)
+        new.deserialize(content)
         return new
 
     return connect

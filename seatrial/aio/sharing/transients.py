@@ -2,7 +2,7 @@
 
 from asyncio import Handle
 from collections import Counter, defaultdict
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import Context
 from enum import Enum
@@ -29,11 +29,13 @@ LARGE_TABLE = 10
 class Transients:
     """Compares the user's cells at each step of a check, and when code turns to the app of another host.
 
+    `on_scan` is called with the number of each such scan.
+
     Attributes:
         changed: The paths of the cells that have differed, with those of their variables.
     """
 
-    def __init__(self, world: World[HostLoop], cells: list[Cell]) -> None:
+    def __init__(self, world: World[HostLoop], cells: list[Cell], on_scan: Callable[[int], None]) -> None:
         self.changed: dict[str, set[str]] = {}
         own = [cell for cell in cells if not is_in_library(cell.path)]
         # The items of a table have one path. They get limits of their own, so that they use up no others.
@@ -44,6 +46,7 @@ class Transients:
             self._groups[limit, sizes[cell.path] > LARGE_TABLE].append(cell)
         self._interceptable = {id(cell.owner) for cell in own}
         self._world = world
+        self._on_scan = on_scan
         self._scans = 0
         self._last_app = 0
         self._readers: set[str] = set()
@@ -58,6 +61,7 @@ class Transients:
     def scan(self) -> None:
         """Note the cells that differ from their state before the run."""
         self._scans += 1
+        self._on_scan(self._scans)
         for (limit, _), cells in self._groups.items():
             if self._scans * len(cells) > limit:
                 continue

@@ -96,7 +96,8 @@ class SharedGlobals:
         """Execute a plan. The first, second, fourth, eighth run and so on are observed."""
         self._runs += 1
         module_state(self._definition).count_next_run()
-        observer = Observer(self._start_observing, self._changed) if self._runs.bit_count() == 1 else None
+        is_observed = self._runs.bit_count() == 1
+        observer = Observer(self._start_observing, self._changed, self._opaque.scan) if is_observed else None
         with self._opaque.watching_imports():
             result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
