@@ -64,6 +64,11 @@ STORES = {
     "numpy": ("import numpy; S = numpy.zeros(1)", "S[0] = value", "S[0] == value"),
     "stream": ("S = io.StringIO()", "S.write(f'<{value}>')", "f'<{value}>' in S.getvalue()"),
     "weak values": ("S = weakref.WeakValueDictionary()", "S[value] = self.box(value)", "value in S"),
+    "weak keys": (
+        "KEY = Box(0); S = weakref.WeakKeyDictionary({KEY: []})",
+        "S[KEY].append(value)",
+        "value in S[KEY]",
+    ),
     "weak set": ("S = weakref.WeakSet()", "S.add(self.box(value))", "any(box.value == value for box in S)"),
 }
 """Programs that replicate nothing: the variables, and the code to put a value and to look for it."""
@@ -278,6 +283,7 @@ def test_no_run_is_repeated_for_a_constant(load):
     "store",
     [
         ("S = array.array('q')", "S.append(value)", "S and S.pop()"),
+        ("S = array.array('q', [0] * 20_000)", "S[0] = value", "[S[0], S.__setitem__(0, 0)][0]"),
         ("S = io.BytesIO()", "S.write(b'x')", "[S.seek(0), S.read(), S.seek(0), S.truncate()][1]"),
     ],
 )
@@ -329,3 +335,11 @@ def test_the_sections_of_a_shared_config_parser_are_not_compared_with_themselves
 """
     with pytest.raises(WrongUsage, match="agree fails"):
         fuzzed(load(("S = configparser.ConfigParser(); S['node'] = {}", "pass", "True"), methods))
+
+
+def test_a_table_that_a_copy_cannot_read_is_no_error(load):
+    setup = (
+        "S = connect(); S.create_collation('own', lambda a, b: 0); "
+        "S.execute('create table sorted(k collate own primary key) without rowid')"
+    )
+    assert "NOT checked" in fuzzed(load((setup, *STORES["sqlite"][1:]), REMEMBERS))

@@ -21,7 +21,14 @@ from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl
 from seatrial.aio.sharing.opaque import OpaqueStore, StoreFinder
-from seatrial.aio.sharing.snapshots import Digest, Snapshot, digest_of, has_rows, is_sqlite, take_snapshot
+from seatrial.aio.sharing.snapshots import (
+    Digest,
+    Snapshot,
+    digest_of,
+    is_sqlite,
+    may_have_rows,
+    take_snapshot,
+)
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 
 MAX_BYTES = 10_000_000
@@ -30,8 +37,8 @@ MAX_BYTES = 10_000_000
 LEAST_BYTES = 10_000
 """A smaller store counts as this size, which limits their number."""
 
-MAX_COMPARISONS = 10_000
-"""Limits the comparisons of small stores during a run or a check."""
+MAX_SCANNED_BYTES = 100_000_000
+"""Limits the comparisons during a run or a check. Each store gets an equal share."""
 
 _changed_by_tests: set[tuple[str, int]] = set()
 """The paths and ids of the stores that any test has changed. A later test finds their data in its copies."""
@@ -59,7 +66,7 @@ class OpaqueStores:
         self._records = records
         self._watched: dict[int, _Watched] = {}
         self._unchanged: dict[int, _Watched] = {}
-        self._small: list[_Watched] = []
+        self._scanned: list[_Watched] = []
         self._room = MAX_BYTES
         self._has_changed_records = False
         self.paths: set[str] = set()
@@ -80,21 +87,25 @@ class OpaqueStores:
             watched = _Watched(store, digest, snapshot)
             self._watched[id(store.owner)] = watched
             self._unchanged[id(store.owner)] = watched
-            if digest.size <= LEAST_BYTES and not is_sqlite(store.owner, "Connection"):
-                self._small.append(watched)
+            if not is_sqlite(store.owner, "Connection"):
+                self._scanned.append(watched)
 
     def note_changes(self) -> None:
         """Add the stores that have changed to `paths` or `unchecked`, or to both."""
         self._compare([*self._unchanged.values()])
 
     def scan(self, count: int) -> None:
-        """Notice brief changes of small stores, at the first scans of a run. A database counts its own."""
-        if count * len(self._small) <= MAX_COMPARISONS:
-            self._compare([watched for watched in self._small if id(watched.store.owner) in self._unchanged])
+        """Notice brief changes, at the first scans of a run. A database counts its own changes."""
+        if not self._scanned:
+            return
+        affordable = MAX_SCANNED_BYTES / (count * len(self._scanned))
+        if affordable >= LEAST_BYTES:
+            self._compare([watched for watched in self._scanned if watched.digest.size <= affordable])
 
     def _compare(self, candidates: list[_Watched]) -> None:
         for watched in candidates:
-            if digest_of(watched.store.owner) != watched.digest:
+            owner = watched.store.owner
+            if id(owner) in self._unchanged and digest_of(owner) != watched.digest:
                 self._note_change(watched.store, watched.snapshot)
 
     def _note_change(self, store: OpaqueStore, snapshot: Snapshot | None) -> None:
@@ -106,7 +117,7 @@ class OpaqueStores:
             self.unchecked.add(store.path)
             return
         self.paths.add(store.path)
-        if not store.is_replaceable or (is_sqlite(store.owner, "Connection") and has_rows(snapshot)):
+        if not store.is_replaceable or (is_sqlite(store.owner, "Connection") and may_have_rows(snapshot)):
             self.unchecked.add(store.path)
 
     @contextmanager

@@ -16,9 +16,8 @@ from zlib import crc32
 from attrs import define
 
 STREAMS = (BytesIO, StringIO)
-_WEAK_COLLECTIONS = (WeakKeyDictionary, WeakSet, WeakValueDictionary)
 
-_MAX_PAGES = 2500
+_MAX_PAGES = 500
 """A larger database is not read to its end."""
 
 _FORMAT_VERSIONS = slice(18, 20)
@@ -54,8 +53,7 @@ def digest_of(store: Any) -> Digest:
         return _digest_of_database(store)
     digest = Digest()
     try:
-        is_weak = isinstance(store, _WEAK_COLLECTIONS)
-        Pickler(digest, HIGHEST_PROTOCOL).dump(_weakly_held(store) if is_weak else store)
+        Pickler(digest, HIGHEST_PROTOCOL).dump(_content(store))
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return Digest(version=object())
     return digest
@@ -67,28 +65,35 @@ def take_snapshot(store: Any) -> Snapshot | None:
         return _snapshot_of_database(store)
     if hasattr(type(store), "__del__") and type(store) not in STREAMS:
         return None  # finalizing a copy would close what the original holds
-    # Nothing would keep the deep copies of weakly held items alive.
-    duplicate = methodcaller("copy") if isinstance(store, _WEAK_COLLECTIONS) else deepcopy
+    # Nothing would keep the deep copies of a weak set's items alive.
+    duplicate = methodcaller("copy") if isinstance(store, WeakSet) else deepcopy
     try:
         return partial(duplicate, duplicate(store))
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return None
 
 
-def has_rows(snapshot: Snapshot) -> bool:
-    """Return whether a database had any rows, which an earlier process may have written."""
+def may_have_rows(snapshot: Snapshot) -> bool:
+    """Return whether a database may have had rows, which an earlier process may have written."""
+    sqlite3 = import_module("sqlite3")
     database = snapshot()
     database.text_factory = str
-    cursor = import_module("sqlite3").Cursor(database)  # it ignores the row factory
-    # A virtual table has no page of its own, and its module may be missing.
-    tables = cursor.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND rootpage").fetchall()
-    quoted = (name.replace('"', '""') for (name,) in tables)
-    return any(cursor.execute(f'SELECT 1 FROM "{name}"').fetchone() for name in quoted)  # noqa: S608  # quoted
+    cursor = sqlite3.Cursor(database)  # it ignores the row factory
+    try:
+        tables = cursor.execute("SELECT name FROM sqlite_master WHERE type = 'table'").fetchall()
+        quoted = (name.replace('"', '""') for (name,) in tables)
+        return any(cursor.execute(f'SELECT 1 FROM "{name}"').fetchone() for name in quoted)  # noqa: S608
+    except sqlite3.Error:  # the copy lacks a collation or an extension
+        return True
 
 
-def _weakly_held(store: Any) -> list[int]:
-    values = () if isinstance(store, WeakSet) else store.values()
-    return [*map(id, store), *map(id, values)]
+def _content(store: Any) -> object:
+    """Weak collections cannot be pickled. Their weakly held items belong to others, so only ids count."""
+    if isinstance(store, WeakKeyDictionary):
+        return [(id(key), value) for key, value in store.items()]
+    if isinstance(store, WeakValueDictionary):
+        return [(id(key), id(value)) for key, value in store.items()]
+    return [*map(id, store)] if isinstance(store, WeakSet) else store
 
 
 def _database_content(connection: Any) -> bytearray | None:
