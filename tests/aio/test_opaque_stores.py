@@ -3,6 +3,7 @@
 The oracle is ``host.import_private``, which gives each host a real copy of the program.
 """
 
+import gc
 import sys
 from importlib import import_module
 
@@ -68,6 +69,11 @@ STORES = {
         "KEY = Box(0); S = weakref.WeakKeyDictionary({KEY: []})",
         "S[KEY].append(value)",
         "value in S[KEY]",
+    ),
+    "weak values by identity": (
+        "KEY = Box(0); FIRST = Box(0); S = weakref.WeakValueDictionary({KEY: FIRST})",
+        "assert KEY in S; S[value] = self.box(value)",
+        "value in S",
     ),
     "weak set": ("S = weakref.WeakSet()", "S.add(self.box(value))", "any(box.value == value for box in S)"),
 }
@@ -343,3 +349,13 @@ def test_a_table_that_a_copy_cannot_read_is_no_error(load):
         "S.execute('create table sorted(k collate own primary key) without rowid')"
     )
     assert "NOT checked" in fuzzed(load((setup, *STORES["sqlite"][1:]), REMEMBERS))
+
+
+@pytest.mark.parametrize("holder", ["weakref.WeakKeyDictionary({Box: File()})", "numpy.array([File()])"])
+def test_no_copy_runs_a_finalizer(load, holder):
+    setup = (
+        f"import numpy\nclass File:\n closed = []\n def __del__(self): self.closed.append(1)\nS = {holder}"
+    )
+    fuzzed(load((setup, "pass", "True"), REMEMBERS))
+    gc.collect()
+    assert not sys.modules["opaque_program"].File.closed

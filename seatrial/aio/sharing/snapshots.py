@@ -8,7 +8,7 @@ from functools import partial
 from importlib import import_module
 from io import BytesIO, StringIO
 from operator import methodcaller
-from pickle import HIGHEST_PROTOCOL, Pickler
+from pickle import HIGHEST_PROTOCOL, Pickler, PicklingError
 from typing import Any
 from weakref import WeakKeyDictionary, WeakSet, WeakValueDictionary
 from zlib import crc32
@@ -16,6 +16,9 @@ from zlib import crc32
 from attrs import define
 
 STREAMS = (BytesIO, StringIO)
+
+_BYTES_PER_ENTRY = 5000
+"""Comparing an entry of a weak collection takes about as long as comparing this many bytes."""
 
 _MAX_PAGES = 500
 """A larger database is not read to its end."""
@@ -42,6 +45,15 @@ class Digest:
         self.version = crc32(data, self.version)
 
 
+class _CarefulPickler(Pickler):
+    """Refuses an object with a finalizer, since finalizing a copy would close what the original holds."""
+
+    def reducer_override(self, obj: object) -> Any:
+        if hasattr(type(obj), "__del__") and type(obj) not in STREAMS:
+            raise PicklingError
+        return NotImplemented
+
+
 def is_sqlite(value: object, class_name: str) -> bool:
     """Return whether a value has a class of sqlite3, without importing that optional module."""
     return issubclass(type(value), getattr(sys.modules.get("sqlite3"), class_name, ()))
@@ -51,23 +63,21 @@ def digest_of(store: Any) -> Digest:
     """Summarize a store. If its content cannot be read, the result equals no other."""
     if is_sqlite(store, "Connection"):
         return _digest_of_database(store)
-    digest = Digest()
     try:
-        Pickler(digest, HIGHEST_PROTOCOL).dump(_content(store))
+        return _digest_of_pickle(store)
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return Digest(version=object())
-    return digest
 
 
 def take_snapshot(store: Any) -> Snapshot | None:
     """Remember the content of a store. Return None if it cannot be copied."""
     if is_sqlite(store, "Connection"):
         return _snapshot_of_database(store)
-    if hasattr(type(store), "__del__") and type(store) not in STREAMS:
-        return None  # finalizing a copy would close what the original holds
-    # Nothing would keep the deep copies of a weak set's items alive.
-    duplicate = methodcaller("copy") if isinstance(store, WeakSet) else deepcopy
+    # Nothing would keep the deep copies of weakly held items alive.
+    is_shallow = isinstance(store, WeakSet | WeakValueDictionary)
+    duplicate = methodcaller("copy") if is_shallow else deepcopy
     try:
+        _digest_of_pickle(store)  # refuses an object with a finalizer
         return partial(duplicate, duplicate(store))
     except Exception:  # noqa: BLE001  # each class refuses in its own way
         return None
@@ -87,13 +97,20 @@ def may_have_rows(snapshot: Snapshot) -> bool:
         return True
 
 
-def _content(store: Any) -> object:
+def _digest_of_pickle(store: Any) -> Digest:
     """Weak collections cannot be pickled. Their weakly held items belong to others, so only ids count."""
+    digest = Digest()
+    content = store
     if isinstance(store, WeakKeyDictionary):
-        return [(id(key), value) for key, value in store.items()]
-    if isinstance(store, WeakValueDictionary):
-        return [(id(key), id(value)) for key, value in store.items()]
-    return [*map(id, store)] if isinstance(store, WeakSet) else store
+        content = [(id(key), value) for key, value in store.items()]
+    elif isinstance(store, WeakValueDictionary):
+        content = [(id(key), id(value)) for key, value in store.items()]
+    elif isinstance(store, WeakSet):
+        content = [*map(id, store)]
+    if content is not store:
+        digest.size = len(content) * _BYTES_PER_ENTRY
+    _CarefulPickler(digest, HIGHEST_PROTOCOL).dump(content)
+    return digest
 
 
 def _database_content(connection: Any) -> bytearray | None:
