@@ -31,15 +31,12 @@ from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
 MAX_GAPS = 3
 
-_NEXT_STEPS = (
-    "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m.",
-    "Add -v for details. It says which faults were off, and which did not occur.",
-    "Turn faults on with `parameters` in Fuzz, or with `faults` in FuzzAsyncio.",
-)
+_FAULTS_OFF = ("faults that were off", "faults that are off")
 
 _GAPS = frozenset(
     {
-        *("faults that were off", "faults that are off", "never injected", "never taken", "not reached"),
+        *_FAULTS_OFF,
+        *("never injected", "never taken", "not reached"),
         *("not checked without recovery_steps", "recovery goals that were never checked"),
     }
 )
@@ -47,8 +44,7 @@ _GAPS = frozenset(
 
 _ALWAYS_SHOWN = re.compile(
     r"  (the mutated rule|violated only in|NOT |still waiting|0 faults|uncaught but tolerated|"
-    r"succeeded: .* 0 of |"
-    r".*\([1-9][\d,]* (inconclusive|more undecided)\))"
+    r"succeeded: .* 0 of |(recovery checks|linearizable histories): .*\([1-9])"
 )
 """The facts that qualify a pass, and so keep their own lines."""
 
@@ -175,16 +171,39 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
     if not by_test:
         return
     terminalreporter.section("fuzzed by seatrial")
-    fuzzed = [value for values in by_test.values() for value in values]
-    if not terminalreporter.isatty:  # programs may read the labels
-        lines = _joined_lines(fuzzed)
-    elif terminalreporter.verbosity > 0:
-        lines = _full_lines(fuzzed)
-    else:
-        lines = [line for test, values in by_test.items() for line in short_lines(test, _full_lines(values))]
-        lines += _NEXT_STEPS
+    if terminalreporter.isatty:
+        failed = {report.nodeid for report in terminalreporter.stats.get("failed", ())}
+        lines = [*_terminal_lines(by_test, failed, verbose=terminalreporter.verbosity > 0)]
+    else:  # programs may read the labels
+        lines = _joined_lines([value for values in by_test.values() for value in values])
     for line in lines:
         terminalreporter.write_line(printable(line))
+
+
+def _terminal_lines(
+    by_test: Mapping[str, Sequence[Any]], failed: set[str], *, verbose: bool
+) -> Iterator[str]:
+    """Describe each test by itself, since its bounds say nothing about another. End with the next steps."""
+    has_faults_off = False
+    for test, values in by_test.items():
+        lines = _full_lines(values)
+        has_faults_off |= any(line.strip().startswith(_FAULTS_OFF) for line in lines)
+        if verbose:
+            yield from (line if line.startswith(" ") else _with_test_name(line, test) for line in lines)
+        else:
+            yield from short_lines(test, lines)
+        if test in failed:
+            yield "  This test FAILED."
+    yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
+    if not verbose:
+        yield "Add -v for any further details of each test."
+    if has_faults_off:
+        yield "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
+
+
+def _with_test_name(head: str, test: str) -> str:
+    name = test.removesuffix("::test_keeps_its_properties").rpartition("::")[2]
+    return f"{head} in {name}" if name and not head.startswith(f"{name}:") else head
 
 
 def _joined_lines(fuzzed: Sequence[Any]) -> list[str]:
@@ -208,10 +227,8 @@ def short_lines(test: str, lines: Sequence[str]) -> Iterator[str]:
     gaps = [*dict.fromkeys(name for label, _, names in facts if label in _GAPS for name in names.split(", "))]
     if len(gaps) > MAX_GAPS + 1:
         gaps[MAX_GAPS:] = [f"{len(gaps) - MAX_GAPS} more"]
-    name = test.removesuffix("::test_keeps_its_properties").rpartition("::")[2]
-    for head in (line for line in lines if not line.startswith(" ")):
-        where = f" in {name}" if name and not head.startswith(f"{name}:") else ""
-        yield f"{head}{where}. Not covered: {listed(gaps)}." if gaps else f"{head}{where}."
+    for head in (_with_test_name(line, test) for line in lines if not line.startswith(" ")):
+        yield f"{head}. Not covered: {listed(gaps)}." if gaps else f"{head}."
     yield from (line for line in lines if _ALWAYS_SHOWN.match(line))
 
 

@@ -1,6 +1,5 @@
 """Without ``-v``, pytest prints one short line for each fuzz test, and whatever qualifies its pass."""
 
-import re
 from unittest.mock import Mock
 
 import pytest
@@ -32,6 +31,7 @@ def test_many_gaps_are_counted():
         "uncaught but tolerated: 15, such as KeyError: 'x'",
         "recovery checks: 50 (49 inconclusive)",
         "linearizable histories: 91 (9 more undecided)",
+        "linearizable histories: 7 (23 more in which no operation returned)",
         "the mutated rule vote_is_free was never called, so the runs did not test it",
     ],
 )
@@ -40,28 +40,54 @@ def test_a_caveat_keeps_its_line(caveat):
     assert ["TestRaft: 2 runs.", f"  {caveat}"] == [*short_lines(TEST, lines)]
 
 
+def report_of(statistics, test=TEST, outcome="passed"):
+    properties = [(PROPERTY, statistics)]
+    return pytest.TestReport(test, ("", 0, ""), {}, outcome, None, "call", user_properties=properties)
+
+
+def summary_of(*reports, is_terminal=True, verbosity=0):
+    stats = {}
+    for report in reports:
+        stats.setdefault(report.outcome, []).append(report)
+    reporter = Mock(stats=stats, isatty=is_terminal, verbosity=verbosity)
+    reporter.config.stash = pytest.Stash()
+    pytest_terminal_summary(reporter)
+    return [call.args[0] for call in reporter.write_line.call_args_list]
+
+
+LONGER = "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
+DETAILS = "Add -v for any further details of each test."
+FAULTS = "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
+
+
 @pytest.mark.parametrize(
     ("is_terminal", "verbosity", "expected"),
     [
-        (
-            True,
-            0,
-            [
-                "TestRaft: 2 runs. Not covered: power.",
-                "Random runs can miss a bug.",
-                "Add -v for details.",
-                "Turn faults on",
-            ],
-        ),
-        (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power"]),
+        (True, 0, ["TestRaft: 2 runs. Not covered: power.", LONGER, DETAILS, FAULTS]),
+        (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power", LONGER, FAULTS]),
         (False, 0, ["TestRaft: 2 runs; 9 faults; faults that are off: power"]),
     ],
 )
 def test_only_a_terminal_gets_the_short_form(is_terminal, verbosity, expected):
-    properties = [(PROPERTY, "TestRaft: 2 runs; 9 faults; faults that are off: power")]
-    report = pytest.TestReport(TEST, ("", 0, ""), {}, "passed", None, "call", user_properties=properties)
-    reporter = Mock(stats={"passed": [report]}, isatty=is_terminal, verbosity=verbosity)
-    reporter.config.stash = pytest.Stash()
-    pytest_terminal_summary(reporter)
-    lines = [call.args[0] for call in reporter.write_line.call_args_list]
-    assert expected == [re.split(r" To | It says | with `", line)[0] for line in lines]
+    report = report_of("TestRaft: 2 runs; 9 faults; faults that are off: power")
+    assert expected == summary_of(report, is_terminal=is_terminal, verbosity=verbosity)
+
+
+def test_the_details_of_one_test_are_not_credited_to_another():
+    common = {
+        "scenario": "shop",
+        "steps": 9,
+        "reached": [],
+        "not reached": [],
+        "taken": [],
+        "never taken": [],
+    }
+    small = report_of({**common, "runs": 100}, "test_a.py::TestSmall")
+    large = report_of({**common, "runs": 2, "sizes": {"n": [3]}}, "test_a.py::TestLarge", "failed")
+    assert [
+        "shop: 100 runs, 9 steps in TestSmall",
+        "shop: 2 runs, 9 steps in TestLarge",
+        "  sizes tried: n = 3",
+        "  This test FAILED.",
+        LONGER,
+    ] == summary_of(small, large, verbosity=1)
