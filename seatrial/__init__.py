@@ -137,6 +137,9 @@ else:
         "seatrial.objects.system": ("System",),
     }
 
+    _INSTEAD = {"audit": "audit_cluster", "prove": "check_lemma", "simulate": "Fuzz"}
+    """The names that do the work of commands in Python."""
+
     def __dir__() -> list[str]:
         """Include the lazily imported names, for tab completion."""
         return sorted({*globals(), *__all__, "__version__"})
@@ -147,6 +150,7 @@ else:
             return import_module("seatrial.checker.search.checkpoint").version()
         source = next((module for module, names in _EXPORTS.items() if name in names), None)
         if source is None:
-            hint = f"; use seatrial.core.{name}" if name in import_module("seatrial.core").__all__ else ""
+            instead = f"core.{name}" if name in import_module("seatrial.core").__all__ else _INSTEAD.get(name)
+            hint = f"; use seatrial.{instead}" if instead else ""
             raise AttributeError(f"module {__name__!r} has no attribute {name!r}{hint}")
         return getattr(import_module(source), name)

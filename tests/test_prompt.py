@@ -25,7 +25,12 @@ def test_the_package_has_a_version():
 
 
 @pytest.mark.parametrize(
-    ("name", "ending"), [("simulate", "no attribute 'simulate'"), ("Network", "use seatrial.core.Network")]
+    ("name", "ending"),
+    [
+        ("zoo", "no attribute 'zoo'"),
+        ("simulate", "use seatrial.Fuzz"),
+        ("Network", "use seatrial.core.Network"),
+    ],
 )
 def test_a_missing_name_points_only_to_a_module_that_has_it(name, ending):
     with pytest.raises(AttributeError, match=f"{ending}$"):
@@ -93,6 +98,19 @@ def test_the_citation_of_a_script_names_its_file():
     cluster.crash("n1")
     assert f"seatrial replay {cluster.trace.id}.json" in cluster.trace.cite()
     assert "seatrial replay crash.json" in cluster.trace.cite("crash.json")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", [None, "my traces/crash.json", "it's.json"])
+def test_a_citation_says_how_to_write_its_missing_file(path, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    cluster = seatrial.Cluster("raft")
+    cluster.crash("n1")
+    trace = cluster.trace
+    file = path or f"{trace.id}.json"
+    assert trace.cite(path).endswith(f"Write it with trace.save({file!r}).")
+    trace.save(file)
+    assert "trace.save" not in trace.cite(path)
 
 
 def test_violates_takes_a_property_and_not_a_bool():

@@ -6,6 +6,7 @@ part of the id, because a replay regenerates them. Neither is the ``match_index_
 """
 
 import json
+import shlex
 from base64 import b32encode
 from collections.abc import Collection, Mapping, Sequence
 from functools import cache
@@ -129,9 +130,14 @@ class Trace:
         """Return the text of ``seatrial cite`` for this trace.
 
         If only a file can reproduce the trace, the text names `path`, which defaults to ``ID.json``.
-        Write that file with `save`.
+        If that file is missing, a last line says how to write it.
         """
-        return str(resolve_name(COMPONENTS["citation"])(self, Path(path or f"{self.id}.json"), url))
+        file = Path(path or f"{self.id}.json")
+        citation = resolve_name(COMPONENTS["citation"])(self, file, url)
+        needs_file = any(word.endswith(file.name) for word in shlex.split(citation.command))
+        if needs_file and not file.is_file():
+            return f"{citation}\n\nThe command needs a file. Write it with trace.save({str(file)!r})."
+        return str(citation)
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
