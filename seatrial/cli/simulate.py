@@ -1,6 +1,6 @@
 """``seatrial simulate``: look for violations with random runs."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -28,6 +28,7 @@ from seatrial.cli.options import (
 from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import format_simulation_progress, progress_line
+from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.render.language import ENGLISH
@@ -36,6 +37,8 @@ if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
+
+_RANDOM_RUN_OPTIONS = ("runs", "steps", "seed", "weights", "recovery_steps")
 
 
 @click.command(cls=LimitedCommand)
@@ -158,6 +161,11 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
+    if search_only:
+        _warn_unused(_RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs")
+    has_run = report.simulation.runs or report.macro_searches  # a limit may prevent building the model
+    if has_run and not any(kind.for_message for kind in report.case.system.kinds):
+        _warn_unused(["max_delays"], "the model sends no messages")
     step = after_simulation(report, is_saved=output is not None)
     chosen = language or ENGLISH
 
@@ -168,6 +176,15 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     summary = None if verbose else partial(summarize_simulation, report, step=step, language=chosen)
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
     return report.exit_code
+
+
+def _warn_unused(names: Collection[str], reason: str) -> None:
+    """Warn of each of these options that was given. Earlier releases accept them, so this is no error."""
+    context = click.get_current_context()
+    for option in context.command.params:
+        name = str(option.name)
+        if name in names and context.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE:
+            print_error(f"warning: {option.opts[0]} has no effect, because {reason}; remove it")
 
 
 def _stored_settings() -> Mapping[str, Any]:

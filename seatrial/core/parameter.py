@@ -126,6 +126,15 @@ class Parameter:
 
 
 @frozen
+class Restriction(Parameter):
+    """A parameter whose larger values rule runs out, so that no report suggests raising it."""
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+        """Return False: a larger value does not make the model larger."""
+        return False
+
+
+@frozen
 class OptionalParameter(Parameter):
     """A parameter that `Scenario.complete` leaves out while it has its default.
 

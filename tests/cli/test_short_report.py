@@ -155,6 +155,7 @@ def test_a_proof_of_a_protocol_ends_with_the_next_step(monkeypatch, capsys):
 
 def test_vacuous_summary_names_the_option_that_helps(run):
     assert "with --servers 3" in run("raft --servers 2 --no-deepen")
+    assert "with --down 0" in run("raft --down 2 --no-deepen")
     assert "HOLDS" in run("raft --servers 3 --no-deepen")
 
 
@@ -172,3 +173,59 @@ def test_the_searches_of_raft_have_a_column_for_each_bound_at_80_columns(run):
         "states",
     ]
     assert headings in [line.split() for line in click.unstyle(run("raft")).splitlines()]
+
+
+COUNTER = """
+from seatrial import Process, System, may, require, scenario
+
+class Counter(Process):
+    value = 0
+
+    @may
+    def add(self):
+        require(self.value < {limit})
+        self.value += 1
+
+@scenario
+def counting():
+    return System(counter=Counter())
+
+@counting.always
+def small(counter):
+    return counter.value < 3
+"""
+
+
+@pytest.mark.parametrize(("limit", "verdict"), [(2, "INCOMPLETE"), (3, "VIOLATED")])
+def test_macro_steps_search_a_model_without_messages(limit, verdict, tmp_path, capsys):
+    model = tmp_path / f"counting_to_{limit}.py"
+    model.write_text(COUNTER.format(limit=limit))
+    text = run_in_process(capsys, "simulate", str(model), "--strategy", "macro-steps").out
+    assert verdict in text.splitlines()[0]
+    assert 1 == text.count("macro-step search, delayed messages")
+
+
+def test_a_model_that_cannot_move_points_to_its_conditions(tmp_path, capsys):
+    model = tmp_path / "counting_to_0.py"
+    model.write_text(COUNTER.format(limit=0))
+    text = run_in_process(capsys, "check", str(model)).out
+    assert "VACUOUS" in text
+    assert "no action can change the initial state" in text
+
+
+PETERSON = ("simulate", "seatrial.examples.peterson:peterson")
+
+
+@pytest.mark.parametrize("option", ["--runs", "--steps", "--seed", "--recovery-steps", "--max-delays"])
+def test_simulate_warns_of_an_option_without_effect(option, capsys):
+    result = run_in_process(capsys, *PETERSON, "--strategy", "macro-steps", option, "2")
+    assert 20 == result.code
+    assert 1 == result.err.count("warning")
+    assert f"{option} has no effect" in result.err
+    assert "not checked (there was no random run): who-waits" in result.out
+
+
+def test_simulate_accepts_options_with_an_effect_silently(capsys):
+    result = run_in_process(capsys, "simulate", "raft", "--runs", "5", "--max-delays", "0")
+    assert 20 == result.code
+    assert "warning" not in result.err

@@ -92,7 +92,7 @@ raft-election: HOLDS. Every reachable state within the bounds was visited.
   not checked:
     - liveness, that is, whether anything must eventually happen
     - runs that no row of the table covers
-  next: try larger bounds in random runs with seatrial simulate
+  next: try larger bounds in random runs with seatrial simulate raft-election
   --verbose shows the full report"""
     searches = [evolve(item, result=evolve(item.result, states=100)) for item in grid()]
     text = summary(report_of(*searches, states=100, witnesses=reached))

@@ -33,7 +33,7 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert (
         "the mutated rule vote_is_free was called with 3 different sets of arguments, and always agreed "
         "with the correct rule try raising a parameter (limited the search: --terms, --in-flight; set to 0: "
-        "--requests, --crashes, --losses, --duplicates, --cuts; sizes: --servers, --batch, --down) "
+        "--requests, --crashes, --losses, --duplicates, --cuts; sizes: --servers, --batch) "
         "seatrial zoo vote-twice finds a mutant of the same rule with "
     ) in output_of(result)
     expected = {"name": "vote_is_free", "asked": 3, "otherwise": 0, "first": None}
@@ -86,7 +86,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
         ("kubernetes-one-scheduler --mutant forget-assumed --pods 1 --nodes 3", "--schedulers, --pods sea"),
         (
             "raft --mutant duplicate-votes-counted --servers 3",
-            "--servers, --batch, --down) seatrial zoo duplicate-votes-counted finds it with servers 4",
+            "--servers, --batch) seatrial zoo duplicate-votes-counted finds it with servers 4",
         ),
         (
             "kubernetes-topology --mutant first-endpoint-only --property at-most-one --dead cp1,db1,db2,db3",

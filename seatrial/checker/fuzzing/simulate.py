@@ -446,8 +446,10 @@ def _run_macro_searches(
     case: Case, plan: Plan, budget: Budget, on_progress: ProgressCallback
 ) -> tuple[MacroStepResult, ...]:
     """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
-    if plan.late is None or not any(kind.for_message for kind in case.system.kinds):
+    has_messages = any(kind.for_message for kind in case.system.kinds)
+    if plan.late is None or (plan.runs and not has_messages):
         return ()
+    max_late = plan.late if has_messages else 0
     # Imported late because the kernels are slow to load.
     from seatrial.checker.fuzzing.macro_search import search_macro_steps  # noqa: PLC0415
     from seatrial.checker.search.compiled.kernels import is_cached  # noqa: PLC0415
@@ -455,10 +457,10 @@ def _run_macro_searches(
     searches: list[MacroStepResult] = []
     if not is_cached("expand_macro_steps"):
         search_macro_steps(case.system, (), 0, Limits(states=1))
-    for late in range(plan.late + 1):
+    for late in range(max_late + 1):
         if not budget.seconds_left:
             break
-        share = budget.seconds_left / (1 if late == plan.late else 2)
+        share = budget.seconds_left / (1 if late == max_late else 2)
         limits = evolve(
             MACRO_STEP_LIMITS if plan.seconds is None else Limits(seconds=share), memory=budget.memory
         )

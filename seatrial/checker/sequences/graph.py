@@ -318,7 +318,8 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     model = case.scenario.failure_model()
     if model is None or case.is_outdated:
         raise WrongUsage(
-            f"--events needs the current model of a whole cluster, and {case.name} is none; remove it"
+            "--events needs the current model of a whole cluster, such as kubernetes-stacked; "
+            f"check {case.name} without it"
         )
     return model
 

@@ -11,7 +11,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, Restriction
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import paragraph
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
@@ -57,7 +57,7 @@ def _instead_of_larger_bounds(report: Report) -> str | None:
         return say("run the command that is shown under “not checked”")
     # With a reduction, the searches already go as far as is quick.
     if any(search.result.method for search in all_searches(report)):
-        return say("try larger bounds in random runs with seatrial simulate")
+        return say("try larger bounds in random runs with seatrial simulate {}", Identifier(quote(case.name)))
     return None
 
 
@@ -79,7 +79,7 @@ def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | Non
     if report.verdict is Verdict.VACUOUS or report.simulation.unmet is not None:
         return None
     if not report.plan.runs:
-        return say("search every state with seatrial check")
+        return say("remove --strategy to try random runs, or search every state with seatrial check")
     step = say("try another --seed or more --runs, or search every state with seatrial check")
     disabled = _bounds_at_zero(report.case)
     return (
@@ -133,12 +133,15 @@ def format_option(parameter: Parameter, value: object) -> str:
 
 
 def restored_defaults(case: Case) -> Iterator[str]:
-    """Yield the options that raise the parameters that are below their defaults."""
+    """Yield the options that restore the parameters that make the model smaller than by default."""
     values = case.scenario.with_defaults(case.parameters)
     for parameter in case.scenario.parameters:
         value = values[parameter.name]
         default = parameter.default_value(values)
-        if parameter.metavar == "N" and None not in (value, default) and value < default:
+        if parameter.metavar != "N" or None in (value, default):
+            continue
+        is_smaller = value > default if isinstance(parameter, Restriction) else value < default
+        if is_smaller:
             yield format_option(parameter, default)
 
 

@@ -536,6 +536,8 @@ def suggest_bounds(report: Report) -> str:
     if at_limit or at_zero or without_option:
         return say("try raising a parameter ({})", advice)
     unbounded = say("no bound was reached, and none is 0")
+    if report.result.verdict is Verdict.VACUOUS and not report.result.transitions:
+        unbounded = say("no action can change the initial state, so check the actions and their conditions")
     return say("{}; try larger {}", unbounded, advice) if advice else unbounded
 
 

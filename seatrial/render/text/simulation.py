@@ -64,7 +64,7 @@ def summarize_simulation(
         gaps = [*_gaps(report)]
         notes = [*_recoveries(report), *([describe_survivor(report.rule_calls)] if report.rule_calls else [])]
     if report.verdict is Verdict.VACUOUS:
-        advice = say("run seatrial check to see which bounds are too small")
+        advice = say("run seatrial check to find the cause")
         step = joined("; ", (advice, suggest_never(report.unexercised)))
     checked = [prop.name for prop in report.case.checked if not prop.is_witness]
     details = [
@@ -201,7 +201,9 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
     goals += own.get("met", recovery.goals if recovery else ())
     if goals:
         status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
-        if report.plan.recovery_steps:
+        if not simulation.runs:
+            status = say("not checked (there was no random run)")
+        elif report.plan.recovery_steps:
             checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
             met = checks - simulation.inconclusive
             status = say(

@@ -5,7 +5,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
+from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter, Restriction
 from seatrial.core.process import exceeded
 from seatrial.core.system import System
 from seatrial.model.raft.group import MembershipBounds, make_bounds, membership_group, raft_group
@@ -42,7 +42,7 @@ RAFT_PARAMETERS = (
     Parameter("terms", "the highest term (terms start at 0)", 2, wide=6),
     Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request"), wide=4),
     Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1, wide=2),
-    Parameter("down", "servers that start crashed", 0, maximum=7),
+    Restriction("down", "servers that start crashed", 0, maximum=7),
     Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES, wide=6),
     Parameter("crashes", "server crashes; restarts are not limited", 0, is_fault=True),
     Parameter("losses", "messages lost", 0, is_fault=True),
