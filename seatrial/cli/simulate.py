@@ -162,10 +162,12 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             memory=max_memory and max_memory * 2**20,
         )
     if search_only:
-        _warn_unused(_RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs")
+        _warn_unused(
+            _RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs; remove one of the two"
+        )
     has_run = report.simulation.runs or report.macro_searches  # a limit may prevent building the model
     if has_run and not any(kind.for_message for kind in report.case.system.kinds):
-        _warn_unused(["max_delays"], "the model sends no messages")
+        _warn_unused(["max_delays"], "the model sends no messages; remove it")
     step = after_simulation(report, is_saved=output is not None)
     chosen = language or ENGLISH
 
@@ -184,7 +186,7 @@ def _warn_unused(names: Collection[str], reason: str) -> None:
     for option in context.command.params:
         name = str(option.name)
         if name in names and context.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE:
-            print_error(f"warning: {option.opts[0]} has no effect, because {reason}; remove it")
+            print_error(f"warning: {option.opts[0]} has no effect, because {reason}")
 
 
 def _stored_settings() -> Mapping[str, Any]:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
+from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls
@@ -99,6 +100,12 @@ class Coverage:
         self._recoveries.update(run.recoveries)
         for key, names in model.recovery.statistics().items() if model.recovery else ():
             self._goals.setdefault(key, set()).update(names)
+        if run.recoveries:
+            waiting = untriggered(model.target.liveness, self._models.evaluated)
+            for prop in model.target.liveness:
+                if prop.trigger is not None:
+                    key = "never_owed" if prop.name in waiting else "met"
+                    self._goals.setdefault(key, set()).add(prop.name)
 
     def add_failure(self, failure: Failure) -> None:
         """Count the reported run, whose steps may come from a recovery, a search or shrinking."""

@@ -5,7 +5,7 @@ a schedule that returns to an earlier state: if that loop is fair, it is a real 
 """
 
 import builtins
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterator, Sequence
 from functools import partial
 from random import Random
 from typing import NamedTuple
@@ -74,7 +74,7 @@ class Unmet:
 
 
 class Outcome(NamedTuple):
-    """The result of a recovery check. It is inconclusive if a bound or an unfair loop hides a goal."""
+    """The result of a recovery check. It is inconclusive if it can neither confirm nor refute a goal."""
 
     unmet: Unmet | None
     is_inconclusive: bool
@@ -83,6 +83,11 @@ class Outcome(NamedTuple):
 def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | RecoveryCheck | None) -> bool:
     """Return whether a recovery check follows the run with this index."""
     return bool(properties) or own is None or run % own.interval == 0
+
+
+def untriggered(properties: Sequence[LivenessProperty], evaluated: Container[str]) -> list[str]:
+    """Return the properties whose trigger no recovery check has seen. It marks the others as evaluated."""
+    return [prop.name for prop in properties if prop.trigger is not None and prop.name not in evaluated]
 
 
 def check_recovery(
@@ -179,7 +184,7 @@ class _Recovery:
     ) -> Unmet | None:
         # Without a loop, the second half of the recovery stands for the rest of time.
         tail = (self._start + len(moves)) // 2 if self._loop is None else self._loop
-        message = _unmet_goal(prop, states, tail)
+        message = self._unmet_goal(prop, states, tail)
         if message is None:
             return None
         actions = tuple(move.action for move in moves)
@@ -197,22 +202,33 @@ class _Recovery:
             replay.take(move)
             yield replay.nodes
 
+    def _unmet_goal(
+        self, prop: LivenessProperty, states: Sequence[tuple[Node, ...]], tail: int
+    ) -> str | None:
+        """Return why a property would be violated if the states from `tail` on repeated forever.
 
-def _unmet_goal(prop: LivenessProperty, states: Sequence[tuple[Node, ...]], tail: int) -> str | None:
-    """Return why a property would be violated if the states from `tail` on repeated forever."""
-    arguments = {nodes: goal_argument(prop, tuple(node.value for node in nodes)) for nodes in states}
-    results = {nodes: prop.unmet_goal(argument) for nodes, argument in arguments.items()}
-    unmet = [results[nodes] for nodes in states]
-    if prop.when is TemporalOperator.EVENTUALLY_ALWAYS:
-        return next(filter(None, unmet[tail:]), None)
-    since = unmet_since(unmet)
-    if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
-        return None
-    if prop.trigger is not None and not any(
-        prop.trigger(arguments[nodes]) for nodes in states[since : tail + 1]
-    ):
-        return None
-    return unmet[-1]
+        Without a loop, a trigger in those states has had too little time, so the check is inconclusive.
+        """
+        arguments = {nodes: goal_argument(prop, tuple(node.value for node in nodes)) for nodes in states}
+        results = {nodes: prop.unmet_goal(argument) for nodes, argument in arguments.items()}
+        unmet = [results[nodes] for nodes in states]
+        if prop.when is TemporalOperator.EVENTUALLY_ALWAYS:
+            return next(filter(None, unmet[tail:]), None)
+        since = unmet_since(unmet)
+        if prop.trigger is not None:
+            evaluated = self._execution.table.inspector.evaluated
+            if prop.name not in evaluated and any(map(prop.trigger, arguments.values())):
+                evaluated.add(prop.name)
+            unanswered = (step for step in range(since, len(states)) if prop.trigger(arguments[states[step]]))
+            first = next(unanswered, None)
+            if first is None:
+                return None
+            if first > tail and self._loop is None:
+                self.is_inconclusive = True
+                return None
+        if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
+            return None
+        return unmet[-1]
 
 
 def _as_violation(

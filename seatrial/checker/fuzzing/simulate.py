@@ -26,7 +26,7 @@ from seatrial.checker.fuzzing.plan import (
     check_weights,
     disabled_kinds,
 )
-from seatrial.checker.fuzzing.recovery import Unmet
+from seatrial.checker.fuzzing.recovery import Unmet, untriggered
 from seatrial.checker.fuzzing.recovery_check import check_exemptions, recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
@@ -135,6 +135,12 @@ class SimulationReport:
         return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
 
     @property
+    def untriggered(self) -> list[str]:
+        """The liveness properties that no recovery has checked, because their condition never occurred."""
+        has_recoveries = self.plan.recovery_steps and self.simulation.runs
+        return untriggered(self.case.liveness, self.simulation.evaluated) if has_recoveries else []
+
+    @property
     def found_by_macro_steps(self) -> bool:
         """Whether a macro-step search found the violation."""
         return any(search.violation is not None for search in self.macro_searches)
@@ -203,6 +209,7 @@ class SimulationReport:
                 "steps": list(map(str, simulation.unmet.actions)),
             },
             "inconclusive_recoveries": simulation.inconclusive,
+            "untriggered": self.untriggered,
             "recovery_goals": simulation.recovery.statistics(failed) if simulation.recovery else None,
             "failed_run": simulation.failed_run,
             "found_steps": shortened and shortened.found,
@@ -334,9 +341,10 @@ def _check_property(case: Case, plan: Plan, name: str | None) -> None:
     if plan.recovery_steps:
         check_has_liveness(case, "--recovery-steps")
     elif case.liveness and name is not None:
+        remedy = "add --recovery-steps" if plan.runs else "replace --strategy with --recovery-steps"
         raise WrongUsage(
             f"{name} is a liveness property, which finite runs cannot violate; use seatrial check, "
-            "or add --recovery-steps"
+            f"or {remedy}"
         )
     if case.witness is not None:
         raise WrongUsage(

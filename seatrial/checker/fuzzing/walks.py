@@ -118,13 +118,14 @@ class _Walker:
         stored, checkpoint, runs = self.baseline, self.checkpoint, self.runs
         if stored is None or checkpoint is None:
             return
+        liveness = {prop.name for prop in self.liveness}  # checkpoints before 0.6 do not list these
         if self.violation is not None:
             checkpoint.handle_difference(f"run {runs:,}, which had passed, now violates a property")
         elif runs < stored["runs"]:
             return
         elif [*filter(None, stored["kinds"])] != [*filter(None, self.kinds)]:
             checkpoint.handle_difference(f"its transitions or bounds give other steps by run {runs:,}")
-        elif (stored["reached"], {*stored["asked"]}) != (self.reached, self.evaluated):
+        elif (stored["reached"], {*stored["asked"]} - liveness) != (self.reached, self.evaluated - liveness):
             checkpoint.handle_difference(f"its properties give other answers by run {runs:,}")
         self.baseline = None
         checkpoint.finish_rebuild()

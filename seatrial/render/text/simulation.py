@@ -137,11 +137,13 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
 def _gaps(report: SimulationReport) -> Iterator[str]:
     if report.simulation.runs:
         yield say("the runs that chance did not choose, so a bug may remain")
-    else:
+    elif any(search.depth for search in report.macro_searches):
         yield say("the runs that this search leaves out, so a bug may remain")
+    else:
+        yield say("all runs, because the search stopped at its first step")
     if off := faults_never_taken(report.case, report.plan.weights):
         yield say("these faults, which were off: {}", names_of(off))
-    if missed := _missed_witnesses(report):
+    if report.simulation.runs and (missed := _missed_witnesses(report)):  # a search ignores witnesses
         yield say("these situations, which no run reached: {}", names_of(missed))
 
 
@@ -197,7 +199,7 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
     simulation = report.simulation
     recovery = report.case.recovery() if report.plan.recovery_steps and simulation.runs else None
     own = simulation.recovery.statistics() if simulation.recovery else {}
-    goals = [prop.name for prop in report.case.liveness]
+    goals = [prop.name for prop in report.case.liveness if prop.name not in report.untriggered]
     goals += own.get("met", recovery.goals if recovery else ())
     if goals:
         status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
@@ -213,6 +215,8 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
                 say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
             )
         yield say("{}: {}", status, names_of(dict.fromkeys(goals)))
+    if report.untriggered:
+        yield say("not checked: {}", say("{} (its condition never occurred)", names_of(report.untriggered)))
     if unchecked := own.get("never_owed"):
         yield say("recovery goals that were never checked: {}", names_of(unchecked))
     if violated := own.get("violated_beyond_bounds"):

@@ -1,0 +1,84 @@
+"""A recovery check counts a leads-to property as met only if its goal has followed its trigger."""
+
+from itertools import product
+from random import Random
+
+import pytest
+from hypothesis import settings
+
+from seatrial import Fuzz, Process, System, scenario, will
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.recovery import check_recovery
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.fuzzing.table import Table
+from seatrial.render.text.simulation import render_simulation
+from seatrial.testing.pytest_plugin import summary
+
+NEVER = 9
+
+
+class Dial(Process):
+    """Counts 0, 1, 2, 3, 4, and then repeats 2, 3, 4."""
+
+    trigger: int
+    goal: int
+    value = 0
+
+    @will
+    def turn(self):
+        self.value = 2 if self.value == 4 else self.value + 1
+
+
+@scenario
+def turning(trigger=0, goal=0):
+    return System(dial=Dial(trigger=trigger, goal=goal))
+
+
+@turning.eventually(after=lambda dial: dial.value == dial.trigger)
+def answered(dial):
+    return dial.value == dial.goal
+
+
+def recover(trigger, goal, steps):
+    case = make_case(turning, {"trigger": trigger, "goal": goal})
+    execution = Execution(Table(case.system, case.checked))
+    try:
+        outcome = check_recovery(execution, case.liveness, Random(0), steps)  # noqa: S311  # not for secrets
+    except Violated:
+        return "violated"
+    if outcome.unmet:
+        return "unmet"
+    return "inconclusive" if outcome.is_inconclusive else "met"
+
+
+@pytest.mark.parametrize(("trigger", "goal"), [*product(range(5), [*range(5), NEVER])])
+def test_every_position_of_the_trigger_and_the_goal(trigger, goal):
+    follows_at_once = goal in range(trigger, 5)
+    assert ("met" if follows_at_once or goal in {2, 3, 4} else "violated") == recover(trigger, goal, 50)
+    waiting = "unmet" if trigger <= 2 else "inconclusive"
+    assert ("met" if follows_at_once else waiting) == recover(trigger, goal, 4)
+
+
+@pytest.mark.parametrize("trigger", [1, NEVER])
+def test_simulate_names_a_property_without_a_trigger(trigger):
+    report = simulate(turning, {"trigger": trigger, "goal": 3}, Plan(runs=3, steps=2, recovery_steps=20))
+    text = render_simulation(report)
+    assert (["answered"] if trigger == NEVER else []) == report.as_json()["untriggered"]
+    assert (trigger == NEVER) == ("not checked: answered (its condition never occurred)" in text)
+    assert (trigger != NEVER) == ("met after 3 of 3" in text)
+
+
+@pytest.mark.parametrize("trigger", [1, NEVER])
+def test_fuzz_names_a_property_without_a_trigger(trigger):
+    members = {
+        "scenario": turning,
+        "parameters": {"trigger": trigger, "goal": 3},
+        "recovery_steps": 20,
+        "settings": settings(max_examples=2, stateful_step_count=3, derandomize=True, database=None),
+    }
+    test = type("TestTurning", (Fuzz,), members)
+    test().test_keeps_its_properties()
+    lines = [*summary([test.fuzzed])]
+    assert (trigger == NEVER) == ("  recovery goals that were never checked: answered" in lines)
