@@ -4,15 +4,18 @@ from itertools import product
 from random import Random
 
 import pytest
+from attrs import evolve
 from hypothesis import settings
 
-from seatrial import Fuzz, Process, System, scenario, will
+from seatrial import Fuzz, Process, System, WrongUsage, scenario, will
 from seatrial.checker.case import make_case
+from seatrial.checker.check import check
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery import check_recovery
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.table import Table
+from seatrial.core.liveness import TemporalOperator
 from seatrial.render.text.simulation import render_simulation
 from seatrial.testing.pytest_plugin import summary
 
@@ -41,11 +44,20 @@ def answered(dial):
     return dial.value == dial.goal
 
 
+@turning.sometimes
+def turned(dial):
+    return dial.value == 1
+
+
 def recover(trigger, goal, steps):
     case = make_case(turning, {"trigger": trigger, "goal": goal})
+    return outcome_of(case, case.liveness, steps)
+
+
+def outcome_of(case, liveness, steps):
     execution = Execution(Table(case.system, case.checked))
     try:
-        outcome = check_recovery(execution, case.liveness, Random(0), steps)  # noqa: S311  # not for secrets
+        outcome = check_recovery(execution, liveness, Random(0), steps)  # noqa: S311  # not for secrets
     except Violated:
         return "violated"
     if outcome.unmet:
@@ -82,3 +94,54 @@ def test_fuzz_names_a_property_without_a_trigger(trigger):
     test().test_keeps_its_properties()
     lines = [*summary([test.fuzzed])]
     assert (trigger == NEVER) == ("  recovery goals that were never checked: answered" in lines)
+
+
+def test_a_trigger_in_the_starting_run_counts():
+    start = check(turning, {"trigger": 0, "goal": 3}, property="turned").trace
+    report = simulate(turning, {}, Plan(runs=3, steps=2, recovery_steps=20), start_from=start)
+    assert [] == report.untriggered
+    assert "met after 3 of 3" in render_simulation(report)
+
+
+@pytest.mark.parametrize("operator", TemporalOperator)
+def test_only_none_means_that_a_low_level_goal_is_met(operator):
+    trigger = (lambda _: "") if operator is TemporalOperator.LEADS_TO else None
+    (original,) = make_case(turning, {}).liveness
+
+    def outcome(result):
+        prop = evolve(original, when=operator, trigger=trigger, unmet_goal=lambda _: result)
+        return outcome_of(make_case(turning, {}), [prop], 50)
+
+    assert "met" == outcome(None)
+    assert "violated" == outcome("")
+    if operator is TemporalOperator.EVENTUALLY_ALWAYS:
+        with pytest.raises(WrongUsage, match="answered returned False; return None"):
+            outcome(result=False)
+    else:
+        assert "violated" == outcome(result=False)
+
+
+class Clock(Process):
+    end: int
+    time = 0
+
+    @will
+    def tick(self):
+        self.time += 1
+
+
+@scenario
+def busy(end=1000):
+    return System(clock=Clock(end=end))
+
+
+@busy.eventually(after=lambda clock: clock.time % 4 == 1)
+def served(clock):
+    return clock.time % 4 == 0 and clock.time < clock.end
+
+
+@pytest.mark.parametrize("steps", range(40, 44))
+@pytest.mark.parametrize(("end", "expected"), [(1000, "met"), (40, "inconclusive"), (10, "unmet")])
+def test_a_busy_system_may_end_with_a_request_that_is_not_overdue(end, expected, steps):
+    case = make_case(busy, {"end": end})
+    assert expected == outcome_of(case, case.liveness, steps)

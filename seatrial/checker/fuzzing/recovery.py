@@ -18,9 +18,14 @@ from seatrial.checker.fuzzing.recovery_check import Failure, RecoveryCheck
 from seatrial.checker.fuzzing.stalls import find_stall, shrink_stall
 from seatrial.checker.fuzzing.table import Move, Node
 from seatrial.checker.search.inspection import goal_argument
-from seatrial.checker.search.liveness.validation import is_obligation, unmet_since, validate_lasso
+from seatrial.checker.search.liveness.validation import (
+    is_obligation,
+    type_checked,
+    unmet_since,
+    validate_lasso,
+)
 from seatrial.checker.search.verdict import Violation
-from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
+from seatrial.core.liveness import Fairness, GoalResult, LivenessProperty, TemporalOperator
 from seatrial.core.recovery import Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
@@ -87,7 +92,9 @@ def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | Rec
 
 def untriggered(properties: Sequence[LivenessProperty], evaluated: Container[str]) -> list[str]:
     """Return the properties whose trigger no recovery check has seen. It marks the others as evaluated."""
-    return [prop.name for prop in properties if prop.trigger is not None and prop.name not in evaluated]
+    # A property that a starting run has triggered has a second part, without a trigger.
+    owed = {prop.name for prop in properties if prop.trigger is None}
+    return [prop.name for prop in properties if prop.name not in owed and prop.name not in evaluated]
 
 
 def check_recovery(
@@ -207,28 +214,45 @@ class _Recovery:
     ) -> str | None:
         """Return why a property would be violated if the states from `tail` on repeated forever.
 
-        Without a loop, a trigger in those states has had too little time, so the check is inconclusive.
+        Without a loop, a trigger in those states has had too little time. The check is then inconclusive,
+        unless another trigger there waited longer for its goal: a busy system always has one pending.
         """
         arguments = {nodes: goal_argument(prop, tuple(node.value for node in nodes)) for nodes in states}
         results = {nodes: prop.unmet_goal(argument) for nodes, argument in arguments.items()}
-        unmet = [results[nodes] for nodes in states]
         if prop.when is TemporalOperator.EVENTUALLY_ALWAYS:
-            return next(filter(None, unmet[tail:]), None)
+            goal = type_checked(prop, prop.unmet_goal)
+            return next(
+                (goal(arguments[nodes]) for nodes in states[tail:] if results[nodes] is not None), None
+            )
+        unmet = [results[nodes] for nodes in states]
         since = unmet_since(unmet)
         if prop.trigger is not None:
-            evaluated = self._execution.table.inspector.evaluated
-            if prop.name not in evaluated and any(map(prop.trigger, arguments.values())):
-                evaluated.add(prop.name)
-            unanswered = (step for step in range(since, len(states)) if prop.trigger(arguments[states[step]]))
-            first = next(unanswered, None)
+            triggers = {nodes: prop.trigger(argument) for nodes, argument in arguments.items()}
+            triggered = [bool(triggers[nodes]) or triggers[nodes] == "" for nodes in states]
+            if any(triggered):
+                self._execution.table.inspector.evaluated.add(prop.name)
+            first = next((step for step in range(since, len(states)) if triggered[step]), None)
             if first is None:
                 return None
             if first > tail and self._loop is None:
-                self.is_inconclusive = True
+                self.is_inconclusive |= len(states) - first > _longest_wait(triggered[tail:], unmet[tail:])
                 return None
         if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
             return None
         return unmet[-1]
+
+
+def _longest_wait(triggered: Sequence[bool], unmet: Sequence[GoalResult]) -> int:
+    """Return the most steps between a trigger and the goal that followed it."""
+    longest = 0
+    wait = 0
+    for is_triggered, message in zip(triggered, unmet, strict=True):
+        if message is None:
+            longest = max(longest, wait)
+            wait = 0
+        elif wait or is_triggered:
+            wait += 1
+    return longest
 
 
 def _as_violation(

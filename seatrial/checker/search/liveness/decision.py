@@ -18,7 +18,6 @@ that bound is an assumption of the scenario.
 from collections.abc import Sequence
 from functools import partial
 from time import monotonic
-from typing import Any
 
 import numpy as np
 from attrs import evolve, frozen
@@ -35,12 +34,11 @@ from seatrial.checker.search.liveness.fairness import (
 )
 from seatrial.checker.search.liveness.lasso import LoopBuilder, shortest_path
 from seatrial.checker.search.liveness.stuttering import with_stuttering
-from seatrial.checker.search.liveness.validation import LivenessStatus, validate_lasso
+from seatrial.checker.search.liveness.validation import LivenessStatus, type_checked, validate_lasso
 from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
-from seatrial.core.errors import WrongUsage
 from seatrial.core.fast_paths import fast_paths
-from seatrial.core.liveness import Goal, GoalResult, LivenessProperty, TemporalOperator, shortcut_of
+from seatrial.core.liveness import LivenessProperty, TemporalOperator, shortcut_of
 
 UNDECIDED_ON_QUOTIENT = (
     "{}: fairness to individual messages could not be decided on the quotient of the state space"
@@ -193,7 +191,7 @@ class _ViolationCondition:
 def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCondition:
     # `evaluate` marks the states where a function returns None. A goal returns a message while it is unmet,
     # and a trigger when it fires.
-    unmet = ~graph.evaluate(prop, _type_checked(prop, shortcut_of(prop.unmet_goal)))
+    unmet = ~graph.evaluate(prop, type_checked(prop, shortcut_of(prop.unmet_goal)))
     everywhere = np.ones(graph.size, bool)
     initial = np.zeros(1, np.int64)
     match prop.when:
@@ -206,24 +204,9 @@ def _violation_condition(graph: Graph, prop: LivenessProperty) -> _ViolationCond
             return _ViolationCondition(initial, everywhere, everywhere, visit=unmet)
         case TemporalOperator.LEADS_TO:
             assert prop.trigger is not None, "a leads-to property has a trigger"
-            triggered = ~graph.evaluate(prop, _type_checked(prop, prop.trigger))
+            triggered = ~graph.evaluate(prop, type_checked(prop, prop.trigger))
             origins = np.flatnonzero(triggered & unmet)
             return _ViolationCondition(origins, unmet, everywhere, is_triggered=bool(triggered.any()))
-
-
-def _type_checked(prop: LivenessProperty, goal: Goal) -> Goal:
-    """Wrap a goal or trigger to raise WrongUsage unless it returns a string or None."""
-
-    def checked(projection: tuple[Any, ...]) -> GoalResult:
-        message = goal(projection)
-        if message is not None and not isinstance(message, str):
-            raise WrongUsage(
-                f"{prop.name} returned {message!r}; return None, or a message that describes the unmet "
-                "goal (in a trigger, the triggering condition)"
-            )
-        return message
-
-    return checked
 
 
 def _pruned_units(graph: Graph, units: Units) -> Array:

@@ -11,7 +11,8 @@ from attrs import evolve, frozen
 
 from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.runs import index_of, normalizer, states_of, take
-from seatrial.core.liveness import Fairness, GoalResult, LivenessProperty, TemporalOperator
+from seatrial.core.errors import WrongUsage
+from seatrial.core.liveness import Fairness, Goal, GoalResult, LivenessProperty, TemporalOperator
 from seatrial.core.process import Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.support.text import joined, listed, say
@@ -23,6 +24,21 @@ LivenessStatus = Literal["holds", "violated", "undetermined", "unchecked"]
 
 NO_FAIRNESS = Fairness("none: any action may be postponed forever")
 """Makes every run fair, including one that stops forever."""
+
+
+def type_checked(prop: LivenessProperty, goal: Goal) -> Goal:
+    """Wrap a goal or trigger to raise WrongUsage unless it returns a string or None."""
+
+    def checked(projection: tuple[Any, ...]) -> GoalResult:
+        message = goal(projection)
+        if message is not None and not isinstance(message, str):
+            raise WrongUsage(
+                f"{prop.name} returned {message!r}; return None, or a message that describes the unmet "
+                "goal (in a trigger, the triggering condition)"
+            )
+        return message
+
+    return checked
 
 
 def without_fairness(prop: LivenessProperty) -> LivenessProperty:
