@@ -145,3 +145,5 @@ def served(clock):
 def test_a_busy_system_may_end_with_a_request_that_is_not_overdue(end, expected, steps):
     case = make_case(busy, {"end": end})
     assert expected == outcome_of(case, case.liveness, steps)
+    recurring = evolve(case.liveness[0], when=TemporalOperator.ALWAYS_EVENTUALLY, trigger=None)
+    assert expected == outcome_of(case, [recurring], steps)

@@ -226,20 +226,21 @@ class _Recovery:
             )
         unmet = [results[nodes] for nodes in states]
         since = unmet_since(unmet)
+        if prop.when is TemporalOperator.EVENTUALLY:
+            return None if since else unmet[-1]
+        triggered = [True] * len(states)  # "always eventually" owes its goal in every state
         if prop.trigger is not None:
             triggers = {nodes: prop.trigger(argument) for nodes, argument in arguments.items()}
             triggered = [bool(triggers[nodes]) or triggers[nodes] == "" for nodes in states]
             if any(triggered):
                 self._execution.table.inspector.evaluated.add(prop.name)
-            first = next((step for step in range(since, len(states)) if triggered[step]), None)
-            if first is None:
-                return None
-            if first > tail and self._loop is None:
-                self.is_inconclusive |= len(states) - first > _longest_wait(triggered[tail:], unmet[tail:])
-                return None
-        if since > (0 if prop.when is TemporalOperator.EVENTUALLY else tail):
+        first = next((step for step in range(since, len(states)) if triggered[step]), None)
+        if first is None:
             return None
-        return unmet[-1]
+        if first > tail and self._loop is None:
+            self.is_inconclusive |= len(states) - first > _longest_wait(triggered[tail:], unmet[tail:])
+            return None
+        return None if since > tail else unmet[-1]
 
 
 def _longest_wait(triggered: Sequence[bool], unmet: Sequence[GoalResult]) -> int:

@@ -137,8 +137,9 @@ class SimulationReport:
     @property
     def untriggered(self) -> list[str]:
         """The liveness properties that no recovery has checked, because their condition never occurred."""
-        has_recoveries = self.plan.recovery_steps and self.simulation.runs
-        return untriggered(self.case.liveness, self.simulation.evaluated) if has_recoveries else []
+        if not self.plan.recovery_steps or not self.simulation.runs or self.verdict is Verdict.VIOLATED:
+            return []
+        return untriggered(self.case.liveness, self.simulation.evaluated)
 
     @property
     def found_by_macro_steps(self) -> bool:
