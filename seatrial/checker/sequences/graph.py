@@ -317,10 +317,7 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     """Return a case's failure model. Raises WrongUsage if it has none."""
     model = case.scenario.failure_model()
     if model is None or case.is_outdated:
-        raise WrongUsage(
-            "--events needs the current model of a whole cluster, such as kubernetes-stacked; "
-            f"check {case.name} without it"
-        )
+        raise WrongUsage(f"--events needs the current model of a whole cluster; check {case.name} without it")
     return model
 
 
