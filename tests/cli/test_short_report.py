@@ -222,7 +222,10 @@ def test_simulate_warns_of_an_option_without_effect(option, capsys):
     assert 20 == result.code
     assert 1 == result.err.count("warning")
     assert f"{option} has no effect" in result.err
-    assert "not checked (there was no random run): who-waits" in result.out
+    reason = "liveness properties are about infinite runs; see --recovery-steps"
+    if option == "--recovery-steps":
+        reason = "there was no random run"
+    assert f"not checked ({reason}): who-waits" in " ".join(result.out.split())
 
 
 def test_simulate_accepts_options_with_an_effect_silently(capsys):

@@ -202,10 +202,11 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
     goals = [prop.name for prop in report.case.liveness if prop.name not in report.untriggered]
     goals += own.get("met", recovery.goals if recovery else ())
     if goals:
-        status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
-        if not simulation.runs:
+        if not report.plan.recovery_steps:
+            status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
+        elif not simulation.runs:
             status = say("not checked (there was no random run)")
-        elif report.plan.recovery_steps:
+        else:
             checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
             met = checks - simulation.inconclusive
             status = say(
