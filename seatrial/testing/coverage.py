@@ -104,7 +104,7 @@ class Coverage:
             waiting = untriggered(model.target.liveness, self._models.evaluated)
             for prop in model.target.liveness:
                 if prop.trigger is not None:
-                    key = "never_owed" if prop.name in waiting else "met"
+                    key = "never_owed" if prop.name in waiting else "triggered"
                     self._goals.setdefault(key, set()).add(prop.name)
 
     def add_failure(self, failure: Failure) -> None:

@@ -282,7 +282,7 @@ def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     def names(key: str) -> set[str]:
         return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())} - failed
 
-    if unchecked := names("never_owed") - names("met"):
+    if unchecked := names("never_owed") - names("met") - names("triggered"):
         yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
     if violated := names("violated_beyond_bounds"):
         yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"

@@ -82,8 +82,13 @@ def test_simulate_names_a_property_without_a_trigger(trigger):
     assert (trigger != NEVER) == ("met after 3 of 3" in text)
 
 
-@pytest.mark.parametrize("trigger", [1, NEVER])
-def test_fuzz_names_a_property_without_a_trigger(trigger):
+def test_a_violation_leaves_no_property_untriggered():
+    report = simulate(turning, {"trigger": 1, "goal": NEVER}, Plan(runs=3, steps=1, recovery_steps=20))
+    assert report.trace is not None
+    assert [] == report.untriggered
+
+
+def fuzzed(trigger):
     members = {
         "scenario": turning,
         "parameters": {"trigger": trigger, "goal": 3},
@@ -92,8 +97,17 @@ def test_fuzz_names_a_property_without_a_trigger(trigger):
     }
     test = type("TestTurning", (Fuzz,), members)
     test().test_keeps_its_properties()
-    lines = [*summary([test.fuzzed])]
-    assert (trigger == NEVER) == ("  recovery goals that were never checked: answered" in lines)
+    return test.fuzzed
+
+
+@pytest.mark.parametrize("triggers", [[1], [NEVER], [1, NEVER]])
+def test_fuzz_names_a_property_without_a_trigger(triggers):
+    lines = [*summary([fuzzed(trigger) for trigger in triggers])]
+    assert (triggers == [NEVER]) == ("  recovery goals that were never checked: answered" in lines)
+
+
+def test_fuzz_does_not_call_a_property_met_because_it_was_triggered():
+    assert {"triggered": ["answered"]} == fuzzed(1)["recovery goals"]
 
 
 def test_a_trigger_in_the_starting_run_counts():

@@ -91,7 +91,7 @@ def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | Rec
 
 
 def untriggered(properties: Sequence[LivenessProperty], evaluated: Container[str]) -> list[str]:
-    """Return the properties whose trigger no recovery check has seen. It marks the others as evaluated."""
+    """Return the properties whose trigger no recovery check has seen, and so has not added to `evaluated`."""
     # A property that a starting run has triggered has a second part, without a trigger.
     owed = {prop.name for prop in properties if prop.trigger is None}
     return [prop.name for prop in properties if prop.name not in owed and prop.name not in evaluated]
