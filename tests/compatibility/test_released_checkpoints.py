@@ -115,6 +115,13 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh.json.get(key) == resumed.json.get(key)
 
 
+def test_recoveries_resume_although_their_triggers_were_not_stored(tmp_path, run):
+    command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
+    path = copy_released_checkpoint("5a2424da/recoveries", tmp_path)
+    assert outcome(run(command)) == outcome(run(command, "--resume", path))
+    assert not list(path.glob("superseded-*"))
+
+
 def test_status_has_the_keys_of_format_1(tmp_path, run, current):
     released = run("status", copy_released_checkpoint("process", tmp_path)).json
     assert released["run"].keys() <= run("status", current).json["run"].keys()
