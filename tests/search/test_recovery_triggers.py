@@ -83,7 +83,11 @@ def test_simulate_names_a_property_without_a_trigger(trigger):
 
 
 def test_a_violation_leaves_no_property_untriggered():
-    report = simulate(turning, {"trigger": 1, "goal": NEVER}, Plan(runs=3, steps=1, recovery_steps=20))
+    def stays_below_two(dial):
+        return dial.value < 2
+
+    plan = Plan(runs=3, steps=5, recovery_steps=20)
+    report = simulate(turning, {"trigger": 4, "goal": 3}, plan, properties=[stays_below_two])
     assert report.trace is not None
     assert [] == report.untriggered
 
