@@ -6,6 +6,7 @@ The oracle is ``host.import_private``, which gives each host a real copy of the 
 import gc
 import sys
 from importlib import import_module
+from itertools import permutations
 
 import pytest
 from simulated import fuzzed
@@ -328,19 +329,22 @@ def test_an_unused_weak_collection_is_not_listed(load):
 
 
 @pytest.mark.parametrize("read", ["['name']", ".get('name')", ".getint('name')"])
-def test_the_sections_of_a_shared_config_parser_are_not_compared_with_themselves(load, read):
+@pytest.mark.parametrize("pair", [*permutations(range(3), 2)], ids=str)
+def test_the_sections_of_a_shared_config_parser_are_not_compared_with_themselves(load, read, pair):
+    """One run suffices, whichever host boots first."""
     methods = f"""
+    hosts = 3
     async def boot(self, host):
         host.app = program.Node()
         host.app.section = program.S["node"]
         host.app.section["name"] = host.name.removeprefix("n")
     @after_recovery
     def agree(self):
-        first, second = [host.app.section for host in self.cluster]
+        first, second = [self.cluster[index].app.section for index in {pair}]
         assert first{read} == second{read}
 """
     with pytest.raises(WrongUsage, match="agree fails"):
-        fuzzed(load(("S = configparser.ConfigParser(); S['node'] = {}", "pass", "True"), methods))
+        fuzzed(load(("S = configparser.ConfigParser(); S['node'] = {}", "pass", "True"), methods), runs=1)
 
 
 def test_a_table_that_a_copy_cannot_read_is_no_error(load):

@@ -129,7 +129,9 @@ class Duplicator(Separator):
             for cell in cells
             if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
-        self._sections = [cell.owner for cell in cells if type(cell.owner) is SectionProxy]
+        sections = [cell.owner for cell in cells if type(cell.owner) is SectionProxy]
+        # During the run, a section leads to the current host's copy of its parser.
+        self._sections = [(section, section.parser) for section in sections]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
@@ -139,9 +141,9 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
-        for section in self._sections:  # an app may keep one, which must lead to the copy of its parser
-            if id(section.parser) in copies:
-                copies[id(section)] = SectionProxy(copies[id(section.parser)], section.name)
+        for section, parser in self._sections:  # an app may keep one, which must lead to its own parser
+            if id(parser) in copies:
+                copies[id(section)] = SectionProxy(copies[id(parser)], section.name)
         if self._copy_opaque is not None:
             copies |= self._copy_opaque()
         for cell in self._originals:
