@@ -21,7 +21,7 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.cloning import clone_of
+from seatrial.aio.sharing.cloning import BoundFunctions, clone_of
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -129,9 +129,11 @@ class Duplicator(Separator):
             for cell in cells
             if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
         ]
-        sections = [cell.owner for cell in cells if type(cell.owner) is SectionProxy]
-        # During the run, a section leads to the current host's copy of its parser.
-        self._sections = [(section, section.parser) for section in sections]
+        copied = {id(cell.owner) for cell in self._originals}
+        self._originals += [  # an app may keep a section, which must lead to the copy of its parser
+            cell for cell in cells if type(cell.owner) is SectionProxy and id(cell.owner.parser) in copied
+        ]
+        self._bound = BoundFunctions(item for cell in cells for item in cell.initial)
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
@@ -141,11 +143,9 @@ class Duplicator(Separator):
         for cell in self._originals:
             with suppress(Exception):  # it cannot be copied, so only its content is swapped
                 copies[id(cell.owner)] = clone_of(cell.owner)
-        for section, parser in self._sections:  # an app may keep one, which must lead to its own parser
-            if id(parser) in copies:
-                copies[id(section)] = SectionProxy(copies[id(parser)], section.name)
         if self._copy_opaque is not None:
             copies |= self._copy_opaque()
+        self._bound.add_copies(copies)
         for cell in self._originals:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)

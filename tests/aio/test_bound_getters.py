@@ -1,0 +1,94 @@
+"""Hosts must not pass by reading one shared object through a bound method or a ``partial``.
+
+The oracle is ``host.import_private``, which gives each host a real copy of the program.
+"""
+
+import sys
+from importlib import import_module
+
+import pytest
+from simulated import fuzzed
+
+from seatrial import CheckFailed, WrongUsage
+
+pytestmark = pytest.mark.slow
+
+PROGRAM = """
+from configparser import ConfigParser
+from functools import partial
+class Store:
+    def __init__(self): self.items = dict()
+    def get(self, key): return self.items[key]
+def look_up(key, store): return store.get(key)
+STORE = Store()
+TABLE = dict()
+PARSER = ConfigParser(converters=dict(list=list))
+PARSER.add_section("node")
+{}
+class Node:
+    def __init__(self, value):
+        {}
+        self.read = {}
+"""
+
+TEST = """
+from seatrial import *
+import getter_program
+
+class Test(FuzzAsyncio):
+    hosts = 3
+    faults = []
+    seconds = 2
+    never = ["message"]
+    async def boot(self, host):
+        host.app = {program}.Node({value})
+    @after_recovery
+    def agree(self):
+        getters = [host.app.read for host in self.cluster]
+        first, second, third = [read("key") for read in getters]
+        assert first == second or first == third or second == third
+"""
+
+STORE = "STORE.items['key'] = value"
+CONFIGURE = "PARSER['node']['key'] = value"
+
+GETTERS = {
+    "method": ("get = STORE.get", STORE, "partial(get)"),
+    "partial method": ("get = partial(STORE.get)", STORE, "get"),
+    "argument": ("get = partial(Store.get, STORE)", STORE, "get"),
+    "keyword": ("get = partial(look_up, store=STORE)", STORE, "get"),
+    "attribute": ("STORE.read = partial(STORE.get)", STORE, "STORE.read"),
+    "collection": ("get = partial(TABLE.get)", "TABLE['key'] = value", "get"),
+    "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),
+    "converter of a parser": ("", CONFIGURE, "partial(PARSER.getlist, 'node')"),
+    "late converter": ("", f"PARSER.converters['set'] = set; {CONFIGURE}", "PARSER['node'].getset"),
+}
+"""The code to define a getter, to write a value, and to take the getter."""
+
+
+@pytest.fixture(params=GETTERS)
+def load(request, tmp_path, monkeypatch):
+    def load(value, program="getter_program"):
+        (tmp_path / "getter_program.py").write_text(PROGRAM.format(*GETTERS[request.param]))
+        (tmp_path / "getter_test.py").write_text(TEST.format(program=program, value=value))
+        monkeypatch.syspath_prepend(tmp_path)
+        monkeypatch.chdir(tmp_path)
+        return import_module("getter_test").Test
+
+    yield load
+    for name in ("getter_program", "getter_test"):
+        sys.modules.pop(name, None)
+
+
+def test_different_values_fail_with_private_imports(load):
+    with pytest.raises(CheckFailed, match="agree fails"):
+        fuzzed(load("host.name", "host.import_private('getter_program')"), runs=1)
+
+
+def test_different_values_are_refused(load):
+    with pytest.raises(WrongUsage, match="agree fails"):
+        fuzzed(load("host.name"), runs=1)
+
+
+def test_equal_values_pass(load):
+    assert "8 runs" in fuzzed(load("'same'"), runs=8, faults=["crash"])
