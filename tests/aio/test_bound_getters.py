@@ -15,10 +15,12 @@ pytestmark = pytest.mark.slow
 
 PROGRAM = """
 from configparser import ConfigParser
-from functools import partial
+from functools import lru_cache, partial
 class Store:
     def __init__(self): self.items = dict()
     def get(self, key): return self.items[key]
+    @lru_cache(8)
+    def cached(self, key): return self.items[key]
 def look_up(key, store): return store.get(key)
 STORE = Store()
 TABLE = dict()
@@ -58,6 +60,10 @@ GETTERS = {
     "argument": ("get = partial(Store.get, STORE)", STORE, "get"),
     "keyword": ("get = partial(look_up, store=STORE)", STORE, "get"),
     "attribute": ("STORE.read = partial(STORE.get)", STORE, "STORE.read"),
+    "own attribute": ("get = partial(STORE.get); get.store = STORE", "get.store.items['key'] = value", "get"),
+    "cached method": ("get = STORE.cached", STORE, "partial(get)"),
+    "tuple": ("ALL = (partial(STORE.get),)", STORE, "ALL[0]"),
+    "key": ("get = STORE.get; ALL = {(get, 1): partial(get)}", STORE, "ALL[get, 1]"),
     "collection": ("get = partial(TABLE.get)", "TABLE['key'] = value", "get"),
     "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),
     "converter of a parser": ("", CONFIGURE, "partial(PARSER.getlist, 'node')"),

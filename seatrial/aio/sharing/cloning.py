@@ -1,15 +1,14 @@
 """Copy a global object for one host."""
 
 from collections import defaultdict, deque
-from collections.abc import Iterable
 from enum import Enum
-from functools import lru_cache, partial
+from functools import lru_cache
 from inspect import getattr_static
-from types import MemberDescriptorType, MethodType, SimpleNamespace
+from types import MemberDescriptorType, SimpleNamespace
 from typing import Any
 
 from seatrial.aio.restoring.bound_methods import COLLECTIONS
-from seatrial.aio.restoring.cells import attributes, is_same, with_copies
+from seatrial.aio.restoring.cells import attributes
 
 
 def clone_of(owner: Any) -> Any:
@@ -38,39 +37,3 @@ def clone_of(owner: Any) -> Any:
 def _without_finalizer(cls: type) -> type:
     """Finalizing a copy would close what the original holds."""
     return type(cls.__name__, (cls,), {"__slots__": (), "__del__": lambda _self: None})
-
-
-class BoundFunctions:
-    """The bound methods and ``partial`` objects among some values, which must follow a copied object.
-
-    Keywords are read once, because they are later swapped for those of the running host.
-    """
-
-    def __init__(self, values: Iterable[object]) -> None:
-        self._methods: list[MethodType] = []
-        self._partials: list[tuple[partial[object], dict[str, object]]] = []
-        self._seen: set[int] = set()
-        self._collect(values)
-
-    def _collect(self, values: Iterable[object]) -> None:
-        """List the parts of a ``partial`` before it."""
-        for value in values:
-            if type(value) is MethodType:
-                self._methods.append(value)
-            elif type(value) is partial and id(value) not in self._seen:
-                self._seen.add(id(value))
-                self._collect([value.func, *value.args, *value.keywords.values()])
-                self._partials.append((value, dict(value.keywords)))
-
-    def add_copies(self, copies: dict[int, Any]) -> None:
-        """Add a copy of each function that holds a copied object. The keys are the ids of the originals."""
-        for method in self._methods:
-            if id(method.__self__) in copies:
-                copies[id(method)] = MethodType(method.__func__, copies[id(method.__self__)])
-        for function, keywords in self._partials:
-            positional = with_copies([function.func, *function.args], copies)
-            named = with_copies([*keywords.values()], copies)
-            if not is_same([function.func, *function.args, *keywords.values()], positional + named):
-                clone = partial(*positional, **dict(zip(keywords, named, strict=True)))
-                vars(clone).update(vars(function))
-                copies[id(function)] = clone

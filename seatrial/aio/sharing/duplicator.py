@@ -21,7 +21,8 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.cloning import BoundFunctions, clone_of
+from seatrial.aio.sharing.bound_functions import BoundFunctions
+from seatrial.aio.sharing.cloning import clone_of
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
