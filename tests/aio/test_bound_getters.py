@@ -14,6 +14,7 @@ from seatrial import CheckFailed, WrongUsage
 pytestmark = pytest.mark.slow
 
 PROGRAM = """
+from collections import namedtuple
 from configparser import ConfigParser
 from functools import lru_cache, partial
 class Store:
@@ -63,6 +64,9 @@ GETTERS = {
     "own attribute": ("get = partial(STORE.get); get.store = STORE", "get.store.items['key'] = value", "get"),
     "cached method": ("get = STORE.cached", STORE, "partial(get)"),
     "tuple": ("ALL = (partial(STORE.get),)", STORE, "ALL[0]"),
+    "inner tuple": ("ALL = (('get', partial(STORE.get)),)", STORE, "ALL[0][1]"),
+    "named tuple": ("ALL = namedtuple('All', 'get')(partial(STORE.get))", STORE, "ALL.get"),
+    "frozen set": ("ALL = frozenset([partial(STORE.get)])", STORE, "next(iter(ALL))"),
     "key": ("get = STORE.get; ALL = {(get, 1): partial(get)}", STORE, "ALL[get, 1]"),
     "collection": ("get = partial(TABLE.get)", "TABLE['key'] = value", "get"),
     "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),

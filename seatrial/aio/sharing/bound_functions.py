@@ -9,7 +9,7 @@ from seatrial.aio.restoring.cells import Content, is_same, with_copies
 
 
 class BoundFunctions:
-    """The bound methods and ``partial`` objects among some values, and the tuples that hold one.
+    """The bound methods and ``partial`` objects among some values, and the constants that hold one.
 
     Their parts are read once, because keywords and attributes are later swapped for the running host's.
     """
@@ -26,15 +26,15 @@ class BoundFunctions:
             if not is_same(parts, new_parts):
                 copies[id(value)] = build(new_parts)
 
-    def _collect(self, values: Iterable[object]) -> None:
+    def _collect(self, values: Iterable[Any]) -> None:
         for value in values:
             if type(value) is MethodType:
                 self._add(value, [value.__func__, value.__self__], lambda parts: MethodType(*parts))
             elif type(value) is partial:
                 parts = [*value.keywords.values(), *vars(value).values(), value.func, *value.args]
                 self._add(value, parts, partial(_build_partial, [*value.keywords], [*vars(value)]))
-            elif type(value) is tuple and any(type(item) in (MethodType, partial) for item in value):
-                self._add(value, [*value], tuple)
+            elif _holds_function(value):
+                self._add(value, [*value], getattr(value, "_make", type(value)))
 
     def _add(self, value: object, parts: Content, build: Callable[[Content], object]) -> None:
         """List a value after its parts, so that they are copied first."""
@@ -42,6 +42,14 @@ class BoundFunctions:
             self._seen.add(id(value))
             self._collect(parts)
             self._found.append((value, parts, build))
+
+
+def _holds_function(value: Any, depth: int = 4) -> bool:
+    """Look into tuples, named tuples and frozen sets. The depth is limited, since tuples can form a chain."""
+    cls = type(value)
+    if cls is tuple or cls is frozenset or (issubclass(cls, tuple) and hasattr(cls, "_make")):
+        return depth > 0 and any(_holds_function(item, depth - 1) for item in value)
+    return cls is MethodType or cls is partial
 
 
 def _build_partial(keyword_names: list[str], attribute_names: list[str], parts: Content) -> object:
