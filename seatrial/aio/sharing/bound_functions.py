@@ -56,6 +56,6 @@ def _build_partial(keyword_names: list[str], attribute_names: list[str], parts: 
     remaining = iter(parts)
     keywords = {name: next(remaining) for name in keyword_names}
     attributes = {name: next(remaining) for name in attribute_names}
-    function = partial(*remaining, **keywords)
+    function = partial(next(remaining), *remaining, **keywords)
     vars(function).update(attributes)
     return function
