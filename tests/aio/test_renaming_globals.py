@@ -890,7 +890,10 @@ class Node:
 
 @pytest.mark.slow
 @pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
-@pytest.mark.parametrize("put", ["store.__setitem__", "lambda key, value: store.setdefault(key, value)"])
+@pytest.mark.parametrize(
+    "put",
+    ["store.__setitem__", "partial(store.__setitem__)", "lambda key, value: store.setdefault(key, value)"],
+)
 def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
     test = using_two_apps("first.put(); assert second.has()")
     with pytest.raises(WrongUsage, match="opens fails"):
@@ -900,8 +903,9 @@ def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
 @pytest.mark.slow
 def test_a_store_that_cannot_be_copied_warns(load):
     test = using_two_apps("first.put(); assert second.has()")
+    put = "type('Subclass', (partial,), {})(store.__setitem__)"
     with pytest.warns(ModelWarning, match="shared_globals"):
-        fuzzed(load(BINDING.format("dict", "partial(store.__setitem__)"), test, "data").Test)
+        fuzzed(load(BINDING.format("dict", put), test, "data").Test)
 
 
 @pytest.mark.slow
