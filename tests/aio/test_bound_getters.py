@@ -1,15 +1,16 @@
-"""Hosts must not pass by reading one shared object through a bound method or a ``partial``.
+"""Hosts must not pass by reading one shared object through a bound method, a ``partial`` or another holder.
 
 The oracle is ``host.import_private``, which gives each host a real copy of the program.
 """
 
 import sys
 from importlib import import_module
+from itertools import product
 
 import pytest
 from simulated import fuzzed
 
-from seatrial import CheckFailed, WrongUsage
+from seatrial import CheckFailed, WrongUsage, after_recovery
 
 pytestmark = pytest.mark.slow
 
@@ -22,6 +23,8 @@ class Store:
     def get(self, key): return self.items[key]
     @lru_cache(8)
     def cached(self, key): return self.items[key]
+class Box:
+    def __init__(self, item): self.item = item
 def look_up(key, store): return store.get(key)
 STORE = Store()
 TABLE = dict()
@@ -69,11 +72,29 @@ GETTERS = {
     "frozen set": ("ALL = frozenset([partial(STORE.get)])", STORE, "next(iter(ALL))"),
     "key": ("get = STORE.get; ALL = {(get, 1): partial(get)}", STORE, "ALL[get, 1]"),
     "collection": ("get = partial(TABLE.get)", "TABLE['key'] = value", "get"),
+    "subclass": ("get = type('Sub', (partial,), {})(STORE.get)", STORE, "get"),
+    "changed keyword": ("get = partial(lambda key, v: v, v=0)", "get.keywords['v'] = value", "get"),
+    "cycle": ("get = partial(STORE.get); get.again = get", STORE, "get.again"),
+    "callable store": ("Store.__call__ = Store.get", STORE, "STORE"),
+    "callable reader": ("Store.__call__ = lambda _, key: TABLE[key]", "TABLE['key'] = value", "Store()"),
     "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),
     "converter of a parser": ("", CONFIGURE, "partial(PARSER.getlist, 'node')"),
     "late converter": ("", f"PARSER.converters['set'] = set; {CONFIGURE}", "PARSER['node'].getset"),
 }
 """The code to define a getter, to write a value, and to take the getter."""
+
+HOLDERS = {
+    "tuple": ("({},)", "[0]"),
+    "list": ("[{}]", "[0]"),
+    "dict": ("dict(item={})", "['item']"),
+    "object": ("Box({})", ".item"),
+}
+"""The code to put a value into a holder that never changes, and to take it out."""
+
+for outer, inner in product(HOLDERS, repeat=2):
+    holder = HOLDERS[outer][0].format(HOLDERS[inner][0].format("STORE"))
+    getter = f"partial(lambda holder, key: holder{HOLDERS[outer][1]}{HOLDERS[inner][1]}.get(key), HOLDER)"
+    GETTERS[f"{inner} in {outer}"] = (f"HOLDER = {holder}", STORE, getter)
 
 
 @pytest.fixture(params=GETTERS)
@@ -102,3 +123,18 @@ def test_different_values_are_refused(load):
 
 def test_equal_values_pass(load):
     assert "8 runs" in fuzzed(load("'same'"), runs=8, faults=["crash"])
+
+
+@pytest.mark.parametrize("load", ["late converter"], indirect=True)
+@pytest.mark.parametrize("kept", ["PARSER", "PARSER['node']"])
+def test_a_check_may_read_a_parser_to_which_each_host_adds_a_converter(load, kept):
+    class Test(load("'same'")):
+        async def boot(self, host):
+            await super().boot(host)
+            host.app.settings = eval(kept, vars(sys.modules["getter_program"]))
+
+        @after_recovery
+        def configured(self):
+            assert all(host.app.settings for host in self.cluster)
+
+    assert "8 runs" in fuzzed(Test, runs=8)

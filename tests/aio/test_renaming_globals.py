@@ -903,7 +903,7 @@ def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
 @pytest.mark.slow
 def test_a_store_that_cannot_be_copied_warns(load):
     test = using_two_apps("first.put(); assert second.has()")
-    put = "type('Subclass', (partial,), {})(store.__setitem__)"
+    put = "type('Subclass', (tuple,), {'__call__': lambda self, *item: self[0].update([item])})([store])"
     with pytest.warns(ModelWarning, match="shared_globals"):
         fuzzed(load(BINDING.format("dict", put), test, "data").Test)
 

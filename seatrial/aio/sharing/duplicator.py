@@ -5,8 +5,6 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 
 from asyncio import Handle
 from collections.abc import Callable, Collection
-from configparser import SectionProxy
-from contextlib import suppress
 from contextvars import Context, ContextVar
 from copy import copy
 from enum import Enum
@@ -19,15 +17,15 @@ from seatrial.aio.checking.checks import is_client_check
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
-from seatrial.aio.restoring.cells import Cell, Content, attributes, with_copies
+from seatrial.aio.restoring.cells import BoundedCache, Cell, Content, attributes, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.bound_functions import BoundFunctions
-from seatrial.aio.sharing.cloning import clone_of
+from seatrial.aio.sharing.holders import Holders, add_clone, is_library_object
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
 
 _OPERATORS = (
+    "__call__",
     "__contains__",
     "__getitem__",
     "__iter__",
@@ -52,6 +50,11 @@ class _Defaults(Cell):
 
     def write(self, content: Content) -> None:
         self.owner.__defaults__ = tuple(content)
+
+
+def _is_instance_of_user(cell: Cell) -> bool:
+    is_definition = type(cell) is BoundedCache or issubclass(type(cell.owner), type)
+    return not (is_definition or is_library_object(cell.owner))
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
@@ -128,30 +131,27 @@ class Duplicator(Separator):
         self._originals = [
             cell
             for cell in cells
-            if not callable(cell.owner) and any(is_within(path, [cell.path]) for path in self._paths)
+            if any(is_within(path, [cell.path]) for path in self._paths)
+            and (not callable(cell.owner) or _is_instance_of_user(cell))
         ]
-        copied = {id(cell.owner) for cell in self._originals}
-        self._originals += [  # an app may keep a section, which must lead to the copy of its parser
-            cell for cell in cells if type(cell.owner) is SectionProxy and id(cell.owner.parser) in copied
-        ]
-        self._bound = BoundFunctions(item for cell in cells for item in cell.initial)
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
+        self._holders = Holders(cells)
+        self._copied: dict[int, object] = {}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
 
     def _new_copies(self) -> dict[int, Any]:
         copies = super()._new_copies()
         for cell in self._originals:
-            with suppress(Exception):  # it cannot be copied, so only its content is swapped
-                copies[id(cell.owner)] = clone_of(cell.owner)
+            add_clone(cell.owner, copies)  # if it cannot be copied, only its content is swapped
         if self._copy_opaque is not None:
             copies |= self._copy_opaque()
-        self._bound.add_copies(copies)
-        for cell in self._originals:
+        for cell in [*self._originals, *self._holders.add_copies(copies)]:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
             if duplicate.owner is not cell.owner:
                 duplicate.write(with_copies(cell.initial, copies))
+                self._copied[id(cell.owner)] = cell.owner
             if cell.path in self._paths:
                 self._duplicates[id(duplicate.owner)] = duplicate.owner
         return copies

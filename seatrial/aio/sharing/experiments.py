@@ -76,7 +76,7 @@ class EqualCopies(Duplicator):
         self._original_ids: dict[int, int] = {}
         self._all_copies: list[object] = []  # so that no other object gets their ids
         super()._select(cells)
-        owners = {id(cell.owner): cell.owner for cell in self._originals}
+        owners = self._copied
 
         def original_of(value: object) -> object:
             return owners[self._original_ids[id(value)]] if id(value) in self._original_ids else value
@@ -90,5 +90,5 @@ class EqualCopies(Duplicator):
     def _new_copies(self) -> dict[int, Any]:
         copies = super()._new_copies()
         self._all_copies += copies.values()
-        self._original_ids |= {id(value): key for key, value in copies.items() if not callable(value)}
+        self._original_ids |= {id(value): key for key, value in copies.items() if key in self._copied}
         return copies

@@ -81,7 +81,8 @@ class Observer:
                 name: value for cls in reversed(type(app).__mro__) for name, value in vars(cls).items()
             }
             for name, value in {**members, **attributes(app), "": app}.items():
-                if id(value) in paths:
+                # Registering a converter changes a parser's attributes, but none of its settings.
+                if id(value) in paths and type(value).__module__ != "configparser":
                     holders[name, paths[id(value)]] += 1
         self.aliases = {alias for alias, hosts in holders.items() if hosts > 1}
         self._cells = []

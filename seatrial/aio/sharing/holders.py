@@ -1,0 +1,118 @@
+"""Copy the objects that lead to a copied global, so that each host's objects refer only to each other."""
+
+from collections import defaultdict
+from contextlib import suppress
+from functools import partial
+from graphlib import TopologicalSorter
+from types import MethodType, ModuleType
+from typing import Any
+
+from seatrial.aio.restoring.bound_methods import is_method_of_collection
+from seatrial.aio.restoring.cells import Cell, Content, Namespace, attributes, pairs, with_copies
+from seatrial.aio.restoring.records import is_in_library
+from seatrial.aio.sharing.cloning import clone_of
+
+
+class Holders:
+    """An index of the cells and constants that hold each object.
+
+    A constant is a tuple, a frozen set, a bound method or a ``partial``. All keys are ids of originals.
+    """
+
+    def __init__(self, cells: list[Cell]) -> None:
+        self._cells = defaultdict[int, list[Cell]](list)
+        self._constants: dict[int, object] = {}
+        self._holders = defaultdict[int, list[int]](list)
+        for cell in cells:
+            self._cells[id(cell.owner)].append(cell)
+        pending = [(id(cell.owner), cell.initial) for cell in cells]
+        while pending:
+            holder, items = pending.pop()
+            for item in items:
+                if id(item) not in self._holders and (parts := _parts(item)):
+                    self._constants[id(item)] = item
+                    pending.append((id(item), parts))
+                self._holders[id(item)].append(holder)
+
+    def add_copies(self, copies: dict[int, Any]) -> list[Cell]:
+        """Add a copy of each direct or indirect holder. Return their cells, which the caller must fill."""
+        pending = [*copies]
+        seen = {*copies}
+        cells: list[Cell] = []
+        constants = TopologicalSorter[int]()
+        while pending:
+            part = pending.pop()
+            for holder in self._holders.get(part, ()):
+                if holder in self._constants:
+                    constants.add(holder, part)
+                if holder not in seen and (holder in self._constants or self._clone(holder, copies)):
+                    pending.append(holder)
+                    cells += self._cells[holder]
+                seen.add(holder)
+        for key in constants.static_order():
+            if key not in copies:
+                copies[key] = _rebuilt(self._constants[key], copies)
+        return cells
+
+    def _clone(self, key: int, copies: dict[int, Any]) -> bool:
+        """Try to copy a mutable holder. An object of a library may be a fake service, so it stays shared."""
+        cells = self._cells[key]
+        owner = cells[0].owner
+        if not is_library_object(owner) and all(map(_is_complete, cells)):
+            add_clone(owner, copies)
+        return key in copies
+
+
+def add_clone(owner: object, copies: dict[int, Any]) -> None:
+    """Add a copy of an object, unless it has none, like a module, a class or a member of an enumeration."""
+    with suppress(Exception):
+        clone = clone_of(owner)
+        if clone is not owner:
+            copies[id(owner)] = clone
+
+
+def is_library_object(value: object) -> bool:
+    """Return whether an installed package defines the class of an object."""
+    return is_in_library(str(type(value).__module__))
+
+
+def _is_complete(cell: Cell) -> bool:
+    """Return whether no attribute must stay shared. A cell omits such ones, as from ``shared_globals``."""
+    if not isinstance(cell, Namespace):
+        return True
+    watched = dict(pairs(cell.read()))
+    return all(
+        name in watched or str(name).startswith("__") or type(value) is ModuleType
+        for name, value in attributes(cell.owner).items()
+    )
+
+
+def _parts(value: Any) -> Content:
+    """Return the objects that a constant holds, and nothing for any other value."""
+    cls = type(value)
+    if cls is tuple or cls is frozenset:
+        return [*value]
+    if issubclass(cls, tuple) and hasattr(cls, "_make"):
+        return [*tuple.__iter__(value)]
+    if cls is MethodType:
+        return [value.__func__, value.__self__]
+    if issubclass(cls, partial):
+        return [*partial.__reduce__(value)[2]]
+    return [value.__self__] if is_method_of_collection(value) else []
+
+
+def _rebuilt(value: Any, copies: dict[int, Any]) -> object:
+    """Return a constant with copies as its parts, without calling the methods of a subclass."""
+    cls: Any = type(value)
+    parts = with_copies(_parts(value), copies)
+    if issubclass(cls, tuple):
+        return tuple.__new__(cls, parts)
+    if cls is frozenset:
+        return frozenset(parts)
+    if cls is MethodType:
+        return MethodType(*parts)
+    if issubclass(cls, partial):
+        function = partial.__new__(cls, value.func)
+        partial.__setstate__(function, tuple(parts))  # type: ignore[attr-defined]  # the stubs lack it
+        return function
+    return with_copies([value], copies)[0]
