@@ -80,6 +80,7 @@ def test_simulate_names_a_property_without_a_trigger(trigger):
     assert (["answered"] if trigger == NEVER else []) == report.as_json()["untriggered"]
     assert (trigger == NEVER) == ("not checked: answered (its condition never occurred)" in text)
     assert (trigger != NEVER) == ("met after 3 of 3" in text)
+    assert (trigger != NEVER) == ("also counts as met" in text)
 
 
 def test_a_violation_leaves_no_property_untriggered():

@@ -216,6 +216,9 @@ def _recoveries(report: SimulationReport) -> Iterator[str]:
                 say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
             )
         yield say("{}: {}", status, names_of(dict.fromkeys(goals)))
+        has_condition = any(prop.trigger is not None and prop.name in goals for prop in report.case.liveness)
+        if has_condition and report.plan.recovery_steps and simulation.runs:
+            yield say("A property also counts as met in a run in which its condition did not occur.")
     if report.untriggered:
         yield say("not checked: {}", say("{} (its condition never occurred)", names_of(report.untriggered)))
     if unchecked := own.get("never_owed"):
