@@ -10,7 +10,7 @@ from itertools import product
 import pytest
 from simulated import fuzzed
 
-from seatrial import CheckFailed, WrongUsage, after_recovery
+from seatrial import CheckFailed, ModelWarning, WrongUsage, after_recovery
 
 pytestmark = pytest.mark.slow
 
@@ -18,6 +18,7 @@ PROGRAM = """
 from collections import namedtuple
 from configparser import ConfigParser
 from functools import lru_cache, partial
+from weakref import WeakKeyDictionary
 class Store:
     def __init__(self): self.items = dict()
     def get(self, key): return self.items[key]
@@ -75,6 +76,11 @@ GETTERS = {
     "subclass": ("get = type('Sub', (partial,), {})(STORE.get)", STORE, "get"),
     "changed keyword": ("get = partial(lambda key, v: v, v=0)", "get.keywords['v'] = value", "get"),
     "cycle": ("get = partial(STORE.get); get.again = get", STORE, "get.again"),
+    "weak key": (
+        "A = Box(STORE); ALL = WeakKeyDictionary({A: STORE.get})",
+        f"ALL[A]; {STORE}",
+        "partial(STORE.get)",
+    ),
     "callable store": ("Store.__call__ = Store.get", STORE, "STORE"),
     "callable reader": ("Store.__call__ = lambda _, key: TABLE[key]", "TABLE['key'] = value", "Store()"),
     "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),
@@ -116,9 +122,39 @@ def test_different_values_fail_with_private_imports(load):
         fuzzed(load("host.name", "host.import_private('getter_program')"), runs=1)
 
 
+THROUGH_INSTANCES = ["callable store", *(name for name in GETTERS if "object" in name)]
+
+
+@pytest.mark.parametrize("load", [name for name in GETTERS if name not in THROUGH_INSTANCES], indirect=True)
 def test_different_values_are_refused(load):
     with pytest.raises(WrongUsage, match="agree fails"):
         fuzzed(load("host.name"), runs=1)
+
+
+@pytest.mark.parametrize("load", THROUGH_INSTANCES, indirect=True)
+def test_different_values_behind_an_instance_give_a_warning(load):
+    with pytest.warns(ModelWarning, match=r"passes only because it shares getter_program\.STORE"):
+        fuzzed(load("host.name"), runs=1)
+
+
+@pytest.mark.parametrize("load", ["object in object"], indirect=True)
+def test_a_check_may_ask_whether_hosts_have_chosen_the_same_holder(load):
+    class Test(load("'same'")):
+        @after_recovery
+        def chosen(self):
+            assert 1 == len({host.app.read.args for host in self.cluster})
+
+    assert "2 runs" in fuzzed(Test, runs=2)
+
+
+@pytest.mark.parametrize("load", ["callable reader"], indirect=True)
+def test_a_check_may_call_an_instance_with_keywords(load):
+    class Test(load("'same'")):
+        @after_recovery
+        def called(self):
+            assert all(host.app.read(key="key") for host in self.cluster)
+
+    assert "2 runs" in fuzzed(Test, runs=2)
 
 
 def test_equal_values_pass(load):
@@ -126,12 +162,13 @@ def test_equal_values_pass(load):
 
 
 @pytest.mark.parametrize("load", ["late converter"], indirect=True)
-@pytest.mark.parametrize("kept", ["PARSER", "PARSER['node']"])
-def test_a_check_may_read_a_parser_to_which_each_host_adds_a_converter(load, kept):
+@pytest.mark.parametrize("section", [None, "node"])
+def test_a_check_may_read_a_parser_to_which_each_host_adds_a_converter(load, section):
     class Test(load("'same'")):
         async def boot(self, host):
             await super().boot(host)
-            host.app.settings = eval(kept, vars(sys.modules["getter_program"]))
+            parser = import_module("getter_program").PARSER
+            host.app.settings = parser[section] if section else parser
 
         @after_recovery
         def configured(self):

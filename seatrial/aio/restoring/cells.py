@@ -45,7 +45,7 @@ PRIMITIVES = (
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "loguru", "structlog", "unittest"})
 _WRAPPERS = (tuple, frozenset, MethodType, staticmethod, classmethod, property, partial)
 _PLAIN_PACKAGES = frozenset({"argparse", "collections", "configparser", "queue"})
-_ATOMS = frozenset({str, bytes, int, float, bool, type(None)})
+ATOMS = frozenset({str, bytes, int, float, bool, type(None)})
 _MISSING = object()
 _CACHED_FUNCTION = type(cache(len))
 
@@ -506,7 +506,7 @@ class CellFinder:
 
         def add(path: str, values: Iterable[object], depth: int) -> None:
             for value in values:
-                if type(value) not in _ATOMS and id(value) not in seen and id(value) not in known:
+                if type(value) not in ATOMS and id(value) not in seen and id(value) not in known:
                     seen.add(id(value))
                     queue.append((path, value, depth))
 

@@ -55,7 +55,30 @@ class Comparison:
                 if self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))
                 unclear.update(group)
-        return unclear
+        return unclear | self._behind_instances(paths, least_runs)
+
+    def _behind_instances(self, paths: list[str], runs: int) -> set[str]:
+        """Return the paths that a check may compare with themselves through a global instance.
+
+        Such a failure proves nothing, because the check may only need the identity of that instance.
+        """
+        instances: set[int] = set()
+
+        def fails(plan: Plan, group: list[str], kind: type[Duplicator]) -> bool:
+            result = self.run(plan, group, with_records=False, kind=partial(kind, instances=instances))
+            return result.failure is not None
+
+        for plan in self.plans[:runs]:
+            if (
+                fails(plan, paths, Duplicator)
+                and fails(plan, paths, EqualCopies)
+                and not fails(plan, paths, DuplicatorControl)
+                and not self.run(plan, paths, with_records=False, kind=Duplicator).failure
+            ):
+                return {path for path in paths if fails(plan, [path], Duplicator)} or {*paths}
+            if not instances:
+                break
+        return set()
 
     def _is_between_hosts(
         self, run: Callable[..., Result], failure: Failure, group: list[str], paths: list[str]

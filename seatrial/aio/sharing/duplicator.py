@@ -3,6 +3,7 @@
 A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
 """
 
+import sys
 from asyncio import Handle
 from collections.abc import Callable, Collection
 from contextvars import Context, ContextVar
@@ -17,9 +18,9 @@ from seatrial.aio.checking.checks import is_client_check
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
-from seatrial.aio.restoring.cells import BoundedCache, Cell, Content, attributes, with_copies
+from seatrial.aio.restoring.cells import Cell, Content, Namespace, attributes, package_of, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.holders import Holders, add_clone, is_library_object
+from seatrial.aio.sharing.holders import Holders, add_clone
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -52,9 +53,8 @@ class _Defaults(Cell):
         self.owner.__defaults__ = tuple(content)
 
 
-def _is_instance_of_user(cell: Cell) -> bool:
-    is_definition = type(cell) is BoundedCache or issubclass(type(cell.owner), type)
-    return not (is_definition or is_library_object(cell.owner))
+def _is_standard(value: object) -> bool:
+    return package_of(type(value).__module__) in sys.stdlib_module_names
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
@@ -75,7 +75,9 @@ class Duplicator(Separator):
 
     A check may take the apps of all hosts first, or parts of them, and read their attributes later.
     If `readings` is given, it collects what checks get from the apps. `start_copying` is called at the
-    start of the run, and returns a `Copier` for objects that have no cells.
+    start of the run, and returns a `Copier` for objects that have no cells. If `instances` is given,
+    the instances of the user's classes that are callable or only hold a variable are copied too, and it
+    collects their ids.
     """
 
     def __init__(
@@ -85,8 +87,11 @@ class Duplicator(Separator):
         first_cells: list[Cell],
         readings: Readings | None = None,
         start_copying: Callable[[], Copier] | None = None,
+        *,
+        instances: set[int] | None = None,
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
+        self._instances = instances
         self._readings = readings
         self._start_copying = start_copying
         self._duplicates: dict[int, object] = {}
@@ -132,13 +137,20 @@ class Duplicator(Separator):
             cell
             for cell in cells
             if any(is_within(path, [cell.path]) for path in self._paths)
-            and (not callable(cell.owner) or _is_instance_of_user(cell))
+            and (not callable(cell.owner) or self._copies_instance(cell.owner))
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
-        self._holders = Holders(cells)
+        self._holders = Holders(cells, lambda owner: _is_standard(owner) or self._copies_instance(owner))
         self._copied: dict[int, object] = {}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
+
+    def _copies_instance(self, owner: object) -> bool:
+        """An object of a library may be a fake service, so it stays shared."""
+        if self._instances is None or _is_standard(owner) or is_in_library(str(type(owner).__module__)):
+            return False
+        self._instances.add(id(owner))
+        return True
 
     def _new_copies(self) -> dict[int, Any]:
         copies = super()._new_copies()
@@ -146,7 +158,9 @@ class Duplicator(Separator):
             add_clone(cell.owner, copies)  # if it cannot be copied, only its content is swapped
         if self._copy_opaque is not None:
             copies |= self._copy_opaque()
-        for cell in [*self._originals, *self._holders.add_copies(copies)]:
+        cells = [*self._originals, *self._holders.add_copies(copies)]
+        cells.sort(key=lambda cell: not isinstance(cell, Namespace))  # a key's hash may use its attributes
+        for cell in cells:
             duplicate = copy(cell)
             duplicate.owner = copies.get(id(cell.owner), cell.owner)
             if duplicate.owner is not cell.owner:
@@ -200,10 +214,10 @@ class Duplicator(Separator):
     def _operator(self, name: str, method: Callable[..., object]) -> Callable[..., object]:
         """Python looks up the method of an operator without ``__getattribute__``."""
 
-        def apply(owner: object, *args: object) -> object:
+        def apply(owner: object, /, *args: object, **kwargs: object) -> object:
             _, host = self._taken.get(id(owner), (None, None))
             bound: Any = self._read(lambda *_: MethodType(method, owner), host, owner, name)
-            return bound(*args)
+            return bound(*args, **kwargs)
 
         return apply
 

@@ -83,7 +83,8 @@ class EqualCopies(Duplicator):
 
         for cls, count in Counter[Any](map(type, owners.values())).items():
             is_plain = cls.__eq__ is object.__eq__ and cls.__hash__ is object.__hash__
-            if count > 1 and is_plain and id(cls) in self._of_user:
+            is_choice = count > 1 or self._instances is not None  # each state may have its own class
+            if is_choice and is_plain and id(cls) in self._of_user:
                 self._cleanup.set(cls, "__eq__", lambda a, b: original_of(a) is original_of(b))
                 self._cleanup.set(cls, "__hash__", lambda value: object.__hash__(original_of(value)))
 

@@ -1,6 +1,7 @@
 """Copy the objects that lead to a copied global, so that each host's objects refer only to each other."""
 
 from collections import defaultdict
+from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
 from graphlib import TopologicalSorter
@@ -8,8 +9,7 @@ from types import MethodType, ModuleType
 from typing import Any
 
 from seatrial.aio.restoring.bound_methods import is_method_of_collection
-from seatrial.aio.restoring.cells import Cell, Content, Namespace, attributes, pairs, with_copies
-from seatrial.aio.restoring.records import is_in_library
+from seatrial.aio.restoring.cells import ATOMS, Cell, Content, Namespace, attributes, pairs, with_copies
 from seatrial.aio.sharing.cloning import clone_of
 
 
@@ -17,9 +17,11 @@ class Holders:
     """An index of the cells and constants that hold each object.
 
     A constant is a tuple, a frozen set, a bound method or a ``partial``. All keys are ids of originals.
+    `may_copy` tells whether hosts may get copies of a mutable holder.
     """
 
-    def __init__(self, cells: list[Cell]) -> None:
+    def __init__(self, cells: list[Cell], may_copy: Callable[[object], bool]) -> None:
+        self._may_copy = may_copy
         self._cells = defaultdict[int, list[Cell]](list)
         self._constants: dict[int, object] = {}
         self._holders = defaultdict[int, list[int]](list)
@@ -28,7 +30,7 @@ class Holders:
         pending = [(id(cell.owner), cell.initial) for cell in cells]
         while pending:
             holder, items = pending.pop()
-            for item in items:
+            for item in (item for item in items if type(item) not in ATOMS):
                 if id(item) not in self._holders and (parts := _parts(item)):
                     self._constants[id(item)] = item
                     pending.append((id(item), parts))
@@ -55,10 +57,11 @@ class Holders:
         return cells
 
     def _clone(self, key: int, copies: dict[int, Any]) -> bool:
-        """Try to copy a mutable holder. An object of a library may be a fake service, so it stays shared."""
         cells = self._cells[key]
         owner = cells[0].owner
-        if not is_library_object(owner) and all(map(_is_complete, cells)):
+        if issubclass(type(owner), (type, ModuleType)):
+            return False
+        if self._may_copy(owner) and all(map(_is_complete, cells)):
             add_clone(owner, copies)
         return key in copies
 
@@ -69,11 +72,6 @@ def add_clone(owner: object, copies: dict[int, Any]) -> None:
         clone = clone_of(owner)
         if clone is not owner:
             copies[id(owner)] = clone
-
-
-def is_library_object(value: object) -> bool:
-    """Return whether an installed package defines the class of an object."""
-    return is_in_library(str(type(value).__module__))
 
 
 def _is_complete(cell: Cell) -> bool:
