@@ -81,6 +81,8 @@ GETTERS = {
         f"ALL[A]; {STORE}",
         "partial(STORE.get)",
     ),
+    "id of a list": ("A = [STORE]; ALL = {id(A): 1}", f"ALL[id(A)]; {STORE}", "partial(STORE.get)"),
+    "id of a tuple": ("A = (STORE,); ALL = {id(A): 1}", f"ALL[id(A)]; {STORE}", "partial(STORE.get)"),
     "callable store": ("Store.__call__ = Store.get", STORE, "STORE"),
     "callable reader": ("Store.__call__ = lambda _, key: TABLE[key]", "TABLE['key'] = value", "Store()"),
     "converter of a section": ("", CONFIGURE, "PARSER['node'].getlist"),

@@ -19,6 +19,7 @@ PROGRAM = """
 import array, collections, configparser, functools, io, queue, sqlite3, weakref
 class Box:
     def __init__(self, value): self.value = value
+class Row(tuple): pass
 def connect(**options):
     database = sqlite3.connect(":memory:", **options)
     database.execute("create table t(v)")
@@ -89,9 +90,9 @@ UNCHECKED = {
         "S.execute('insert into t values (same(?))', [value])",
         f"S.{SELECT}",
     ),
-    "tuple": ("S = connect(); ALL = (S,)", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}"),
+    "subclass of tuple": ("S = connect(); ALL = Row([S])", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}"),
     "failing baseline": (
-        "S = connect(); HITS = {}; ALL = (HITS,)",
+        "S = connect(); HITS = {}; ALL = Row([HITS])",
         f"HITS[value] = 1; assert ALL[0][value]; S.{INSERT}",
         f"S.{SELECT}",
     ),
@@ -174,6 +175,12 @@ def test_the_same_test_fails_with_private_imports(load, store):
 @pytest.mark.parametrize("store", STORES)
 def test_a_store_that_need_not_be_shared_passes_silently(load, store):
     assert "NOT checked" not in fuzzed(load(STORES[store], REMEMBERS))
+
+
+def test_a_store_is_found_in_a_tuple(load):
+    store = ("S = connect(); ALL = (S,)", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}")
+    with pytest.warns(ModelWarning, match="replicates fails"):
+        fuzzed(load(store, REPLICATES))
 
 
 def test_a_store_is_found_if_boot_imports_it(load):

@@ -47,15 +47,23 @@ class Comparison:
         unclear: set[str] = set()
         for plan in self.plans if is_read else self.plans[:least_runs]:
             run = partial(self.run, plan, with_records=False)
-            for group, failure in _failing_groups(run, paths):
-                if run(group, kind=DuplicatorControl).failure:
-                    if run(group, kind=WithoutCopies).failure:
-                        unclear.update(group)
-                    continue
-                if self._is_between_hosts(run, failure, group, paths):
-                    raise self.refusal(group, reason_for(failure))
-                unclear.update(group)
+            unclear |= self._judge_run(run, paths)
         return unclear | self._behind_instances(paths, least_runs)
+
+    def _judge_run(self, run: Callable[..., Result], paths: list[str], *, is_retry: bool = False) -> set[str]:
+        """Judge one plan. If copying alone makes it fail, try again with fewer copies."""
+        unclear: set[str] = set()
+        for group, failure in _failing_groups(run, paths):
+            if run(group, kind=DuplicatorControl).failure:
+                if not is_retry:
+                    unclear |= self._judge_run(partial(_without_holders, run), paths, is_retry=True)
+                elif run(group, kind=WithoutCopies).failure:
+                    unclear.update(group)
+                continue
+            if self._is_between_hosts(run, failure, group, paths):
+                raise self.refusal(group, reason_for(failure))
+            unclear.update(group)
+        return unclear
 
     def _behind_instances(self, paths: list[str], runs: int) -> set[str]:
         """Return the paths that a check may compare with themselves through a global instance.
@@ -134,6 +142,12 @@ class Comparison:
             if separate.has_variable or differs:
                 return separate.has_variable, differs
         return False, False
+
+
+def _without_holders(
+    run: Callable[..., Result], paths: list[str], kind: type[Duplicator] | None = None
+) -> Result:
+    return run(paths) if kind is None else run(paths, kind=partial(kind, copies_holders=False))
 
 
 def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tuple[list[str], Failure]]:

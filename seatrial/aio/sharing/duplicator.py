@@ -77,7 +77,7 @@ class Duplicator(Separator):
     If `readings` is given, it collects what checks get from the apps. `start_copying` is called at the
     start of the run, and returns a `Copier` for objects that have no cells. If `instances` is given,
     the instances of the user's classes that are callable or only hold a variable are copied too, and it
-    collects their ids.
+    collects their ids. Without `copies_holders`, no object is copied only because it holds a variable.
     """
 
     def __init__(
@@ -89,9 +89,11 @@ class Duplicator(Separator):
         start_copying: Callable[[], Copier] | None = None,
         *,
         instances: set[int] | None = None,
+        copies_holders: bool = True,
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
         self._instances = instances
+        self._copies_holders = copies_holders
         self._readings = readings
         self._start_copying = start_copying
         self._duplicates: dict[int, object] = {}
@@ -141,7 +143,8 @@ class Duplicator(Separator):
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
-        self._holders = Holders(cells, lambda owner: _is_standard(owner) or self._copies_instance(owner))
+        holders = cells if self._copies_holders else []
+        self._holders = Holders(holders, lambda owner: _is_standard(owner) or self._copies_instance(owner))
         self._copied: dict[int, object] = {}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
 

@@ -25,7 +25,7 @@ class RecordDuplicator(Duplicator):
 class DuplicatorControl(Duplicator):
     """Lets all programs share one set of copies, to show whether copying alone makes a run fail.
 
-    It does if the program also reaches an original in a way that is not replaced, as through a tuple.
+    It does if the program also reaches an original in a way that is not replaced, as by its id.
     """
 
     _first: HostLoop | None = None
