@@ -82,6 +82,7 @@ GETTERS = {
         "partial(STORE.get)",
     ),
     "id of a list": ("A = [STORE]; ALL = {id(A): 1}", f"ALL[id(A)]; {STORE}", "partial(STORE.get)"),
+    "id and getter": ("A = [STORE]; ALL = {id(A): partial(STORE.get)}", STORE, "ALL[id(A)]"),
     "id of a tuple": ("A = (STORE,); ALL = {id(A): 1}", f"ALL[id(A)]; {STORE}", "partial(STORE.get)"),
     "callable store": ("Store.__call__ = Store.get", STORE, "STORE"),
     "callable reader": ("Store.__call__ = lambda _, key: TABLE[key]", "TABLE['key'] = value", "Store()"),

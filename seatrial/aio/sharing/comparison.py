@@ -18,6 +18,7 @@ from seatrial.aio.sharing.experiments import (
     SteadyClient,
     WithoutCopies,
 )
+from seatrial.aio.sharing.holders import Scope
 from seatrial.aio.sharing.readings import Readings
 from seatrial.core.errors import WrongUsage
 
@@ -46,24 +47,34 @@ class Comparison:
         is_read = any(self._observe(paths, Duplicator, with_records=False))
         unclear: set[str] = set()
         for plan in self.plans if is_read else self.plans[:least_runs]:
-            run = partial(self.run, plan, with_records=False)
-            unclear |= self._judge_run(run, paths)
+            unclear |= self._judge_plan(plan, paths)
         return unclear | self._behind_instances(paths, least_runs)
 
-    def _judge_run(self, run: Callable[..., Result], paths: list[str], *, is_retry: bool = False) -> set[str]:
-        """Judge one plan. If copying alone makes it fail, try again with fewer copies."""
+    def _judge_plan(self, plan: Plan, paths: list[str]) -> set[str]:
+        """If copying alone makes a run fail, try again with fewer copies."""
         unclear: set[str] = set()
-        for group, failure in _failing_groups(run, paths):
-            if run(group, kind=DuplicatorControl).failure:
-                if not is_retry:
-                    unclear |= self._judge_run(partial(_without_holders, run), paths, is_retry=True)
-                elif run(group, kind=WithoutCopies).failure:
-                    unclear.update(group)
-                continue
-            if self._is_between_hosts(run, failure, group, paths):
-                raise self.refusal(group, reason_for(failure))
-            unclear.update(group)
+        for scope in Scope:
+            run = partial(self._run_in_scope, plan, scope)
+            is_judged = True
+            for group, failure in _failing_groups(run, paths):
+                if run(group, kind=DuplicatorControl).failure:
+                    is_judged = False
+                    if scope is Scope.NONE and run(group, kind=WithoutCopies).failure:
+                        unclear.update(group)
+                    continue
+                if self._is_between_hosts(run, failure, group, paths):
+                    raise self.refusal(group, reason_for(failure))
+                unclear.update(group)
+            if is_judged:
+                break
         return unclear
+
+    def _run_in_scope(
+        self, plan: Plan, scope: Scope, paths: list[str], kind: type[Duplicator] | None = None
+    ) -> Result:
+        if kind is None:
+            return self.run(plan, paths, with_records=False)
+        return self.run(plan, paths, with_records=False, kind=partial(kind, scope=scope))
 
     def _behind_instances(self, paths: list[str], runs: int) -> set[str]:
         """Return the paths that a check may compare with themselves through a global instance.
@@ -142,12 +153,6 @@ class Comparison:
             if separate.has_variable or differs:
                 return separate.has_variable, differs
         return False, False
-
-
-def _without_holders(
-    run: Callable[..., Result], paths: list[str], kind: type[Duplicator] | None = None
-) -> Result:
-    return run(paths) if kind is None else run(paths, kind=partial(kind, copies_holders=False))
 
 
 def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tuple[list[str], Failure]]:

@@ -6,6 +6,7 @@ A `Separator` swaps the content of one object, so a check that holds it twice co
 import sys
 from asyncio import Handle
 from collections.abc import Callable, Collection
+from configparser import SectionProxy
 from contextvars import Context, ContextVar
 from copy import copy
 from enum import Enum
@@ -20,7 +21,7 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
 from seatrial.aio.restoring.cells import Cell, Content, Namespace, attributes, package_of, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
-from seatrial.aio.sharing.holders import Holders, add_clone
+from seatrial.aio.sharing.holders import Holders, Scope, add_clone
 from seatrial.aio.sharing.host_method import HostMethod
 from seatrial.aio.sharing.monitors import Separator
 from seatrial.aio.sharing.readings import Readings
@@ -77,7 +78,7 @@ class Duplicator(Separator):
     If `readings` is given, it collects what checks get from the apps. `start_copying` is called at the
     start of the run, and returns a `Copier` for objects that have no cells. If `instances` is given,
     the instances of the user's classes that are callable or only hold a variable are copied too, and it
-    collects their ids. Without `copies_holders`, no object is copied only because it holds a variable.
+    collects their ids. `scope` tells which other holders are copied.
     """
 
     def __init__(
@@ -89,11 +90,11 @@ class Duplicator(Separator):
         start_copying: Callable[[], Copier] | None = None,
         *,
         instances: set[int] | None = None,
-        copies_holders: bool = True,
+        scope: Scope = Scope.CONTAINERS,
     ) -> None:
         super().__init__(find_cells, paths, first_cells)
         self._instances = instances
-        self._copies_holders = copies_holders
+        self._scope = scope
         self._readings = readings
         self._start_copying = start_copying
         self._duplicates: dict[int, object] = {}
@@ -143,10 +144,14 @@ class Duplicator(Separator):
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
-        holders = cells if self._copies_holders else []
-        self._holders = Holders(holders, lambda owner: _is_standard(owner) or self._copies_instance(owner))
+        self._holders = Holders([] if self._scope is Scope.NONE else cells, self._copies_holder)
         self._copied: dict[int, object] = {}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
+
+    def _copies_holder(self, owner: object) -> bool:
+        if self._scope is Scope.CONTAINERS:
+            return _is_standard(owner) or self._copies_instance(owner)
+        return type(owner) is SectionProxy
 
     def _copies_instance(self, owner: object) -> bool:
         """An object of a library may be a fake service, so it stays shared."""

@@ -3,6 +3,7 @@
 from collections import defaultdict
 from collections.abc import Callable
 from contextlib import suppress
+from enum import Enum
 from functools import partial
 from graphlib import TopologicalSorter
 from types import MethodType, ModuleType
@@ -11,6 +12,14 @@ from typing import Any
 from seatrial.aio.restoring.bound_methods import is_method_of_collection
 from seatrial.aio.restoring.cells import ATOMS, Cell, Content, Namespace, attributes, pairs, with_copies
 from seatrial.aio.sharing.cloning import clone_of
+
+
+class Scope(Enum):
+    """The holders that are copied, from most to fewest. A program may depend on the identity of one."""
+
+    CONTAINERS = "constants, and mutable objects of the standard library"
+    CONSTANTS = "constants, and sections of a ConfigParser"
+    NONE = "none"
 
 
 class Holders:
