@@ -18,6 +18,7 @@ PROGRAM = """
 from collections import namedtuple
 from configparser import ConfigParser
 from functools import lru_cache, partial
+from types import MappingProxyType
 from weakref import WeakKeyDictionary
 class Store:
     def __init__(self): self.items = dict()
@@ -73,6 +74,7 @@ GETTERS = {
     "frozen set": ("ALL = frozenset([partial(STORE.get)])", STORE, "next(iter(ALL))"),
     "key": ("get = STORE.get; ALL = {(get, 1): partial(get)}", STORE, "ALL[get, 1]"),
     "collection": ("get = partial(TABLE.get)", "TABLE['key'] = value", "get"),
+    "proxy": ("VIEW = MappingProxyType(TABLE)", "TABLE['key'] = value", "partial(look_up, store=VIEW)"),
     "subclass": ("get = type('Sub', (partial,), {})(STORE.get)", STORE, "get"),
     "changed keyword": ("get = partial(lambda key, v: v, v=0)", "get.keywords['v'] = value", "get"),
     "cycle": ("get = partial(STORE.get); get.again = get", STORE, "get.again"),

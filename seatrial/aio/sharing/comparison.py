@@ -18,8 +18,8 @@ from seatrial.aio.sharing.experiments import (
     SteadyClient,
     WithoutCopies,
 )
-from seatrial.aio.sharing.holders import Scope
 from seatrial.aio.sharing.readings import Readings
+from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
@@ -33,11 +33,13 @@ class Comparison:
     Attributes:
         run: Runs a plan with a `kind` of `Separator` for the variables at some paths.
         refusal: Returns the error for some paths and a reason.
+        unchecked: Collects the paths whose copying alone makes a run fail, so that a pass proves nothing.
     """
 
     plans: list[Plan]
     run: Callable[..., Result]
     refusal: Callable[[list[str], str], WrongUsage]
+    unchecked: set[str]
 
     def judge_variables(self, paths: list[str], least_runs: int) -> set[str]:
         """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
@@ -53,28 +55,20 @@ class Comparison:
     def _judge_plan(self, plan: Plan, paths: list[str]) -> set[str]:
         """If copying alone makes a run fail, try again with fewer copies."""
         unclear: set[str] = set()
-        for scope in Scope:
-            run = partial(self._run_in_scope, plan, scope)
-            is_judged = True
+        unscoped = partial(self.run, plan, with_records=False)
+        for run in in_each_scope(unscoped):
+            spoiled = []
             for group, failure in _failing_groups(run, paths):
                 if run(group, kind=DuplicatorControl).failure:
-                    is_judged = False
-                    if scope is Scope.NONE and run(group, kind=WithoutCopies).failure:
-                        unclear.update(group)
-                    continue
-                if self._is_between_hosts(run, failure, group, paths):
+                    spoiled.append(group)
+                elif self._is_between_hosts(run, failure, group, paths):
                     raise self.refusal(group, reason_for(failure))
-                unclear.update(group)
-            if is_judged:
+                else:
+                    unclear.update(group)
+            self.unchecked.update(*spoiled)
+            if not spoiled:
                 break
-        return unclear
-
-    def _run_in_scope(
-        self, plan: Plan, scope: Scope, paths: list[str], kind: type[Duplicator] | None = None
-    ) -> Result:
-        if kind is None:
-            return self.run(plan, paths, with_records=False)
-        return self.run(plan, paths, with_records=False, kind=partial(kind, scope=scope))
+        return unclear.union(*(group for group in spoiled if unscoped(group, kind=WithoutCopies).failure))
 
     def _behind_instances(self, paths: list[str], runs: int) -> set[str]:
         """Return the paths that a check may compare with themselves through a global instance.
@@ -125,14 +119,17 @@ class Comparison:
         is_exposed, affects_answers = self._observe([path], RecordDuplicator, with_records=True)
         is_exposed |= path in read_from_apps
         for plan in self.plans if is_exposed or affects_answers else ():
-            run = partial(self.run, plan, [path], with_records=True)
-            failure = run(kind=RecordDuplicator).failure
-            if failure is None or run(kind=DuplicatorControl).failure:
-                continue
-            refusal = self.refusal([path], reason_for(failure))
-            if is_exposed and run(kind=EqualCopies).failure and not run().failure:
-                raise refusal
-            return str(refusal)
+            for run in in_each_scope(partial(self.run, plan, [path], with_records=True)):
+                failure = run(kind=RecordDuplicator).failure
+                if failure is None:
+                    break
+                if run(kind=DuplicatorControl).failure:
+                    self.unchecked.add(path)
+                    continue
+                refusal = self.refusal([path], reason_for(failure))
+                if is_exposed and run(kind=EqualCopies).failure and not run().failure:
+                    raise refusal
+                return str(refusal)
         if not is_exposed:
             return ""
         return (
@@ -142,16 +139,24 @@ class Comparison:
 
     def _observe(self, paths: list[str], kind: type[Duplicator], *, with_records: bool) -> tuple[bool, bool]:
         """Return whether a check gets a variable from an app, and whether sharing affects an answer."""
+        differs = False
         for plan in nlargest(COMPARED_RUNS, self.plans, key=lambda plan: len(plan.calls)):
-            run = partial(self.run, plan, paths, with_records=with_records)
-            separate = Readings()
-            shared = Readings()
-            run(kind=partial(kind, readings=separate))
-            if separate.answers and not separate.has_variable:
-                run(kind=partial(DuplicatorControl, readings=shared))
-            differs = separate.contradict(shared)
-            if separate.has_variable or differs:
-                return separate.has_variable, differs
+            for run in in_each_scope(partial(self.run, plan, paths, with_records=with_records)):
+                separate = Readings()
+                shared = Readings()
+                result = run(kind=partial(kind, readings=separate))
+                if separate.has_variable:
+                    return True, False
+                if not (separate.answers or result.failure):
+                    break
+                control = run(kind=partial(DuplicatorControl, readings=shared))
+                differs |= separate.contradict(shared)
+                if not control.failure:
+                    break
+                if with_records:  # for other variables, `_judge_plan` finds which one is the cause
+                    self.unchecked.update(paths)
+            if differs:
+                return False, True
         return False, False
 
 

@@ -144,9 +144,14 @@ class Duplicator(Separator):
         ]
         self._of_user = {id(cell.owner) for cell in cells if not is_in_library(cell.path)}
         functions = {item for cell in cells for item in cell.initial if type(item) is FunctionType}
-        self._holders = Holders([] if self._scope is Scope.NONE else cells, self._copies_holder)
+        self._holders = Holders(self._in_scope(cells), self._copies_holder)
         self._copied: dict[int, object] = {}
         super()._select([*cells, *(_Defaults("", item) for item in functions if item.__defaults__)])
+
+    def _in_scope(self, cells: list[Cell]) -> list[Cell]:
+        if self._scope is Scope.SECTIONS:
+            return [cell for cell in cells if type(cell.owner) is SectionProxy]
+        return [] if self._scope is Scope.NONE else cells
 
     def _copies_holder(self, owner: object) -> bool:
         if self._scope is Scope.CONTAINERS:

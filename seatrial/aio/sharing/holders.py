@@ -5,8 +5,9 @@ from collections.abc import Callable
 from contextlib import suppress
 from enum import Enum
 from functools import partial
+from gc import get_referents
 from graphlib import TopologicalSorter
-from types import MethodType, ModuleType
+from types import MappingProxyType, MethodType, ModuleType
 from typing import Any
 
 from seatrial.aio.restoring.bound_methods import is_method_of_collection
@@ -19,14 +20,15 @@ class Scope(Enum):
 
     CONTAINERS = "constants, and mutable objects of the standard library"
     CONSTANTS = "constants, and sections of a ConfigParser"
+    SECTIONS = "sections of a ConfigParser"
     NONE = "none"
 
 
 class Holders:
     """An index of the cells and constants that hold each object.
 
-    A constant is a tuple, a frozen set, a bound method or a ``partial``. All keys are ids of originals.
-    `may_copy` tells whether hosts may get copies of a mutable holder.
+    A constant is a tuple, a frozen set, a mapping proxy, a bound method or a ``partial``. All keys are ids
+    of originals. `may_copy` tells whether hosts may get copies of a mutable holder.
     """
 
     def __init__(self, cells: list[Cell], may_copy: Callable[[object], bool]) -> None:
@@ -101,6 +103,8 @@ def _parts(value: Any) -> Content:
         return [*value]
     if issubclass(cls, tuple) and hasattr(cls, "_make"):
         return [*tuple.__iter__(value)]
+    if cls is MappingProxyType:
+        return get_referents(value)
     if cls is MethodType:
         return [value.__func__, value.__self__]
     if issubclass(cls, partial):
@@ -116,8 +120,8 @@ def _rebuilt(value: Any, copies: dict[int, Any]) -> object:
         return tuple.__new__(cls, parts)
     if cls is frozenset:
         return frozenset(parts)
-    if cls is MethodType:
-        return MethodType(*parts)
+    if cls is MethodType or cls is MappingProxyType:
+        return cls(*parts)
     if issubclass(cls, partial):
         function = partial.__new__(cls, value.func)
         partial.__setstate__(function, tuple(parts))  # type: ignore[attr-defined]  # the stubs lack it

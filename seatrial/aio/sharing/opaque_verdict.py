@@ -21,6 +21,7 @@ from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl
 from seatrial.aio.sharing.opaque import OpaqueStore, StoreFinder
+from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.aio.sharing.snapshots import (
     Digest,
     Snapshot,
@@ -140,7 +141,8 @@ class OpaqueStores:
 
         def passes(paths: Collection[str]) -> bool:
             start_copying = partial(self._start_copying, separate=(), shared=paths)
-            return not run(plan, kind=DuplicatorControl, start_copying=start_copying).failure
+            runs = in_each_scope(partial(run, plan, start_copying=start_copying))
+            return not all(scoped(kind=DuplicatorControl).failure for scoped in runs)
 
         self.note_changes()
         if not self.paths or not passes(self.paths):
@@ -157,7 +159,7 @@ class OpaqueStores:
             run: Runs a plan with a `kind` of `Duplicator`, which gets `start_copying`.
         """
 
-        def run_copies(plan: Plan, separate: Collection[str], kind: type[Duplicator] = Duplicator) -> Result:
+        def run_copies(plan: Plan, separate: Collection[str], kind: type[Duplicator]) -> Result:
             return run(plan, kind=kind, start_copying=partial(self._start_copying, separate, self.paths))
 
         if self._has_changed_records:  # repeated runs would add to them
@@ -166,15 +168,16 @@ class OpaqueStores:
         paths = sorted(self.paths)
         has_losses = False
         for plan, successes in plans:
-            result = run_copies(plan, paths)
-            has_losses |= bool(successes - successes_of(result))
-            if not result.failure:
-                continue
-            if not run_copies(plan, ()).failure:
-                culprits = [path for path in paths if run_copies(plan, [path]).failure]
-                return culprits or paths, reason_for(result.failure)
-            # A copy can be unfaithful, for example if a database has a function of the user's.
-            self.unchecked |= self.paths
+            for scoped in in_each_scope(partial(run_copies, plan)):
+                result = scoped(paths, kind=Duplicator)
+                has_losses |= bool(successes - successes_of(result))
+                if not result.failure:
+                    break
+                if not scoped((), kind=Duplicator).failure:
+                    culprits = [path for path in paths if scoped([path], kind=Duplicator).failure]
+                    return culprits or paths, reason_for(result.failure)
+                # A copy can be unfaithful, for example if a database has a function of the user's.
+                self.unchecked |= self.paths
         if has_losses:
             _, rarer = lost_successes(plans, partial(run_copies, separate=paths))
             if rarer:

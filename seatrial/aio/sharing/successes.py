@@ -7,6 +7,7 @@ from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.sharing.duplicator import Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl, SharingHosts, SteadyClient
+from seatrial.aio.sharing.retries import in_each_scope
 
 LEAST_LOST_CALLS = 5
 LEAST_LOST_SHARE = 0.1
@@ -23,25 +24,39 @@ def lost_successes(
     plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
 ) -> tuple[set[str], set[str]]:
     """Return the operations that succeed only if hosts share variables, and those that succeed more often."""
-
-    def count(kind: type[Duplicator]) -> Counter[str]:
-        total = Counter[str]()
-        for plan, original in plans:
-            if original:
-                result = run(plan, kind=kind)
-                if result.failure and issubclass(kind, SteadyClient):
-                    result = run(plan, kind=Duplicator)
-                total += original if result.failure else successes_of(result)  # `Comparison` judges failures
-        return total
-
-    separate = count(SteadyClient)
-    rarer = _rarer(separate, sum((original for _, original in plans), Counter[str]()))
-    if rarer:
-        rarer &= _rarer(separate, count(DuplicatorControl))
-    never = rarer - separate.keys()
-    if never:  # separating the client may be the cause
-        never.intersection_update(count(SharingHosts))
+    original = sum((successes for _, successes in plans), Counter[str]())
+    never: set[str] = set()
+    rarer: set[str] = set()
+    for scoped in in_each_scope(run):
+        separate, has_failed = _count(plans, scoped, SteadyClient)
+        lost = _rarer(separate, original)
+        if not (lost or has_failed):
+            break
+        control, is_spoiled = _count(plans, scoped, DuplicatorControl)
+        lost &= _rarer(separate, control)
+        rarer |= lost
+        if missing := lost - separate.keys():  # separating the client may be the cause
+            with_sharing_hosts, _ = _count(plans, scoped, SharingHosts)
+            never |= missing.intersection(with_sharing_hosts)
+        if not (is_spoiled or _rarer(control, original)):
+            break
     return never, rarer
+
+
+def _count(
+    plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result], kind: type[Duplicator]
+) -> tuple[Counter[str], bool]:
+    """Return the successes of all plans, and whether a run has failed."""
+    total = Counter[str]()
+    has_failed = False
+    for plan, original in plans:
+        if original:
+            result = run(plan, kind=kind)
+            if result.failure and issubclass(kind, SteadyClient):
+                result = run(plan, kind=Duplicator)
+            total += original if result.failure else successes_of(result)  # `Comparison` judges failures
+            has_failed |= result.failure is not None
+    return total, has_failed
 
 
 def _rarer(separate: Counter[str], shared: Counter[str]) -> set[str]:

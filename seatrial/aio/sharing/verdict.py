@@ -39,9 +39,11 @@ from seatrial.aio.restoring.records import Records, is_in_library, is_within, sp
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
+from seatrial.aio.sharing.experiments import DuplicatorControl
 from seatrial.aio.sharing.monitors import Observer, PrimitiveObserver, Separator
 from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.opaque_verdict import OpaqueStores
+from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 from seatrial.core.errors import ModelWarning, WrongUsage
@@ -80,6 +82,7 @@ class SharedGlobals:
         self._shared: set[str] = set()
         self._written: set[str] = set()
         self._excused: set[str] = set()
+        self._unchecked: set[str] = set()
         self._causes: set[str] = set()
         self._leftovers: list[str] = []
         self._aliases: set[tuple[str, str]] = set()
@@ -234,10 +237,12 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
-        return self._judge_opaque_stores()
+        changes = self._all_changes()
+        unchecked = self._judge_opaque_stores().union(*(changes[path] for path in self._unchecked))
+        return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
-    def _judge_opaque_stores(self) -> str:
-        """The other variables are separate too, since a cache can stand in for its store."""
+    def _judge_opaque_stores(self) -> set[str]:
+        """Return the unchecked stores. Other variables are separate too, as a cache can replace its store."""
         self._opaque.note_changes()
         paths: list[str] = []
         if self._opaque.paths:
@@ -246,8 +251,7 @@ class SharedGlobals:
                 paths, reason = self._opaque.find_dependence(self._plans[:REPEATED_RUNS], run)
             if paths:
                 warn(self._dependence(paths, reason, "passes"), ModelWarning, stacklevel=1)
-        unchecked = self._opaque.unchecked.difference(paths)
-        return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
+        return self._opaque.unchecked.difference(paths)
 
     def _run_with_copies(
         self, plan: Plan, paths: Collection[str], kind: type[Duplicator], start_copying: Callable[[], Copier]
@@ -307,7 +311,7 @@ class SharedGlobals:
         records = [path for path in paths if any(map(self._records.has, changed[path]))]
         others = [path for path in paths if not all(map(self._records.has, changed[path]))]
         plans = [plan for plan, _ in self._plans]
-        comparison = Comparison(plans, self._run_separately, self._refusal)
+        comparison = Comparison(plans, self._run_separately, self._refusal, self._unchecked)
         unclear = comparison.judge_variables(others, REPEATED_RUNS) if others else set()
         warnings = [
             f"The test passes only because it shares {_listed(changed[path])} with all hosts, which can "
@@ -390,7 +394,10 @@ class SharedGlobals:
                     result = retry
             if result.failure and not with_records:
                 # An operation may have read its own variable through the app of another host.
-                exact = run(self._all_changes(), kind=Duplicator)
+                for scoped in in_each_scope(partial(run, self._all_changes())):
+                    exact = scoped(kind=Duplicator)
+                    if not exact.failure or not scoped(kind=DuplicatorControl).failure:
+                        break
                 result = result if exact.failure else exact
             succeeded.update(successes_of(result))
             counts = result.counts["history", "violated"] or not with_records
