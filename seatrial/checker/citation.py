@@ -38,7 +38,7 @@ __all__ = ["Citation", "command_of", "make_citation", "options_of", "reproducing
 
 AUTHOR = "The seatrial authors"
 
-YEAR = 2026
+YEAR = 2027
 """The release year from CHANGELOG.md. It is fixed so that citations do not change over time."""
 
 

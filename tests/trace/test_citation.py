@@ -66,7 +66,7 @@ def test_citation_output(run: Run, tmp_path: Path) -> None:
     printed_id, _, command_line, _, text, _, *bibtex = result.out.splitlines()
     assert (0, "ST-2PAWDJDPDQ", f"  {command}", "") == (result.code, printed_id, command_line, result.err)
     assert re.fullmatch(
-        r"The seatrial authors \(2026\)\. raft with the mutant vote-twice violates election-safety in 6 "
+        r"The seatrial authors \(2027\)\. raft with the mutant vote-twice violates election-safety in 6 "
         r"steps: n1 and n3 were both elected in term 1\. Trace ST-2PAWDJDPDQ of seatrial( [\d.]+)?; "
         rf"reproduce with: {command}",
         text,
@@ -114,7 +114,7 @@ def test_bibtex_is_well_formed() -> None:
     kind, key, fields = parse_bibtex(bibtex)
     assert ("misc", trace.id) == (kind, key)
     assert {"key", "title", "year", "howpublished", "note"} == set(fields)
-    assert (trace.id, "2026") == (fields["key"], fields["year"])
+    assert (trace.id, "2027") == (fields["key"], fields["year"])
     for name, value in fields.items():
         assert not re.search(r"(?<!\\)[_%#&$]", value), name
     assert r"-{}-mutant" in fields["note"]
@@ -332,7 +332,7 @@ def test_cited_command_omits_default_parameters() -> None:
 
 @pytest.mark.slow
 def test_a_title_has_no_module_path(run):
-    assert "(2026). A run of figure 8 in 59 steps: n2 overwrites v2" in run("cite", "figure-8").out
+    assert f"({YEAR}). A run of figure 8 in 59 steps: n2 overwrites v2" in run("cite", "figure-8").out
 
 
 @pytest.mark.slow
