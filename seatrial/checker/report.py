@@ -147,7 +147,7 @@ class Report:
         """Return the unbounded field with the most distinct values, such as ``("Store.writes", 812)``.
 
         This field is the likely reason that a search did not finish. Returns None if the search finished or
-        there is no such field.
+        there is no such field. A value that only the initial state has is not counted.
         """
         if self.result.verdict is not Verdict.INCOMPLETE:
             return None

@@ -194,7 +194,8 @@ def _terminal_lines(
             yield from short_lines(test, lines)
         if test in failed:
             yield "  This test FAILED."
-    yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
+    if by_test.keys() - failed:
+        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
     if not verbose:
         yield "Add -v for any further details of each test."
     if has_faults_off:

@@ -241,7 +241,7 @@ INCONCLUSIVE: dict[str, tuple[Changes, str]] = {
     ),
     "witness never reached": ({WITNESS: "return a.token > 9"}, "Nothing is violated, but this never occurred: both-believe."),
     "no limits": (
-        {", limits=limits": ""}, "most values so far: Store.writes, with N; a limit on it makes the search smaller",
+        {", limits=limits": ""}, "most values so far: Store.writes, with at least N; a limit on it makes the search smaller",
     ),
 }  # fmt: skip
 """Problems that only the whole search reveals: the changes and part of the report."""

@@ -91,3 +91,4 @@ def test_the_details_of_one_test_are_not_credited_to_another():
         "  This test FAILED.",
         LONGER,
     ] == summary_of(small, large, verbosity=1)
+    assert LONGER not in summary_of(large)

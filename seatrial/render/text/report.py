@@ -242,7 +242,9 @@ def growth_lines(report: Report) -> Iterator[str]:
     varied = report.most_varied()
     if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
         field, values = varied[0], f"{varied[1]:,}"
-        yield say("most values so far: {}, with {}; a limit on it makes the search smaller", field, values)
+        yield say(
+            "most values so far: {}, with at least {}; a limit on it makes the search smaller", field, values
+        )
 
 
 def _rule_coverage(report: Report) -> Iterator[str]:
