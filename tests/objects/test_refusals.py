@@ -276,7 +276,7 @@ def failure_message(monkeypatch: pytest.MonkeyPatch, changes: Changes, error=Ass
     with pytest.raises(error) as excinfo:  # noqa: PT012  # either line may raise
         exec(compile(source, "lock.py", "exec"), vars(module))  # noqa: S102  # the edited example
         check(module.lease_lock)
-    return re.sub(r"(line|with) [\d,]*\d", r"\1 N", " ".join(str(excinfo.value).split()))
+    return re.sub(r"(line|with at least) [\d,]*\d", r"\1 N", " ".join(str(excinfo.value).split()))
 
 
 @pytest.mark.slow_except("unknown message")
