@@ -211,7 +211,8 @@ def test_an_operation_must_not_wait_for_a_shared_store(load):
 @pytest.mark.parametrize("store", UNCHECKED)
 def test_the_summary_names_a_store_that_cannot_be_separated(load, store):
     summary = fuzzed(load(UNCHECKED[store], REPLICATES))
-    assert "NOT checked: whether the hosts must share opaque_program.S" in summary
+    others = "opaque_program.HITS, " if store == "failing baseline" else ""
+    assert f"NOT checked: whether the hosts must share {others}opaque_program.S" in summary
 
 
 @pytest.mark.parametrize("store", [STORES["sqlite"], UNCHECKED["no copy"]])
