@@ -332,7 +332,7 @@ def test_cited_command_omits_default_parameters() -> None:
 
 @pytest.mark.slow
 def test_a_title_has_no_module_path(run):
-    assert f"({YEAR}). A run of figure 8 in 59 steps: n2 overwrites v2" in run("cite", "figure-8").out
+    assert "(2027). A run of figure 8 in 59 steps: n2 overwrites v2" in run("cite", "figure-8").out
 
 
 @pytest.mark.slow
