@@ -28,7 +28,13 @@ COMMANDS = {
 FORMAT_1_ONLY = {"mutant", "finished", "cluster"}
 """Later releases have no such checkpoint, or one that needs a cluster to continue."""
 
-FORMAT_2_VERSIONS = {"2a64200": "0.2.0", "c1399734": "0.3.0", "9f2ad9a3": "0.4.0", "5a2424da": "0.5.0"}
+FORMAT_2_VERSIONS = {
+    "2a64200": "0.2.0",
+    "c1399734": "0.3.0",
+    "9f2ad9a3": "0.4.0",
+    "5a2424da": "0.5.0",
+    "89badc2a": "0.6.0",
+}
 
 RENAMING = {"Dispenser": "Machine", "issued": "count", "Client": "Customer", "No two": "Never do two"}
 
@@ -105,6 +111,11 @@ def test_format_2_resumes(name, release, tmp_path, run):
         ("5a2424da/raft-simulation", "simulate raft --runs 8 --steps 50"),
         ("5a2424da/stacked", "check kubernetes-stacked --max-depth 2"),
         ("5a2424da/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("89badc2a/membership", "check raft-joint --no-deepen"),
+        ("89badc2a/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("89badc2a/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("89badc2a/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("89badc2a/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run):
@@ -115,9 +126,10 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh.json.get(key) == resumed.json.get(key)
 
 
-def test_recoveries_resume_although_their_triggers_were_not_stored(tmp_path, run):
+@pytest.mark.parametrize("release", ["5a2424da", "89badc2a"])
+def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
-    path = copy_released_checkpoint("5a2424da/recoveries", tmp_path)
+    path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)
     assert outcome(run(command)) == outcome(run(command, "--resume", path))
     assert not list(path.glob("superseded-*"))
 

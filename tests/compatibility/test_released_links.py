@@ -4,10 +4,12 @@ import json
 from pathlib import Path
 
 import pytest
+from seatrial import replay
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 
 LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
+CITED = json.loads((Path(__file__).with_name("89badc2a") / "links.json").read_text(encoding="utf-8"))
 
 
 @pytest.mark.slow_except("1")
@@ -18,3 +20,10 @@ def test_link_of_version_1_shows_the_same_run(link):
     stretch = page.respond({"wants": "frames", "run": opened["run"], "time": opened["time"]})
     servers = [stretch["servers"][number] for number in stretch["frames"][0]["servers"]]
     assert LINKS[link] == [[server["role"][0], server["term"], server["log"]] for server in servers]
+
+
+@pytest.mark.parametrize("identifier", CITED)
+def test_a_cited_link_replays_its_trace(identifier):
+    replayed = replay(CITED[identifier])
+    assert identifier == replayed.trace.id
+    assert replayed.finding is not None

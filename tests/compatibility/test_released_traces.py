@@ -34,7 +34,8 @@ def stored(suffix, releases=("f8a2c34", "34ba862")):
 
 @pytest.mark.slow_except("f8a2c34-article-intruder-ST-KHT3CCSIKA")
 @pytest.mark.parametrize(
-    "trace", list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734", "9f2ad9a3", "5a2424da"]))
+    "trace",
+    list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])),
 )
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
@@ -44,7 +45,7 @@ def test_a_shipped_trace_can_be_cited(trace):
 
 @pytest.mark.slow_except("f8a2c34-raft-no-op-ST-CBCK43X5SW")
 @pytest.mark.parametrize(
-    "trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734", "9f2ad9a3", "5a2424da"]))
+    "trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"]))
 )
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
@@ -66,7 +67,10 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
 @pytest.mark.slow_except("5a2424da-raft-ST-6EDGF234TA")
 @pytest.mark.parametrize(
     "trace",
-    [*stored("-stories", ["c1399734", "9f2ad9a3", "5a2424da"]), *stored("-removed-leaders", ["c1399734"])],
+    [
+        *stored("-stories", ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a"]),
+        *stored("-removed-leaders", ["c1399734"]),
+    ],
 )
 def test_a_story_replays_and_can_be_cited(trace):
     story = read(trace, "trace")
@@ -77,7 +81,7 @@ def test_a_story_replays_and_can_be_cited(trace):
 
 
 @pytest.mark.slow_except("5a2424da")
-@pytest.mark.parametrize("release", ["2a64200", "c1399734", "9f2ad9a3", "5a2424da"])
+@pytest.mark.parametrize("release", ["2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])
 def test_an_audit_report_opens(release):
     file = Path(__file__).with_name(release) / "audit-report.json"
     report = json.loads(file.read_text(encoding="utf-8"))
