@@ -13,6 +13,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis import strategies as st
 from hypothesis.errors import Unsatisfiable
 
+from seatrial.aio._example_keys import example_keys, with_keys
 from seatrial.aio.api import Host
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition, literal
@@ -27,7 +28,6 @@ from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.aio.sharing.verdict import SharedGlobals
 from seatrial.checker.hypothesis_internals import (
-    DIGEST,
     REPRODUCE_FAILURE,
     SEED,
     check_internals,
@@ -228,7 +228,6 @@ def search(
     sharing = SharedGlobals(directory, definition, stale)
     endings: list[tuple[Plan, Result] | WrongUsage] = []
 
-    # Hypothesis hashes this function's source, so an edit changes the plans of derandomized tests.
     def run_example(number: int, drawn: dict[tuple[str, str], list[Any]]) -> None:
         # Hypothesis repeats a failing example, and would call it flaky if the program is not deterministic.
         if not endings:
@@ -247,11 +246,8 @@ def search(
         if clock.now() >= deadline:
             raise OutOfTime
 
-    # The key in Hypothesis's database, and the seed of a derandomized test.
-    name = f"{cls.__module__}.{cls.__qualname__}".encode() + parameter_key(
-        FuzzAsyncio.test_keeps_its_properties
-    )
-    vars(run_example)[DIGEST] = name
+    name = f"{cls.__module__}.{cls.__qualname__}".encode()
+    keys = example_keys(name + parameter_key(FuzzAsyncio.test_keeps_its_properties))
     pools = {
         key: st.lists(item, min_size=1, max_size=MAX_VALUES) for key, item in definition.strategies.items()
     }
@@ -259,11 +255,11 @@ def search(
     with until_ctrl_c(lambda: sharing.failed is not None):
         with suppress(OutOfTime, _RunFailed):
             for numbers, stage in _stages(definition.test, Settings(options, report_multiple_bugs=False)):
-                test = given(numbers, st.fixed_dictionaries(pools))(run_example)
+                test = with_keys(given(numbers, st.fixed_dictionaries(pools))(run_example), stage, keys)
                 # A stage that only replays may find no stored example.
                 is_optional = Phase.generate in options.phases and Phase.generate not in stage.phases
                 with suppress(SkipTest, Unsatisfiable) if is_optional else nullcontext():
-                    with_decorators(definition.test, stage(test))()
+                    with_decorators(definition.test, test)()
         coverage.advice = sharing.advice()
         coverage.shared = sharing.note()
     if endings and isinstance(endings[0], WrongUsage):

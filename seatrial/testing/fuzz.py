@@ -8,6 +8,7 @@ import sys
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
+from inspect import Signature
 from math import ceil, inf
 from pathlib import Path
 from random import Random
@@ -253,12 +254,17 @@ class _Runner:
         __tracebackhide__ = True
         settings = self._settings
         count = settings.max_examples if self._seconds == inf else ceil(self._seconds * EXAMPLES_PER_SECOND)
+        replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
         if not self._can_steer():
             self._run_both_series(wide)
         elif count >= MIN_STEERED and self._generates(settings):
             self._run_deep_series_early(wide, count)
+        elif self._generates(settings):
+            # Hypothesis shows the statistics of the last series, so the one that may be empty comes first.
+            with suppress(SkipTest, Unsatisfiable):
+                self._run_series(wide, replaying, effort=MAX_STATES)
+            self._run_both_series(wide)
         else:
-            replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
             try:
                 self._run_both_series(wide)
             except (DidNotReproduce, SkipTest):
@@ -345,6 +351,8 @@ class _Runner:
         __tracebackhide__ = True
         strategy = models.sizes.strategy
         members: dict[str, object] = {
+            # Hypothesis derives the key of stored examples from the machine's name and signature.
+            "__signature__": Signature(return_annotation=None),
             "sizes": st.none() if strategy is None else strategy,
             "select": staticmethod(models.draw),
             "on_run_end": staticmethod(partial(self._on_run_end, models)),

@@ -1,0 +1,58 @@
+"""`Fuzz` runs each of its series with Hypothesis's default number of examples, which users have."""
+
+import subprocess
+import sys
+
+import pytest
+from hypothesis import settings
+
+from seatrial import CheckFailed, Fuzz
+from seatrial.testing import fuzz as fuzz_module
+
+DEFAULTS = settings(settings.get_profile("default"), derandomize=True, database=None)
+
+
+@pytest.mark.parametrize(("examples", "wide", "steered"), [(DEFAULTS.max_examples, 16, 20), (29, 5, 0)])
+def test_every_series_gets_its_share_of_the_examples(examples, wide, steered, monkeypatch):
+    """The examples are as short as they can be, since only their numbers matter."""
+
+    class Trial(Fuzz):
+        scenario = "raft"
+        settings = settings(DEFAULTS, max_examples=examples, stateful_step_count=1)
+
+    monkeypatch.setattr(fuzz_module, "STEERED_RULES", 1)
+    Trial().test_keeps_its_properties()
+    assert (examples, wide) == (Trial.fuzzed["runs"], Trial.fuzzed["wide"]["runs"])
+    assert steered == Trial.fuzzed.get("steered", {}).get("runs", 0)
+
+
+def test_the_default_settings_find_a_violation_beyond_the_default_bounds(tmp_path):
+    def few_terms(cluster):
+        return all(server.term <= 2 for server in cluster.servers)
+
+    class Trial(Fuzz):
+        scenario = "raft"
+        properties = (few_terms,)
+        settings = DEFAULTS
+        traces = tmp_path
+
+    with pytest.raises(CheckFailed, match="few-terms"):
+        Trial().test_keeps_its_properties()
+    assert Trial.fuzzed["wide"]["runs"]
+
+
+def test_hypothesis_shows_the_statistics_of_examples_that_ran(tmp_path):
+    (tmp_path / "test_raft.py").write_text("""
+from hypothesis import settings
+from seatrial import Fuzz
+
+class TestFew(Fuzz):
+    scenario = "raft"
+    settings = settings(max_examples=3, stateful_step_count=2, derandomize=True)
+
+class TestSteered(TestFew):
+    settings = settings(TestFew.settings, max_examples=30)
+""")
+    command = [sys.executable, "-m", "pytest", "--hypothesis-show-statistics"]
+    output = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
+    assert 2 == output.count("during generate phase")
