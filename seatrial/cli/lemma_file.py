@@ -8,7 +8,6 @@ from types import ModuleType
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.lemma import Lemma, lemmas_in, observe_lemmas
 from seatrial.registry.modules import load_module, split_reference
-from seatrial.support.symbolic import strict_truth_values
 
 
 def user_lemmas(reference: str) -> tuple[Lemma, ...]:
@@ -21,7 +20,7 @@ def user_lemmas(reference: str) -> tuple[Lemma, ...]:
         if lemma.origin is not None:  # not a built-in one
             created.append(lemma)
 
-    with observe_lemmas(record), strict_truth_values():
+    with observe_lemmas(record):
         module = load_module(source, reference)
     _reject_bare_decorators(module)
     listed = getattr(module, "LEMMAS", ())

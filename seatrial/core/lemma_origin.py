@@ -24,8 +24,6 @@ class Namesakes:
 
 
 _NAMESAKES: dict[tuple[int, str], Namesakes] = defaultdict(Namesakes)
-_DROPPED: dict[int, tuple[object, list[Any]]] = {}
-"""`Origin.dropped`, by the id of a module's namespace, which it keeps alive."""
 
 
 @frozen(eq=False)
@@ -37,14 +35,12 @@ class Origin:
         bindings: The variables that it could read, with copies of the values that they had.
         empty: The containers among those values that were still empty.
         call: The `ClaimCall` of that time, which has no result if the function could not run yet.
-        dropped: The conditions that Python has taken for False before a lemma of this module.
     """
 
     claim: Callable[[], Any]
     bindings: list[Binding]
     empty: list[Any]
     call: Any
-    dropped: list[Any]
     namesakes: Namesakes
 
     @property
@@ -72,7 +68,6 @@ class Origin:
 def record_origin(lemma: Any) -> Origin:
     """Copy the variables that a lemma's function reads, and call it if it can run already."""
     from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall  # noqa: PLC0415  # it imports Z3
-    from seatrial.support.symbolic import DROPPED  # noqa: PLC0415
 
     call = ClaimCall()
     with ONE_AT_A_TIME:
@@ -85,11 +80,7 @@ def record_origin(lemma: Any) -> Origin:
     namespace = getattr(inspect.unwrap(lemma.claim), "__globals__", {})
     name = getattr(lemma.claim, "__qualname__", lemma.name)
     namesakes = _NAMESAKES[id(namespace), name]
-    if DROPPED:
-        _DROPPED.setdefault(id(namespace), (namespace, []))[1].extend(DROPPED)
-        DROPPED.clear()
-    _, dropped = _DROPPED.get(id(namespace), (namespace, []))
-    origin = Origin(lemma.claim, bindings, empty, call, dropped, namesakes)
+    origin = Origin(lemma.claim, bindings, empty, call, namesakes)
     previous: Any = namespace.get(name)
     if type(previous) is type(lemma) and _is_shadowed(previous, lemma):
         namesakes.unchecked.append((previous, lambda: None))  # even if a list or its own module keeps it

@@ -13,7 +13,7 @@ import z3
 from attrs import Factory, define
 
 from seatrial.support.bindings import Binding, rebound
-from seatrial.support.symbolic import SymbolicInt, is_variable, strict_truth_values
+from seatrial.support.symbolic import SymbolicBool, SymbolicInt, is_variable, strict_truth_values
 
 HASHES = "hashes a variable, as a set or dictionary does"
 FORMATS = "formats a variable"
@@ -71,6 +71,7 @@ class ClaimCall:
         yield Binding(z3.AstRef, "__str__", self._observer(z3.AstRef.__str__, str, FORMATS))
         yield Binding(z3.AstRef, "__repr__", self._observer(z3.AstRef.__repr__, str, FORMATS))
         yield Binding(z3.BoolRef, "__bool__", self._observer(z3.BoolRef.__bool__, bool, BRANCHES))
+        yield Binding(SymbolicBool, "__bool__", z3.BoolRef.__bool__)
         yield Binding(z3.BoolRef, "__invert__", self._operator(z3.BoolRef.__invert__, "~"))
         yield Binding(z3.ArithSortRef, "cast", _exact_cast)
         for stem, symbol in {"add": "+", "sub": "-", "mul": "*", "truediv": "/"}.items():

@@ -6,12 +6,11 @@ Python and Z3 disagree raise TypeError:
 - ``//`` and ``%`` by anything but a positive constant. Python floors, while Z3's division is Euclidean.
 - ``/``, which is integer division in Z3.
 - Conversion to bool (``if``, ``and``, ``or``, ``not``, ``min``, ``max``). Z3 would evaluate ``==`` as
-  structural equality. Its own ``Sum`` and ``If`` return ordinary terms, so this module extends the refusal to
-  every formula about a live `symbolic_int`.
+  structural equality. Its own ``Sum`` and ``If`` return ordinary terms, which are refused only within
+  `strict_truth_values`.
 """
 
 import re
-from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -21,14 +20,13 @@ from weakref import WeakValueDictionary
 import z3
 from z3 import And, ArithRef, BoolRef, Int
 
+from seatrial.support.bindings import Binding, rebound
+
 DIAGRAM = re.compile(r" in Venn\(.*?\)")
 """The end of a variable's name that tells diagrams apart. It is shown only where it is needed."""
 
 ON_RESULT: ContextVar[Callable[[Any], Any] | None] = ContextVar("on_result", default=None)
 """Replaces each new `SymbolicInt`, while a lemma runs on plain integers."""
-
-DROPPED: deque[Any] = deque(maxlen=16)
-"""The latest conditions on Z3's own variables that were taken for False outside a lemma."""
 
 _IS_STRICT = ContextVar("is_strict", default=False)
 _VARIABLES: "WeakValueDictionary[object, SymbolicInt]" = WeakValueDictionary()
@@ -37,6 +35,9 @@ _Z3_TRUTH_VALUE = BoolRef.__bool__
 
 class SymbolicBool(BoolRef):  # type: ignore[misc]  # z3 ships no types
     """The result of comparing symbolic integers. It cannot be converted to bool, unless it is constant."""
+
+    def __bool__(self) -> bool:
+        return _constant_value(self)
 
 
 class SymbolicInt(ArithRef):  # type: ignore[misc]  # z3 ships no types
@@ -165,30 +166,31 @@ def free_variables(formula: Any) -> list[Any]:
 
 @contextmanager
 def strict_truth_values() -> Iterator[None]:
-    """Make formulas about Z3's own variables raise TypeError on conversion to bool too."""
+    """Make Z3's own formulas raise TypeError on conversion to bool too, within the block and its thread."""
     token = _IS_STRICT.set(True)
     try:
-        yield
+        with rebound([Binding(BoolRef, "__bool__", _truth_value)]):
+            yield
     finally:
         _IS_STRICT.reset(token)
 
 
 def _truth_value(formula: Any) -> bool:
     """Refuse a condition that Z3 would take for False, as it does ``Sum(a, b) == 2``."""
-    if not isinstance(formula, SymbolicBool):
-        if z3.is_eq(formula) and all(map(is_variable, formula.children())):
-            return bool(_Z3_TRUTH_VALUE(formula))  # as in servers.index(x); a lemma is then run on samples
-        if not _IS_STRICT.get() and not (z3.is_eq(formula) and _symbolic_ints_in(formula)):
-            if z3.is_eq(formula) and z3.is_arith(formula.arg(0)):  # not a search in a list of conditions
-                DROPPED.append(formula)
-            return bool(_Z3_TRUTH_VALUE(formula))
+    if isinstance(formula, SymbolicBool):
+        return _constant_value(formula)
+    # Two variables are compared by servers.index(x). The lemma is then run on samples.
+    compares_variables = z3.is_eq(formula) and all(map(is_variable, formula.children()))
+    if compares_variables or not _IS_STRICT.get():
+        return bool(_Z3_TRUTH_VALUE(formula))
+    return _constant_value(formula)
+
+
+def _constant_value(formula: Any) -> bool:
     value = z3.simplify(formula)
     if not z3.is_true(value) and not z3.is_false(value):
         raise _bool_error(formula)
     return bool(z3.is_true(value))
-
-
-BoolRef.__bool__ = _truth_value
 
 
 def _symbolic_ints_in(term: Any) -> list[SymbolicInt]:

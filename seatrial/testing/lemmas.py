@@ -12,7 +12,7 @@ def check_lemma(lemma: Lemma, *, seconds: float = 10.0) -> Proof:
 
     Args:
         lemma: A function decorated with `lemma`.
-        seconds: The time limit for Z3.
+        seconds: The time limit for Z3, or ``math.inf`` for none.
 
     Returns:
         The result. Its ``counterexample`` has the value of each variable of a refuted lemma.

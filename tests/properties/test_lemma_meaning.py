@@ -79,15 +79,6 @@ FALSE = {
         "q = lambda v: 5 if isinstance(v, int) and v == 40 else v // 2 + 1\nImplies(a >= q(n), 2 * a > n)",
         "n = 40",
     ),
-    "or-outside": (
-        "premise = x + y == 3 or x > y\nImplies(premise, x >= y)",
-        "has taken x . y == 3 for False",
-    ),
-    "or-before-another-lemma": (
-        "premise = x + y == 3 or x > y\nother = lemma()(lambda: n == n)\nImplies(premise, x >= y)",
-        "for False",
-    ),
-    "in-list-outside": ("is_odd = x not in [4]\nOr(is_odd, x % 2 == 1)", "for False"),
     "type-of-three": (
         "q = lambda v: 0 if isinstance(v, int) and v == 40 else v\nq(n) + a + b == n + b + a",
         "n = 40",
@@ -234,7 +225,7 @@ def test_a_list_that_grows_in_a_loop_is_bound_late():
 def test_or_outside_a_lemma_is_refused():
     a, b = map(symbolic_int, "ab")
     with pytest.raises(TypeError, match="has no truth value"):
-        _premise = z3.Sum(a, b) == 3 or a > b
+        _premise = a + b == 3 or a > b
 
 
 def test_the_statement_defines_pythons_remainder():

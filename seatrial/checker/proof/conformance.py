@@ -20,7 +20,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.induction import load_hints, symbolic_transition
-from seatrial.checker.proof.solver import interruptible, solve
+from seatrial.checker.proof.solver import interruptible, solve, solver_limit
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
@@ -108,7 +108,7 @@ class Conformance:
         self._used: set[str] = set()
         self._is_undecided = False
         self._solver = z3.Solver()
-        self._solver.set("rlimit", round(seconds * RESOURCES_PER_SECOND))
+        self._solver.set("rlimit", solver_limit(seconds * RESOURCES_PER_SECOND))
         self._solver.add(
             *state.order_axioms(),
             *state.domain_axioms(domains),

@@ -17,7 +17,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.lemmas import ProofOutcome, prove
-from seatrial.checker.proof.solver import interruptible, solve
+from seatrial.checker.proof.solver import interruptible, solve, solver_limit
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
 from seatrial.support.former import former_fields
 
@@ -189,7 +189,7 @@ def check_obligation(
     """Check one obligation with Z3. `formulas` maps conjunct names to their formulas."""
     assumed = [formulas[conjunct.name] for conjunct in obligation.conjuncts]
     solver = z3.SolverFor("UF")
-    solver.set("rlimit", max(1, round(seconds * RESOURCES_PER_SECOND)))
+    solver.set("rlimit", solver_limit(seconds * RESOURCES_PER_SECOND))
     solver.set("random_seed", seed)
     solver.add(*obligation.assumptions, *assumed, z3.Not(obligation.goal))
     return _RESULTS[str(solve(solver))]

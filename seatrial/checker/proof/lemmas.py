@@ -15,7 +15,7 @@ import z3
 from attrs import Factory, evolve, frozen
 
 from seatrial.checker.proof.plain_check import PlainCheck
-from seatrial.checker.proof.solver import interruptible, solve
+from seatrial.checker.proof.solver import interruptible, solve, solver_limit
 from seatrial.checker.proof.terms import (
     InvalidLemmaError,
     Value,
@@ -284,7 +284,7 @@ def _solve(formula: Any, deadline: float) -> tuple[Any, Any]:
     """Return Z3's result, with the model if sat or the reason if unknown."""
     solver = z3.Solver(ctx=formula.ctx)
     solver.set("random_seed", SEED)
-    solver.set("timeout", max(1, round((deadline - monotonic()) * 1000)))
+    solver.set("timeout", solver_limit((deadline - monotonic()) * 1000))
     solver.add(formula)
     result = solve(solver)
     if result == z3.sat:

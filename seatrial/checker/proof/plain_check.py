@@ -59,7 +59,6 @@ class PlainCheck:
         self._variables = {variable.get_id(): variable for variable in variables}
         values = (*objects, *getattr(lemma.claim, "__globals__", {}).values())
         self._older_variables = [value for value in values if isinstance(value, SymbolicInt)]
-        self._dropped = lemma.origin.dropped if lemma.origin and any(map(z3.is_expr, objects)) else []
         # Whether the proof relies on a True or False, which Python may have computed from a variable.
         self._any_bools = [(part, z3.FreshBool(ctx=part.ctx)) for part in self._literals()]
         self._needs_bool = self._depends_on(self._any_bools)
@@ -118,11 +117,6 @@ class PlainCheck:
 
     def _check_outside_uses(self) -> Iterator[str]:
         """Refuse what Python has decided before the call, since no sample can repeat that."""
-        for condition in self._dropped:
-            variables = free_variables(z3.simplify(condition)) if condition.ctx is self._formula.ctx else ()
-            if any(variable.get_id() in self._variables for variable in variables):
-                self._dropped.clear()  # so that it can be corrected in a notebook
-                raise self._refusal(f"follows code that has taken {condition} for False, as `if` and `or` do")
         relevant = [
             variable
             for variable in self._older_variables

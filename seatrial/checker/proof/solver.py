@@ -14,7 +14,15 @@ from typing import Any
 POLL_SECONDS = 0.05
 """How often a running query is checked for Ctrl-C. Any delay too short to notice would do."""
 
+_MAX_LIMIT = 2**32 - 1
+"""Z3 keeps a limit in 32 bits, so a larger one would wrap around."""
+
 _interrupted = threading.Event()
+
+
+def solver_limit(amount: float) -> int:
+    """Return the value of Z3's ``timeout`` or ``rlimit``. It is 0, or no limit, for too large an amount."""
+    return 0 if amount > _MAX_LIMIT else round(max(1, amount))
 
 
 @contextmanager
