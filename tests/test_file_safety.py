@@ -46,6 +46,7 @@ REVIEWED = {
     "checker/search/compiled/store/disk.py": (CHECKPOINT, "open truncate unlink"),
     "checker/search/distributed/local_ray.py": (TEMPORARY, "write_text"),
     "checker/search/distributed/ray_transport.py": (TEMPORARY, "rmtree"),
+    "cli/_backup.py": ("only if nothing has the name", "copy2"),
     "cli/article/claims.py": (f"{GENERATED}; captions are merged", "write_text write_text"),
     "cli/article/election.py": (NAMED, "write_text"),
     "cli/article/sizing.py": (NAMED, "write_text"),

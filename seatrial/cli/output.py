@@ -1,5 +1,6 @@
 """Print a report in the requested format, and save it to a file."""
 
+import json
 import shlex
 import sys
 from collections.abc import Callable, Mapping
@@ -8,8 +9,11 @@ from typing import TYPE_CHECKING
 
 import click
 
+from seatrial.checker.trace._embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
+from seatrial.cli._backup import back_up, with_checksum
+from seatrial.cli._bibliography import with_entry
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
 from seatrial.cli.screen import dump, print_coloured, print_result
@@ -20,7 +24,7 @@ from seatrial.render import TRACE_FORMATS
 from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
 from seatrial.render.text.saved import describe_saved
-from seatrial.support.atomic import has_trace, write_file, write_generated
+from seatrial.support.atomic import has_trace, is_stream, write_file, write_generated
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
 
@@ -61,6 +65,7 @@ def publish(  # noqa: C901  # one branch per format and destination
     is_document: bool = False,
     document: str | None = None,
     summary: "Callable[[Narrative | None], list[tuple[str, str | None]]] | None" = None,
+    embeds_report: bool = False,
 ) -> int:
     """Print a report or, with `output`, save it and print its text version.
 
@@ -75,6 +80,7 @@ def publish(  # noqa: C901  # one branch per format and destination
         is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
         document: The trace in the requested format, if the caller has already rendered it.
         summary: Renders the coloured lines that replace the text on a terminal.
+        embeds_report: Whether the report is a trace that must open from the file, whatever its format.
 
     Returns:
         0, or 2 if writing failed. A command may return its verdict's code instead: see `final_exit_code`.
@@ -111,7 +117,12 @@ def publish(  # noqa: C901  # one branch per format and destination
         unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
         print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
     elif output:
-        is_written &= save(output, f"{in_file}\n")
+        if embeds_report and form is not None and form in EMBEDDING_FORMATS:
+            in_file = embed_trace(in_file, form, report)
+        in_file = f"{in_file}\n"
+        if form == "pytest":
+            in_file = with_checksum(printable(in_file))
+        is_written &= save(output, in_file, bibtex_key=report["id"] if form == "bibtex" else None)
         if is_written:
             hinted = trace if form in {None, "json"} else None
             print_result(f"\n{describe_saved(output, hinted, language or ENGLISH, form)}")
@@ -136,7 +147,7 @@ def _warn_about_suffix(output: Path, form: str | None, trace: Trace | None) -> N
         ]
         remedy = f"for a page, add --format html, or run {shlex.join(command)}"
         print_error(f"warning: {output} will contain JSON; {remedy}")
-    elif form is None and suffix in {".html", ".md", ".dot", ".svg", ".txt"}:
+    elif form is None and suffix in {*KNOWN_SUFFIXES, ".txt"}.difference(IMAGE_SUFFIXES):
         print_error(f"warning: {output} will contain JSON; add --format to choose another format")
 
 
@@ -146,18 +157,21 @@ def format_of(form: str | None, output: Path | None) -> str | None:
     return "svg" if form is None and is_figure else form
 
 
-def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
-    """Return the format for the suffix of a file, or None if it has no known one.
-
-    Raises WrongUsage for a suffix that stands for none of the command's `formats`.
-    """
+def suffix_format(output: Path | None, formats: Mapping[str, str]) -> str | None:
+    """Return the one of a command's `formats` that the suffix of a file selects, or else None."""
     name = "" if output is None else output.name.lower()
     for suffix in sorted(formats, key=len, reverse=True):
         if name.endswith(suffix):
             return formats[suffix]
-    if name.endswith(KNOWN_SUFFIXES):
-        raise WrongUsage(f"this command cannot write {output}; end its name in {', '.join(formats)}")
     return None
+
+
+def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
+    """Return the `suffix_format`. Raises WrongUsage for a suffix that stands for another format."""
+    form = suffix_format(output, formats)
+    if form is None and output is not None and output.name.lower().endswith(KNOWN_SUFFIXES):
+        raise WrongUsage(f"this command cannot write {output}; end its name in {', '.join(formats)}")
+    return form
 
 
 def _narrative(trace: Trace) -> "Narrative | None":
@@ -175,21 +189,23 @@ def _narrative(trace: Trace) -> "Narrative | None":
         return None
 
 
-def save(path: Path, text: str, *, is_generated: bool = False) -> bool:
+def save(path: Path, text: str, *, is_generated: bool = False, bibtex_key: str | None = None) -> bool:
     """Write a file. On failure, print the error and return False, so that the verdict is not lost."""
     try:
-        write_text(path, text, is_generated=is_generated)
+        write_text(path, text, is_generated=is_generated, bibtex_key=bibtex_key)
     except WrongUsage as error:
         report_lost_output(str(error))
         return False
     return True
 
 
-def write_text(path: Path, text: str, *, is_generated: bool = False) -> None:
+def write_text(path: Path, text: str, *, is_generated: bool = False, bibtex_key: str | None = None) -> None:
     """Write a file, atomically where possible, with control characters escaped.
 
     A figure is converted if the name ends in ``.pdf`` or ``.png``. `is_generated` says that the user did not
-    choose the name. Raises WrongUsage on failure, and if an input or a file of the user's would be lost.
+    choose the name. With a `bibtex_key`, the text is an entry to put into the bibliography at `path`.
+
+    Raises WrongUsage on failure, and if an input or a file of the user's would be lost.
     """
     text = printable(text)
     suffix = path.suffix.lower()
@@ -200,8 +216,29 @@ def write_text(path: Path, text: str, *, is_generated: bool = False) -> None:
         elif is_input(path) and not (has_trace(content) and has_trace(path.read_bytes())):
             raise WrongUsage(f"{path} is an input, and would be overwritten; choose another --output")
         else:
+            if path.is_file() and not is_stream(path):
+                if bibtex_key is not None:
+                    content = with_entry(path, bibtex_key, text)
+                elif _may_be_handwritten(path, content):
+                    back_up(path, content)
             write_file(path, content)
     except FileExistsError as error:
         raise WrongUsage(f"{path.parent}: {error.strerror}; move it, or choose another directory") from error
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
+
+
+def _may_be_handwritten(path: Path, replacement: bytes) -> bool:
+    """Return whether a file is source code, a bibliography, or a document that JSON is about to replace."""
+    suffix = path.suffix.lower()
+    if suffix in {".py", ".bib"}:
+        return True
+    return suffix in KNOWN_SUFFIXES and _is_json(replacement) and not _is_json(path.read_bytes())
+
+
+def _is_json(data: bytes) -> bool:
+    try:
+        json.loads(data)
+    except (ValueError, RecursionError):
+        return False
+    return True

@@ -11,7 +11,7 @@ from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
 from seatrial.checker.trace.file import SCRIPTED, is_asyncio_failure, load, load_json, read
 from seatrial.checker.trace.recent import remember
-from seatrial.checker.trace.replay import Replay, describe_no_violation, replay_on, replay_stored
+from seatrial.checker.trace.replay import Replay, describe_no_violation, replay, replay_on, replay_stored
 from seatrial.cli.options import (
     FORMATS,
     STEP_RANGE,
@@ -20,7 +20,7 @@ from seatrial.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import format_for, publish, require_text, verbose_option
+from seatrial.cli.output import publish, require_text, suffix_format, verbose_option
 from seatrial.cli.screen import print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -198,14 +198,17 @@ def show(
     A run of a lesson also opens by its name, such as figure-7 or figure-8.
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
-    form = form or format_for(output, SHOW_SUFFIXES)
+    is_inferred = form is None  # scripts rely on replaying a file that was saved without --format
+    form = form or suffix_format(output, SHOW_SUFFIXES)
     require_text(form, output, verbose=verbose)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
 
         unusable = {"--summary": summary, "--lang": language not in {None, ENGLISH}, "--driver": drivers}
         saved = asyncio_failure.read(content, trace, unusable)
-        return asyncio_failure.show_failure(saved, form, output, steps, verbose=verbose)
+        return asyncio_failure.show_failure(
+            saved, form, output, steps, verbose=verbose, is_inferred=is_inferred
+        )
     form = _trace_format(form, output, steps, summary=summary, verbose=verbose)
     replayed, document = replay_stored(read(content, str(trace), drivers), str(trace)), None
     if summary:
@@ -229,7 +232,14 @@ def show(
         return "\n".join([rendered, *notice])
 
     code = publish(
-        replayed.trace.as_json(), text, form, output, replayed.trace, language=language, document=document
+        replayed.trace.as_json(),
+        text,
+        form,
+        output,
+        replayed.trace,
+        language=language,
+        document=document,
+        embeds_report=is_inferred,
     )
     if code == 0 and output and form == "svg" and steps is None and len(replayed.run) > MAX_SLIDE_STEPS:
         hint = say("It covers {} steps. For panels that fit a slide, add --summary.", len(replayed.run))
@@ -278,11 +288,13 @@ def cite(
     """Print a citation for TRACE, a file or a trace id, with the command that reproduces it.
 
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
+    With -o refs.bib, the entry is added to that bibliography, or replaces the one with its key.
     """
-    form = form or format_for(output, CITE_SUFFIXES)
+    form = form or suffix_format(output, CITE_SUFFIXES)
     cited = load(trace, drivers)
     citation = make_citation(cited, trace, url)
-    remember(cited.as_json())
+    whole = cited if cited.steps else replay(cited).trace  # a link has only the actions
+    remember(whole.as_json())
     if url is not None and citation.link is None:
         print_error(f"warning: the citation has no link, because {citation.why_no_link}")
     report = asdict(citation, filter=lambda field, value: value is not None and field.name != "why_no_link")

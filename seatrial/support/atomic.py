@@ -28,13 +28,16 @@ def has_trace(data: bytes) -> bool:
     return False
 
 
+def is_stream(path: Path) -> bool:
+    """Return whether a path can only be appended to. /dev/stdout may lead to a log that the shell opened."""
+    return (path.exists() and not path.is_file()) or (path.is_symlink() and is_among(path, [1, 2]))
+
+
 def write_file(path: Path, data: bytes) -> None:
     """Write a file that the user named, atomically where possible. Links are followed. Raises OSError."""
     target = Path(os.path.realpath(path))
-    # /dev/stdout may lead to a log that the shell has opened for appending.
-    is_stream = (path.exists() and not path.is_file()) or (path.is_symlink() and is_among(path, [1, 2]))
-    if is_stream or not os.access(target.parent, os.W_OK):
-        with path.open("ab" if is_stream else "wb") as file:
+    if is_stream(path) or not os.access(target.parent, os.W_OK):
+        with path.open("ab" if is_stream(path) else "wb") as file:
             file.write(data)
     else:
         write_atomically(target, data)

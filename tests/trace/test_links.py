@@ -1,5 +1,6 @@
 """Links that hold a trace, the citations that give them, and the ids that commands print."""
 
+import json
 import re
 import sys
 import zlib
@@ -157,11 +158,30 @@ def test_suffix_selects_the_format(run, tmp_path, command, name, beginning):
 
 
 @pytest.mark.parametrize(
-    ("command", "name"), [("show", "a.tex"), ("show", "a.bib"), ("cite", "a.html"), ("cite", "a.svg")]
+    ("command", "name"), [("show", "a.tex"), ("show", "a.bib"), ("cite", "a.md"), ("cite", "a.svg")]
 )
-def test_suffix_of_another_format_is_refused(run, tmp_path, command, name):
-    assert_usage_error(run(command, VOTE_TWICE, "-o", name), f"cannot write {name}")
-    assert not (tmp_path / name).exists()
+def test_suffix_of_another_format_gets_json_and_a_warning(run, tmp_path, command, name):
+    result = run(command, VOTE_TWICE, "-o", name)
+    assert (0, VOTE_TWICE) == (result.code, json.loads((tmp_path / name).read_bytes())["id"])
+    assert f"{name} will contain JSON" in result.err
+
+
+@pytest.mark.parametrize("command", ["cite", "show", "replay"])
+def test_the_id_of_a_link_can_be_cited(run, cache, story, command):
+    link = link_of(run, "story.json")
+    (cache / f"{story.id}.json").unlink()
+    for _ in range(2):
+        assert 0 == run(command, link).code
+        assert 0 == run("cite", story.id).code
+
+
+@pytest.mark.parametrize("damage", [{"steps": []}, {"actions": []}, {"steps": None}])
+def test_a_damaged_trace_counts_as_missing_and_is_never_stored(run, cache, story, damage):
+    run("show", "story.json")
+    recent.remember(story.as_json() | damage)
+    assert 0 == run("cite", story.id).code
+    (cache / f"{story.id}.json").write_text(json.dumps(story.as_json() | damage))
+    assert_usage_error(run("cite", story.id), "no recent command printed it")
 
 
 @pytest.mark.slow

@@ -24,6 +24,7 @@ from seatrial._compat.stored_names import swap_trace_property, without_match_ind
 from seatrial._compat.two_names import comparable
 from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace._embedded import parse_trace_file
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.library import find_trace, is_trace_id, is_trace_name, named_traces
 from seatrial.checker.trace.link import decode_link, is_link, linked_trace
@@ -238,7 +239,7 @@ def load_json(path: Path) -> Json:
         return linked_trace(fields["trace"])
     try:
         is_cited = (is_trace_id(str(path)) or is_trace_name(str(path))) and not path.is_file()
-        content = find_trace(str(path)) if is_cited else json.loads(read_text(path))
+        content = find_trace(str(path)) if is_cited else parse_trace_file(read_text(path), str(path))
     except UnicodeDecodeError as error:
         raise WrongUsage(
             f"{path} is not a trace file: it is not JSON (unknown encoding; save it as UTF-8)"

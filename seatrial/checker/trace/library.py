@@ -8,7 +8,7 @@ from functools import cache
 from pathlib import Path
 
 from seatrial._compat.stored_names import current_property
-from seatrial.checker.trace.recent import recent_file
+from seatrial.checker.trace.recent import recall
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.support.files import read_text
@@ -96,6 +96,7 @@ def _shipped_files() -> Mapping[str, Path]:
 def _candidates(identifier: str) -> Iterator[Json]:
     if is_shipped(identifier):
         yield from traces_in(_shipped_files()[identifier])
-    for file in (Path(f"{identifier}.json"), Path(TRACES, f"{identifier}.json"), recent_file(identifier)):
+    for file in (Path(f"{identifier}.json"), Path(TRACES, f"{identifier}.json")):
         with suppress(OSError, ValueError, RecursionError):
             yield json.loads(read_text(file))
+    yield recall(identifier)

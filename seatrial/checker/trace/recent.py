@@ -19,8 +19,17 @@ def recent_file(identifier: str) -> Path:
     return cache() / "traces" / f"{identifier}.json"
 
 
+def recall(identifier: str) -> Json:
+    """Return the JSON of a trace that is kept, or None if it is missing or damaged."""
+    try:
+        content = json.loads(recent_file(identifier).read_bytes())
+    except (OSError, ValueError, RecursionError):
+        return None
+    return content if _is_whole(content) else None
+
+
 def remember(report: Json) -> None:
-    """Keep each trace in the JSON of a report. Without a writable cache, do nothing."""
+    """Keep each whole trace in the JSON of a report. Without a writable cache, do nothing."""
     with suppress(OSError):
         files = []
         for identifier, trace in dict(_traces_in(report)).items():
@@ -31,11 +40,20 @@ def remember(report: Json) -> None:
             _prune(files)
 
 
+def _is_whole(content: Json) -> bool:
+    """Return whether some JSON is a trace with a step for each action. The trace of a link has no steps."""
+    match content:
+        case {"id": str(identifier), "actions": [*actions], "steps": [*steps]}:
+            has_fields = {"scenario", "parameters", "mutant", "property", "finding"} <= content.keys()
+            return has_fields and len(steps) == len(actions) and bool(re.fullmatch(r"ST-\w{10}", identifier))
+    return False
+
+
 def _traces_in(content: Json) -> Iterator[tuple[str, Json]]:
+    if _is_whole(content):
+        yield content["id"], content
+        return
     if isinstance(content, dict):
-        if {"actions", "scenario"} <= content.keys() and re.fullmatch(r"ST-\w{10}", str(content.get("id"))):
-            yield content["id"], content
-            return
         content = list(content.values())
     if isinstance(content, list | tuple):
         for item in content:

@@ -1,0 +1,31 @@
+"""Keep a copy of a file with the user's own work before ``--output`` replaces it."""
+
+import shutil
+from pathlib import Path
+from zlib import crc32
+
+from seatrial.cli.streams import print_error
+from seatrial.support.atomic import has_trace
+
+CHECKSUM_LABEL = "# seatrial keeps a backup before it replaces this file, unless its checksum is still "
+
+
+def with_checksum(source: str) -> str:
+    """Append the comment by which `back_up` knows that nobody has edited generated Python."""
+    return f"{source}{CHECKSUM_LABEL}{crc32(source.encode()):08x}.\n"
+
+
+def back_up(path: Path, replacement: bytes) -> None:
+    """Copy a file to an unused name, and say so, unless replacing it loses nothing. Raises OSError."""
+    existing = path.read_bytes()
+    text = existing.decode(errors="replace").replace("\r\n", "\n")
+    source, _, _ = text.rpartition(CHECKSUM_LABEL)
+    if existing in {b"", replacement} or text == with_checksum(source) or has_trace(existing):
+        return
+    backup = path.with_name(f"{path.name}.bak")
+    number = 1
+    while backup.exists() or backup.is_symlink():
+        number += 1
+        backup = path.with_name(f"{path.name}.{number}.bak")
+    shutil.copy2(path, backup)
+    print_error(f"warning: {path} may hold your own work, so its earlier content is kept in {backup}")
