@@ -1,7 +1,7 @@
 """Store the examples of a `FuzzAsyncio` test under keys that do not depend on seatrial's source.
 
 Hypothesis derives a key from the source of the function that it runs, so any edit of that function would
-lose the users' failures. ``key_prefixes.json`` has the text that it hashed in each release. Never edit it.
+lose the users' failures. ``key_prefixes.json`` has the text that it hashed in each release, newest first.
 """
 
 import json
@@ -41,11 +41,11 @@ class FixedKeyDatabase(ExampleDatabase):
         self._database.save(self._translate(key)[0], value)
 
     def fetch(self, key: bytes) -> Iterable[bytes]:
-        return {value for own in self._translate(key) for value in self._database.fetch(own)}
+        return {value for stored in self._translate(key) for value in self._database.fetch(stored)}
 
     def delete(self, key: bytes, value: bytes) -> None:
-        for own in self._translate(key):
-            self._database.delete(own, value)
+        for stored in self._translate(key):
+            self._database.delete(stored, value)
 
     def _translate(self, key: bytes) -> list[bytes]:
         """Replace the digest in a key of Hypothesis, and keep any suffix, such as ``.secondary``."""

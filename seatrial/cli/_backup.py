@@ -5,7 +5,6 @@ from pathlib import Path
 from zlib import crc32
 
 from seatrial.cli.streams import print_error
-from seatrial.support.atomic import has_trace
 
 CHECKSUM_LABEL = "# seatrial keeps a backup before it replaces this file, unless its checksum is still "
 
@@ -15,12 +14,21 @@ def with_checksum(source: str) -> str:
     return f"{source}{CHECKSUM_LABEL}{crc32(source.encode()):08x}.\n"
 
 
+def is_report(data: bytes) -> bool:
+    """Return whether a file begins like the JSON that ``--output`` writes."""
+    return data.startswith((b'{\n  "', b"[\n  {"))
+
+
 def back_up(path: Path, replacement: bytes) -> None:
-    """Copy a file to an unused name, and say so, unless replacing it loses nothing. Raises OSError."""
+    """Copy handwritten Python, a bibliography, or a document that JSON will replace. Raises OSError."""
+    suffix = path.suffix.lower()
+    is_converted = is_report(replacement) and suffix not in {"", ".json"}
+    if suffix not in {".py", ".bib"} and not is_converted:
+        return
     existing = path.read_bytes()
     text = existing.decode(errors="replace").replace("\r\n", "\n")
     source, _, _ = text.rpartition(CHECKSUM_LABEL)
-    if existing in {b"", replacement} or text == with_checksum(source) or has_trace(existing):
+    if existing in {b"", replacement} or is_report(existing) or text == with_checksum(source):
         return
     backup = path.with_name(f"{path.name}.bak")
     number = 1

@@ -1,6 +1,5 @@
 """Print a report in the requested format, and save it to a file."""
 
-import json
 import shlex
 import sys
 from collections.abc import Callable, Mapping
@@ -12,7 +11,7 @@ import click
 from seatrial.checker.trace._embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
-from seatrial.cli._backup import back_up, with_checksum
+from seatrial.cli._backup import back_up, is_report, with_checksum
 from seatrial.cli._bibliography import with_entry
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
@@ -157,21 +156,18 @@ def format_of(form: str | None, output: Path | None) -> str | None:
     return "svg" if form is None and is_figure else form
 
 
-def suffix_format(output: Path | None, formats: Mapping[str, str]) -> str | None:
-    """Return the one of a command's `formats` that the suffix of a file selects, or else None."""
+def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
+    """Return the format for the suffix of a file, or None if it has no known one.
+
+    Raises WrongUsage for a suffix that stands for none of the command's `formats`.
+    """
     name = "" if output is None else output.name.lower()
     for suffix in sorted(formats, key=len, reverse=True):
         if name.endswith(suffix):
             return formats[suffix]
-    return None
-
-
-def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
-    """Return the `suffix_format`. Raises WrongUsage for a suffix that stands for another format."""
-    form = suffix_format(output, formats)
-    if form is None and output is not None and output.name.lower().endswith(KNOWN_SUFFIXES):
+    if name.endswith(KNOWN_SUFFIXES):
         raise WrongUsage(f"this command cannot write {output}; end its name in {', '.join(formats)}")
-    return form
+    return None
 
 
 def _narrative(trace: Trace) -> "Narrative | None":
@@ -217,28 +213,12 @@ def write_text(path: Path, text: str, *, is_generated: bool = False, bibtex_key:
             raise WrongUsage(f"{path} is an input, and would be overwritten; choose another --output")
         else:
             if path.is_file() and not is_stream(path):
-                if bibtex_key is not None:
+                if bibtex_key is not None and not is_report(path.read_bytes()):
                     content = with_entry(path, bibtex_key, text)
-                elif _may_be_handwritten(path, content):
+                else:
                     back_up(path, content)
             write_file(path, content)
     except FileExistsError as error:
         raise WrongUsage(f"{path.parent}: {error.strerror}; move it, or choose another directory") from error
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
-
-
-def _may_be_handwritten(path: Path, replacement: bytes) -> bool:
-    """Return whether a file is source code, a bibliography, or a document that JSON is about to replace."""
-    suffix = path.suffix.lower()
-    if suffix in {".py", ".bib"}:
-        return True
-    return suffix in KNOWN_SUFFIXES and _is_json(replacement) and not _is_json(path.read_bytes())
-
-
-def _is_json(data: bytes) -> bool:
-    try:
-        json.loads(data)
-    except (ValueError, RecursionError):
-        return False
-    return True

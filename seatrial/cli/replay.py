@@ -1,5 +1,6 @@
 """``seatrial replay``, ``seatrial show`` and ``seatrial cite``: the commands that read a trace."""
 
+from contextlib import suppress
 from pathlib import Path
 
 import click
@@ -20,7 +21,7 @@ from seatrial.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import publish, require_text, suffix_format, verbose_option
+from seatrial.cli.output import format_for, publish, require_text, verbose_option
 from seatrial.cli.screen import print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -199,7 +200,8 @@ def show(
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
     is_inferred = form is None  # scripts rely on replaying a file that was saved without --format
-    form = form or suffix_format(output, SHOW_SUFFIXES)
+    with suppress(WrongUsage):  # another suffix gets JSON and a warning
+        form = form or format_for(output, SHOW_SUFFIXES)
     require_text(form, output, verbose=verbose)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
@@ -290,7 +292,8 @@ def cite(
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
     With -o refs.bib, the entry is added to that bibliography, or replaces the one with its key.
     """
-    form = form or suffix_format(output, CITE_SUFFIXES)
+    with suppress(WrongUsage):  # another suffix gets JSON and a warning
+        form = form or format_for(output, CITE_SUFFIXES)
     cited = load(trace, drivers)
     citation = make_citation(cited, trace, url)
     whole = cited if cited.steps else replay(cited).trace  # a link has only the actions

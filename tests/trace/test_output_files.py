@@ -53,6 +53,12 @@ def test_a_citation_replaces_only_the_entry_with_its_key(run, entry, old, key):
     assert before + entry + BOOK == Path("refs.bib").read_text("utf-8")
 
 
+def test_the_json_that_release_0_5_wrote_is_no_bibliography(run, entry):
+    run("cite", VOTE_TWICE, "--format", "json", "-o", "refs.bib")
+    run("cite", VOTE_TWICE, "-o", "refs.bib")
+    assert f"{entry}\n" == Path("refs.bib").read_text("utf-8")
+
+
 def test_an_entry_without_an_end_is_refused(run):
     text = f"@misc{{{VOTE_TWICE}, title = {{Old,\n}}\n{BOOK}"
     Path("refs.bib").write_text(text, "utf-8")
@@ -82,6 +88,7 @@ def test_a_failed_write_leaves_the_bibliography_whole(run, monkeypatch):
         (f"cite {VOTE_TWICE} --format text", "refs.bib"),
         (f"cite {VOTE_TWICE}", "paper.tex"),
         (f"cite {VOTE_TWICE}", "README.md"),
+        (f"cite {VOTE_TWICE}", "refs.ris"),
     ],
 )
 def test_each_handwritten_version_is_kept(run, command, name):
@@ -122,6 +129,14 @@ def test_a_text_file_is_readable_and_replays(run, encoding):
     assert 12 == run("replay", "trace.txt").code
     run("show", VOTE_TWICE, "--format", "text", "-o", "plain.txt")
     assert printed == Path("plain.txt").read_text("utf-8")
+
+
+def test_own_captions_of_a_built_in_trace_are_saved(run):
+    captions = [{"start": 0, "text": "Mine"}]
+    content = run("show", VOTE_TWICE, "--format", "json").json | {"captions": captions}
+    Path("mine.json").write_text(json.dumps(content))
+    run("show", "mine.json", "-o", "mine.md")
+    assert captions == run("show", "mine.md", "--format", "json").json["captions"]
 
 
 @pytest.mark.usefixtures("story")

@@ -30,7 +30,8 @@ MAX_BYTES = 2**28
 
 def embed_trace(document: str, form: str, content: Json) -> str:
     """Add the JSON of a trace to a document in one of the `EMBEDDING_FORMATS`."""
-    if is_built_in(content):
+    captions = list(content.get("captions", ()))
+    if is_built_in(content) and captions == find_trace(content["id"]).get("captions", []):
         field = LABEL + content["id"]
     else:
         field = LABEL + b64encode(zlib.compress(json.dumps(content).encode(), 9)).decode()

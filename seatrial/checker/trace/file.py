@@ -249,7 +249,8 @@ def load_json(path: Path) -> Json:
         hint = f" (did you mean the built-in trace {near[0]}?)" if near else ""
         raise not_found(str(path), f"{path} cannot be read: {error.strerror}{hint}") from error
     except (ValueError, RecursionError) as error:  # RecursionError: deeply nested JSON
-        raise WrongUsage(f"{path} is not a trace file: it is not JSON ({error})") from error
+        remedy = "save the trace with -o trace.json"
+        raise WrongUsage(f"{path} is not a trace file: it is not JSON ({error}); {remedy}") from error
     return content
 
 

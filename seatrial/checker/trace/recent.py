@@ -43,8 +43,8 @@ def remember(report: Json) -> None:
 def _is_whole(content: Json) -> bool:
     """Return whether some JSON is a trace with a step for each action. The trace of a link has no steps."""
     match content:
-        case {"id": str(identifier), "actions": [*actions], "steps": [*steps]}:
-            has_fields = {"scenario", "parameters", "mutant", "property", "finding"} <= content.keys()
+        case {"id": str(identifier), "parameters": dict(), "actions": [*actions], "steps": [*steps]}:
+            has_fields = {"scenario", "mutant", "property", "finding"} <= content.keys()
             return has_fields and len(steps) == len(actions) and bool(re.fullmatch(r"ST-\w{10}", identifier))
     return False
 
