@@ -79,7 +79,6 @@ def test_nested_imports_are_detected() -> None:
     assert list(imports_of(hidden)) == ["os.path", "time", "seatrial.core"]
 
 
-@pytest.mark.slow
 def test_imports_are_declared_dependencies() -> None:
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     names = [re.split("[^a-z0-9-]", item)[0] for item in project["dependencies"]]
@@ -123,7 +122,6 @@ def test_platform_code_is_seen() -> None:
     assert platform_specific(tree) == {"fcntl", "os.sysconf", "signal.SIGALRM", "/proc/"}
 
 
-@pytest.mark.slow
 def test_platform_code_is_in_one_module() -> None:
     others = [path for path in FILES if path != "seatrial/support/platform.py"]
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
@@ -135,7 +133,6 @@ def test_models_import_only_pure_modules() -> None:
     assert {} == violations((path, packages_of(path) - allowed) for path in files_in("model"))
 
 
-@pytest.mark.slow
 def test_only_lemmas_import_z3() -> None:
     """The catalogue imports lemmas lazily."""
     more = {
@@ -216,7 +213,6 @@ def test_protocol_words_are_detected() -> None:
     assert found == {"leader", "vote", "raft", "replica", "pod"}
 
 
-@pytest.mark.slow
 def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
     words = {
@@ -280,7 +276,6 @@ def test_rules_do_not_read_history() -> None:
     assert "history" not in fields
 
 
-@pytest.mark.slow
 def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     """A lower layer cannot evade ``make lint`` by naming a higher one in a string.
 

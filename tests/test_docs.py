@@ -29,16 +29,7 @@ PAGES = sorted(
 )
 
 
-def with_tier(page: Path) -> object:
-    """Mark a page as slow if it runs commands, except for one quick example."""
-    runs_commands = "\n$ seatrial " in page.read_text(encoding="utf-8")
-    is_slow = runs_commands and page != ROOT / "docs" / "models" / "article.md"
-    return pytest.param(
-        page, id=page.relative_to(ROOT).as_posix(), marks=[pytest.mark.slow] if is_slow else []
-    )
-
-
-@pytest.mark.parametrize("page", [with_tier(page) for page in generate.PAGES])
+@pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
 def test_a_page_is_current(page: Path) -> None:
     """Command output and generated tables are up to date. If not, run ``make docs``."""
     for file, text in generate.regenerate(page).items():
@@ -53,7 +44,6 @@ def test_slow_parts_are_current(page: Path) -> None:
         assert text == file.read_text(encoding="utf-8"), file
 
 
-@pytest.mark.slow
 def test_the_picture_is_current() -> None:
     """The counterexample at the top of the README is that of the committed trace."""
     for file, text in generate.counterexample().items():
@@ -126,7 +116,6 @@ def test_the_site_links_to_the_generated_reports() -> None:
     assert {Path(path).name for path in site.REPORTS.values()} <= links
 
 
-@pytest.mark.slow
 def test_every_trace_id_opens() -> None:
     """Each id in the documentation, its figures and the course is built in, and its trace replays."""
     files = [*PAGES, *(ROOT / "docs").rglob("*.svg"), *SHIPPED.rglob("*.toml"), SHIPPED / "captions.json"]

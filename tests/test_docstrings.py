@@ -48,7 +48,6 @@ def failures_of(test, monkeypatch):
     return "".join(output)
 
 
-@pytest.mark.slow_except("seatrial.core.rule", "seatrial.objects.process")
 @pytest.mark.parametrize("path", sorted(filter(count_prompts, PACKAGE.rglob("*.py"))), ids=module_name)
 def test_examples(path, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)
@@ -60,7 +59,6 @@ def test_examples(path, monkeypatch, tmp_path):
     assert not failures, failures
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*The scenario has no properties:seatrial.ModelWarning")
 def test_examples_of_the_semantics_page(monkeypatch):
     page = Path(__file__).parents[1] / "docs/reference/semantics.md"

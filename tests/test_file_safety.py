@@ -120,7 +120,6 @@ def test_a_destructive_call_is_noticed(source):
     assert 1 == len([*destructive_calls(source)])
 
 
-@pytest.mark.slow
 def test_every_destructive_call_is_reviewed():
     """If this fails, make sure that the new call cannot lose a file of the user's, and list it above."""
     found = {

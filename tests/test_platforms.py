@@ -8,7 +8,6 @@ import sys
 from pathlib import Path
 
 import pytest
-from tiers import slow
 
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other platforms are simulated on Linux")
 
@@ -49,7 +48,7 @@ ALL = SOME | {
 @pytest.mark.parametrize(
     ("mode", "commands"),
     [
-        *(slow(mode, SOME, id=mode) for mode in ("win", "win2", "mac")),
+        *(pytest.param(mode, SOME, id=mode) for mode in ("win", "win2", "mac")),
         *(
             pytest.param(mode, ALL, id=f"{mode}-all", marks=pytest.mark.deep)
             for mode in ("win", "win2", "win3", "mac")

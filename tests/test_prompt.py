@@ -37,7 +37,6 @@ def test_a_missing_name_points_only_to_a_module_that_has_it(name, ending):
         getattr(seatrial, name)
 
 
-@pytest.mark.slow
 def test_help_opens_with_an_example():
     """``test_docstrings.py`` runs the example."""
     assert ">>> import seatrial" in pydoc.plain(pydoc.render_doc(seatrial))[:400]
@@ -50,14 +49,12 @@ def test_a_replay_and_its_parts_have_short_reprs(replayed):
     assert len(repr(replayed.system)) < 500
 
 
-@pytest.mark.slow
 def test_every_scenario_has_a_short_repr():
     """A subclass needs ``@frozen(repr=False)`` to inherit it."""
     for scenario in (*scenarios(), *map(find_scenario, ("lease-lock", "kubernetes-audit"))):
         assert f"<Scenario {scenario.name}>" == repr(scenario)
 
 
-@pytest.mark.slow
 def test_reports_have_a_short_repr_and_print_in_full():
     audit = seatrial.audit_cluster(ROOT / "examples/cluster.json", drain="north-1")
     assert "<AuditReport: holds, failures tried: 1>" == repr(audit)
@@ -86,13 +83,11 @@ def test_a_saved_trace_replays(replayed, tmp_path):
         replayed.trace.save(tmp_path / "bug.svg")
 
 
-@pytest.mark.slow
 def test_a_trace_is_cited_as_on_the_command_line(replayed, capsys):
     url = "https://example.org/"
     assert run_in_process(capsys, "cite", TRACE, "--url", url).out == f"{replayed.trace.cite(url=url)}\n"
 
 
-@pytest.mark.slow
 def test_the_citation_of_a_script_names_its_file():
     cluster = seatrial.Cluster("raft")
     cluster.crash("n1")
@@ -100,7 +95,6 @@ def test_the_citation_of_a_script_names_its_file():
     assert "seatrial replay crash.json" in cluster.trace.cite("crash.json")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("path", [None, "my traces/crash.json", "it's.json"])
 def test_a_citation_says_how_to_write_its_missing_file(path, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -118,7 +112,6 @@ def test_violates_takes_a_property_and_not_a_bool():
         seatrial.check("raft", mutant="vote-twice", violates=True)
 
 
-@pytest.mark.slow
 def test_a_trace_from_a_prompt_opens_in_another_process_with_the_id_of_0_5(tmp_path):
     def python(*arguments):
         command = [sys.executable, *arguments]
@@ -146,7 +139,6 @@ except CheckFailed as failure:
         assert "1 passed" in python("-m", "pytest", "test_trace.py").stdout
 
 
-@pytest.mark.slow
 def test_the_cited_command_replays_a_property_of_a_script(tmp_path):
     script = """
 from seatrial import CheckFailed, check

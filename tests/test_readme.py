@@ -139,7 +139,6 @@ def test_audit_of_the_sample(capsys):
     assert_usage_error(run_in_process(capsys, "audit", "--sample", file), "--sample replaces FILE")
 
 
-@pytest.mark.slow
 def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check():
     tour = subprocess.run(
         [sys.executable, ROOT / "examples/tour.py"], capture_output=True, text=True, check=True

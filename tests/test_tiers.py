@@ -3,11 +3,13 @@
 import os
 import subprocess
 import sys
+from collections import Counter
 from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
-from tiers import QUICK_STATES, SAMPLE_PERIOD, SLOW_STATES, marks_for, outside_sample
+from costs import Costs, seconds_by_case
+from tiers import CHEAP_SECONDS, QUICK_SECONDS, SAMPLE_PERIOD, SLOW_STATES, marks_for, outside_sample
 
 ROOT = Path(__file__).parents[1]
 
@@ -19,8 +21,9 @@ def test_quick(): pass
 @pytest.mark.slow
 def test_slow(): pass
 
-@pytest.mark.slow_except("1")
-@pytest.mark.parametrize("n", [1, 2, pytest.param(3, marks=pytest.mark.deep)])
+@pytest.mark.parametrize("n", [
+    1, pytest.param(2, marks=pytest.mark.slow), pytest.param(3, marks=pytest.mark.deep)
+])
 def test_sweep(n): pass
 """
 
@@ -35,7 +38,7 @@ def run_suite(directory, files, *arguments):
     (directory / "pyproject.toml").write_bytes((ROOT / "pyproject.toml").read_bytes())
     options = ["-o", f"pythonpath={(ROOT / 'tests' / 'support').as_posix()}", "--disable-plugin-autoload"]
     return subprocess.run(
-        [sys.executable, "-m", "pytest", *options, "-p", "tiers", "-q", *arguments],
+        [sys.executable, "-m", "pytest", *options, "-p", "costs", "-p", "tiers", "-q", *arguments],
         cwd=directory,
         env=os.environ | {"PYTEST_ADDOPTS": ""},
         capture_output=True,
@@ -48,7 +51,6 @@ def collect(directory, suite, *arguments):
     return run_suite(directory, {"tests/test_it.py": suite}, "--collect-only", *arguments)
 
 
-@pytest.mark.slow_except("no arguments", "file")
 @pytest.mark.parametrize(
     ("arguments", "expected"),
     [
@@ -64,15 +66,86 @@ def collect(directory, suite, *arguments):
     ],
 )
 def test_selection(arguments, expected, tmp_path):
-    lines = collect(tmp_path, SUITE, *arguments).stdout.splitlines()
-    assert expected == {line.partition("::test_")[2] for line in lines if "::" in line}
+    assert expected == names_in(collect(tmp_path, SUITE, *arguments))
 
 
-@pytest.mark.slow
-def test_an_id_that_matches_no_case_is_an_error(tmp_path):
-    result = collect(tmp_path, SUITE.replace('"1"', '"one"'))
-    assert pytest.ExitCode.USAGE_ERROR == result.returncode
-    assert "tests/test_it.py::test_sweep[one]" in result.stderr
+def names_in(result):
+    return {line.partition("::test_")[2] for line in result.stdout.splitlines() if "::" in line}
+
+
+PRICED = """
+import pytest
+
+def test_new(): pass
+def test_free(): pass
+def test_cheap(): pass
+
+@pytest.mark.quick
+def test_guard(): pass
+
+@pytest.mark.parametrize("n", range(20))
+def test_costly(n): pass
+"""
+COSTLY = {f"costly[{n}]" for n in range(20)}
+
+
+def write_priced_suite(directory, file):
+    for folder in ("tests/support", Path(file).parent):
+        (directory / folder).mkdir(parents=True, exist_ok=True)
+    (directory / file).write_text(PRICED, encoding="utf-8")
+    seconds = {"free": QUICK_SECONDS, "cheap": CHEAP_SECONDS, "guard": 9, **dict.fromkeys(COSTLY, 9)}
+    costs = Costs(directory)
+    costs.record(file, {f"test_{name}": cost for name, cost in seconds.items()})
+    costs.save()
+
+
+@pytest.mark.parametrize(
+    ("folder", "arguments", "expected"),
+    [
+        ("other", [], {"new", "free", "guard"}),
+        ("other", ["-m", "slow"], {"cheap", *COSTLY}),
+        ("fuzz", [], {"new", "free", "guard", "cheap", *COSTLY}),
+        ("compatibility", ["-m", "slow", "--sample=1"], {"cheap", *COSTLY}),
+    ],
+)
+def test_the_recorded_cost_decides_the_tier(folder, arguments, expected, tmp_path):
+    write_priced_suite(tmp_path, f"tests/{folder}/test_it.py")
+    assert expected == names_in(run_suite(tmp_path, {}, "--collect-only", *arguments))
+
+
+def test_each_sample_has_the_cheap_cases_and_its_own_costly_ones(tmp_path):
+    write_priced_suite(tmp_path, "tests/test_it.py")
+    runs = Counter()
+    for sample in range(100, 100 + SAMPLE_PERIOD):
+        runs.update(names_in(collect(tmp_path, PRICED, "-m", "slow", f"--sample={sample}")))
+    assert {"cheap": SAMPLE_PERIOD, **dict.fromkeys(COSTLY, 1)} == runs
+
+
+def test_a_sample_has_all_of_a_changed_file(tmp_path):
+    write_priced_suite(tmp_path, "tests/test_it.py")
+    assert {"cheap", *COSTLY} == names_in(collect(tmp_path, f"{PRICED}# edited", "-m", "slow", "--sample=1"))
+
+
+def test_only_changed_files_are_measured_and_only_passing_ones_recorded(tmp_path):
+    write_priced_suite(tmp_path, "tests/test_it.py")
+    files = {"tests/test_good.py": SUITE, "tests/test_bad.py": "def test_fails(): assert False"}
+    assert "1 failed, 4 passed" in run_suite(tmp_path, files, "--record-costs").stdout
+    changed = filter(Costs(tmp_path).has_changed, ["tests/test_it.py", *files])
+    assert ["tests/test_bad.py"] == list(changed)
+
+
+def test_part_of_a_file_is_not_recorded(tmp_path):
+    result = run_suite(tmp_path, {"tests/test_it.py": SUITE}, "--record-costs", "-k", "quick")
+    assert "measures whole files" in result.stderr
+
+
+def test_the_users_of_a_shared_fixture_divide_its_cost():
+    reports = [
+        Mock(case="first", duration=9, shared={"gallery": 8}, fixtures=["gallery"]),
+        Mock(case="second", duration=2, shared={}, fixtures=["gallery"]),
+        Mock(case="other", duration=3, shared={}, fixtures=[]),
+    ]
+    assert {"first": 5, "second": 6, "other": 3} == seconds_by_case(reports)
 
 
 STAGES = {
@@ -87,7 +160,6 @@ def test_fails(): assert False
 }
 
 
-@pytest.mark.slow_except("plain")
 @pytest.mark.parametrize(
     ("arguments", "outcome"),
     [
@@ -104,7 +176,6 @@ def test_plain_pytest_fuzzes_before_it_collects_the_rest(arguments, outcome, tmp
     )
 
 
-@pytest.mark.slow
 def test_an_error_in_the_second_collection_fails_the_run(tmp_path):
     files = {"tests/fuzz/test_first.py": "def test_passes(): pass", "tests/test_it.py": "import missing"}
     result = run_suite(tmp_path, files, "-p", "fuzz_first")
@@ -127,11 +198,9 @@ def test_consecutive_samples_cover_each_case_once():
 
 
 def test_the_state_count_decides_the_tier():
-    counts = (QUICK_STATES, QUICK_STATES + 1, SLOW_STATES, SLOW_STATES + 1)
-    assert [[], ["slow"], ["slow"], ["deep"]] == [[mark.name for mark in marks_for(n)] for n in counts]
+    assert [[], [pytest.mark.deep]] == [marks_for(SLOW_STATES), marks_for(SLOW_STATES + 1)]
 
 
-@pytest.mark.slow
 def test_the_stateful_tests_run_first_and_each_has_a_summary():
     arguments = ["tests/core/test_system.py", "tests/fuzz", "--fuzz-time", "1"]
     result = subprocess.run(

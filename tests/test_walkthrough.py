@@ -85,7 +85,6 @@ def directory(tmp_path):
     return tmp_path / "empty"
 
 
-@pytest.mark.slow
 def test_the_walkthrough(directory):
     """The bug is fuzzed, found, cited and drawn. After the fix, the search and the fuzz test pass."""
     assert [1, 12, 0, 0, 0, 0, 0] == follow("start/walkthrough.md", directory, ("console", "shell-session"))
@@ -93,7 +92,6 @@ def test_the_walkthrough(directory):
     assert list(directory.glob("seatrial-traces/ST-*.json"))
 
 
-@pytest.mark.slow
 def test_grading_a_run_and_writing_a_lesson(directory):
     assert [0, 1, 0, 0] == follow("guides/teaching.md", directory)
     assert "When is there no leader?" in (directory / "site/lesson-new-leader.html").read_text("utf-8")
@@ -104,14 +102,12 @@ def listing(page, name):
     return next(text for file, _, text in BLOCK.findall((DOCS / page).read_text("utf-8")) if file == name)
 
 
-@pytest.mark.slow
 def test_an_invalid_link_is_not_graded_by_the_previous_students_run(directory):
     (directory / "grade_run.py").write_text(listing("guides/teaching.md", "grade_run.py"), "utf-8")
     shutil.copy(ROOT / "seatrial/traces/zoo/vote-twice.json", directory / "run.json")
     assert run("python grade_run.py '#0/z'", directory).stdout.endswith("Not solved\n")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "verdict"),
     [
@@ -132,19 +128,16 @@ def test_grading_a_repair(directory, old, new, verdict):
     assert (graded.returncode == 0) == (verdict == "HOLDS")
 
 
-@pytest.mark.slow
 def test_writing_a_plugin(directory):
     require_build_backend()
     pytest.importorskip("pip")
     assert [0, 12, 0] == follow("development/plugins.md", directory)
 
 
-@pytest.mark.slow
 def test_the_errors_in_troubleshooting(directory):
     assert [2, 2, 2] == follow("guides/troubleshooting.md", directory)
 
 
-@pytest.mark.slow
 def test_the_messages_quoted_in_troubleshooting_exist():
     """Each message of four or more words that the page quotes is in the source."""
     page = BLOCK.sub("", (DOCS / "guides/troubleshooting.md").read_text(encoding="utf-8"))

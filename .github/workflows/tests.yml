@@ -45,6 +45,8 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
+        env:
+          SAMPLE: "" # all slow tests
 
   deep:
     name: Deep tests (${{ matrix.job }})

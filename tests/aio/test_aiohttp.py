@@ -2,7 +2,6 @@
 
 import gc
 
-import pytest
 from prerequisites import required_module
 from simulated import passing, texts
 
@@ -45,7 +44,6 @@ class Web(FuzzAsyncio):
                 return body, await connection.receive_str()
 
 
-@pytest.mark.slow
 def test_aiohttp_client_and_server():
     gc.unfreeze()  # aiohttp masks WebSocket frames with a global generator
     calls = [Call(at, "request", "n1", {}) for at in (1, 2.5, 4)]

@@ -150,7 +150,6 @@ LOSSES = {
 }
 
 
-@pytest.mark.slow_except("discarded", "cancelled clean-up")
 @pytest.mark.parametrize("name", LOSSES)
 def test_a_lost_assertion_fails_at_once_unless_it_is_tolerated(name, program):
     action = partial(LOSSES[name], program.bug)
@@ -297,7 +296,6 @@ def test_an_assertion_from_outside_the_run_does_not_count():
         passing(reading(partial(asyncio.wait_for, asyncio.Event().wait(), 1)), READ)
 
 
-@pytest.mark.slow
 def test_pydantic_may_validate_with_assertions(program):
     pydantic = pytest.importorskip("pydantic")
 
@@ -335,6 +333,7 @@ def test_the_assertions_of_the_test_are_never_tolerated(bug):
     assert failure.message.endswith("tolerates does not apply to assertions in the file of the test.")
 
 
+@pytest.mark.quick
 def test_an_uncaught_assertion_of_the_test_is_not_tolerated():
     async def fail():
         raise AssertionError

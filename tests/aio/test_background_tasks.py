@@ -130,7 +130,6 @@ def from_a_timer(host):
     asyncio.get_running_loop().call_later(0.2, forgotten, host)
 
 
-@pytest.mark.slow_except("in_a_group")
 @pytest.mark.parametrize(
     "start",
     [
@@ -158,7 +157,6 @@ def test_a_task_that_dies_for_good_fails(start):
     passing(program(start))
 
 
-@pytest.mark.slow
 def test_the_default_faults_find_a_dead_task(tmp_path):
     with pytest.raises(CheckFailed, match="The background task heartbeat dies"):
         fuzzed(program(heartbeat), 100, traces=tmp_path)
@@ -216,7 +214,6 @@ async def awaited_and_handled(host):
     await asyncio.Future()
 
 
-@pytest.mark.slow_except("beat")
 @pytest.mark.parametrize(
     "start",
     [
@@ -275,7 +272,6 @@ async def catching_in_a_subtask(host):
     await asyncio.gather(catching(host))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "first", [handing_over, handing_over_in_the_loop, handing_over_and_raising, handing_over_by_a_timer]
 )
@@ -303,7 +299,6 @@ async def after_a_group(host, second):
     await second(host)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("start", [by_a_callback, after_a_group])
 def test_other_code_may_start_the_fallback(start):
     assert "heartbeat dies or hands over" in fallback_warning(program(lambda host: start(host, catching)))
@@ -314,7 +309,6 @@ async def by_the_task(host, second):
     await handing_over(host, lambda: asyncio.create_task(second(host)))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("start", "dead", "fallback"),
     [
@@ -352,7 +346,6 @@ async def alerting(host):
     writer.close()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("clean_up", [flushing, alerting])
 def test_a_loop_in_the_cleanup_does_not_hide_a_death(clean_up):
     async def start(host):
@@ -365,7 +358,6 @@ def test_a_loop_in_the_cleanup_does_not_hide_a_death(clean_up):
     assert "start dies" in run(program(start), CRASH).failure.title
 
 
-@pytest.mark.slow
 def test_a_loop_that_ends_later_is_no_fallback():
     test = program(lambda host: by_the_task(host, lambda _: flushing(host, 20)))
     assert "by_the_task dies" in run(test, CRASH).failure.title
@@ -379,7 +371,6 @@ def test_a_loop_that_leads_to_a_restart_gets_no_warning():
     assert {} == passing(program(lambda host: by_the_task(host, recover)), CRASH).warnings
 
 
-@pytest.mark.slow
 def test_a_loop_that_sleeps_is_a_fallback_only_if_its_condition_works():
     async def idle(host):
         while host.peers:  # noqa: ASYNC110
@@ -405,7 +396,6 @@ async def locking_at_first(host, lock):
     await heartbeat(host)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("first", [locking_each_beat, locking_at_first])
 def test_the_next_holder_of_a_mutex_is_no_fallback(first):
     async def start(host):
@@ -419,7 +409,6 @@ def test_the_next_holder_of_a_mutex_is_no_fallback(first):
     assert "dies" in run(program(start), CRASH).failure.title
 
 
-@pytest.mark.slow
 def test_a_loop_that_only_sleeps_is_no_fallback():
     async def idle(host):
         while True:  # noqa: ASYNC110
@@ -428,6 +417,7 @@ def test_a_loop_that_only_sleeps_is_no_fallback():
     assert "dies" in run(program(lambda host: after_a_group(host, idle)), CRASH).failure.title
 
 
+@pytest.mark.quick
 def test_a_fallback_that_dies_is_blamed():
     def start(host):
         return handing_over_and_raising(host, lambda: asyncio.create_task(heartbeat(host)))
@@ -479,7 +469,6 @@ def logging_with(report, error=AttributeError, **settings):
     return program(loop, **settings)
 
 
-@pytest.mark.slow_except("debug")
 @pytest.mark.parametrize(
     "report",
     [LOG.exception, LOG.debug, print, traceback.print_exception, lambda error: LOG.warning("failed")],

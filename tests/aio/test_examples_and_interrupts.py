@@ -48,7 +48,6 @@ def variant(*, is_broken=False, **options):
     return type("Test", (Idle,), {"__qualname__": "<locals>.Test", "__module__": __name__, **members})
 
 
-@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("runs", [1, 3])
 def test_each_seed_has_its_own_runs_and_the_first_has_no_faults(plans, runs):
     for number in range(3):
@@ -57,7 +56,6 @@ def test_each_seed_has_its_own_runs_and_the_first_has_no_faults(plans, runs):
     assert 3 * [False, True, True][:runs] == [bool(plan.faults) for plan in plans]
 
 
-@pytest.mark.slow
 def test_a_failure_of_the_first_run_is_stored(plans):
     database = InMemoryExampleDatabase()
     for _ in range(2):
@@ -66,7 +64,6 @@ def test_a_failure_of_the_first_run_is_stored(plans):
     assert [plans[0], plans[0]] == plans
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("number", [0, 2**48])
 def test_an_example_that_an_earlier_release_stored_is_replayed(plans, monkeypatch, number):
     database = InMemoryExampleDatabase()
@@ -145,7 +142,6 @@ def interrupted(directory, **options):
     return subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", ["before_run", "boot", "thread", "caught"])
 def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
     done = interrupted(tmp_path, place=place, run=5, signal="SIGINT")
@@ -157,7 +153,6 @@ def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
     assert 1 == len([*tmp_path.glob("seatrial-traces/*.json")])
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("plans")
 @pytest.mark.parametrize(
     "function",
@@ -181,7 +176,6 @@ def test_ctrl_c_at_any_time_after_a_failure_keeps_it(monkeypatch, capsys, functi
     assert "assert not self.is_broken" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 def test_another_signal_during_shrinking_is_not_taken_for_ctrl_c(tmp_path):
     done = interrupted(tmp_path, place="boot", run=5, signal="SIGTERM")
     assert "SystemExit: terminated" in done.stdout

@@ -32,7 +32,6 @@ class Transfers(FuzzAsyncio):
 CROSSING = Call(1, "transfer", "n1", {"source": "0"}), Call(1.001, "transfer", "n1", {"source": "1"})
 
 
-@pytest.mark.slow
 def test_a_deadlock_fails_and_shows_where_each_task_waits(tmp_path):
     with pytest.raises(CheckFailed, match="The operation transfer never finishes") as failed:
         fuzzed(Transfers, 100, traces=tmp_path)
@@ -40,6 +39,7 @@ def test_a_deadlock_fails_and_shows_where_each_task_waits(tmp_path):
     assert failed.match(r"n1: 2 tasks in transfer, test_hangs.py:\d+: async with host.app\[1 - source\]:")
 
 
+@pytest.mark.quick
 def test_a_heartbeat_does_not_hide_a_deadlock():
     class Busy(Transfers):
         async def boot(self, host):
@@ -172,7 +172,6 @@ def test_an_operation_may_wait_for_another(keys):
     assert (8, 1) == (result.counts["", "unfinished"], result.counts["put", "started"])
 
 
-@pytest.mark.slow_except("pauses0")
 @pytest.mark.parametrize("pauses", [[30], [7200], [1] * 40])
 def test_an_operation_may_be_slow(pauses):
     class Slow(Transfers):
@@ -326,14 +325,12 @@ JOINS = {
 }
 
 
-@pytest.mark.slow_except("iterable")
 @pytest.mark.parametrize("name", JOINS)
 def test_a_cycle_of_tasks_fails_after_a_lost_message(name):
     test = writing(lambda lock: JOINS[name](asyncio.current_task()))
     assert "tasks wait for each other in a cycle" == run(test, WRITES[0], LOSS).failure.title
 
 
-@pytest.mark.slow_except("relock-Condition")
 @pytest.mark.parametrize("kind", [asyncio.Lock, asyncio.Condition, lambda: asyncio.BoundedSemaphore(2)])
 @pytest.mark.parametrize("function", [relock, lock_in_a_subtask])
 def test_a_cycle_through_a_lock_fails_after_a_lost_message(function, kind):
@@ -391,7 +388,6 @@ async def leak_by_forgetting(lock):
     await asyncio.sleep(0.1)
 
 
-@pytest.mark.slow_except("leak_by_returning")
 @pytest.mark.parametrize("function", [leak_by_forgetting, leak_by_returning, leak_by_raising])
 def test_an_operation_behind_a_leak_is_no_standby(function):
     assert "the operation write never finishes" == run(writing(function), WRITES[0], WRITES[0]).failure.title

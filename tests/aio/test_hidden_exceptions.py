@@ -55,7 +55,6 @@ HIDDEN = {  # what a host does, and the exception that it raises
 }
 
 
-@pytest.mark.slow_except("retained task", "callback")
 @pytest.mark.parametrize("name", HIDDEN)
 def test_an_exception_in_the_background_fails(name):
     action, expected = HIDDEN[name]
@@ -80,7 +79,6 @@ def test_a_crash_does_not_erase_a_failed_assertion(error, fails):
     assert fails == (run(booting(boot, hosts=1), Fault(1, "crash", ("n1",), 1)).failure is not None)
 
 
-@pytest.mark.slow_except("operation-skip1-raise Rejected")
 @pytest.mark.filterwarnings("ignore:Using `assume` outside")
 @pytest.mark.parametrize(
     ("skip", "remedy"), [(pytest.skip, "with a mark"), (partial(assume, condition=False), "raise Rejected")]

@@ -67,7 +67,6 @@ def in_real_process(steps):
     return json.loads(subprocess.check_output([sys.executable, "-c", script]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(3))
 def test_each_program_sees_what_a_real_process_sees(seed):
     random = Random(seed)
@@ -148,7 +147,7 @@ def store(source, *, is_private=True):
     return Store
 
 
-@pytest.mark.slow_except("variable")
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", STORES)
 def test_a_store_that_never_replicates_fails(kind):
     before = process_state()
@@ -157,14 +156,12 @@ def test_a_store_that_never_replicates_fails(kind):
     assert before == process_state()
 
 
-@pytest.mark.slow
 def test_a_thread_local_store_is_refused():
     source = "L = threading.local()\ndef write(value): L.x = value\ndef read(): return getattr(L, 'x', None)"
     with pytest.raises(WrongUsage, match=r"share environment_program\.L"):
         fuzzed(store(source, is_private=False), 2)
 
 
-@pytest.mark.slow
 def test_a_shared_module_that_stores_the_path_of_one_disk_gives_a_warning():
     source = "PATH = Path(os.environ['A'], 'value')\ndef path(): return PATH"
     with pytest.warns(ModelWarning, match="writes to the disk of n.*import_private"):
@@ -245,7 +242,6 @@ def configure():
 """
 
 
-@pytest.mark.slow
 def test_before_run_acts_on_the_real_environment_and_on_no_later_test():
     fuzzed(Configured, 2, before_run=lambda self: environ.setdefault("B", "inside"))
     assert "inside" == environ.pop("B")
@@ -253,7 +249,6 @@ def test_before_run_acts_on_the_real_environment_and_on_no_later_test():
         fuzzed(Configured, 1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("decorator", [operation, client_operation])
 def test_a_failure_names_the_setting_that_shares_the_environment(decorator):
     class Test(FuzzAsyncio):
@@ -284,7 +279,6 @@ def test_a_replaced_environment_is_refused(method):
     assert os.environ is environ
 
 
-@pytest.mark.slow
 def test_a_store_in_a_temporary_file_gives_a_warning():
     test = store("def path(): return Path(tempfile.gettempdir(), 'value')")
     with pytest.warns(ModelWarning, match="several hosts write to the temporary file value"):
@@ -300,7 +294,6 @@ def test_a_host_may_move_its_temporary_files_to_its_disk():
     passing(booting(boot))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_private", [False, True])
 def test_only_a_shared_import_has_lasting_effects(is_private):
     Path("environment_program.py").write_text(ONCE + "configure()")

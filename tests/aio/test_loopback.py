@@ -18,19 +18,17 @@ from seatrial.aio.kernel.tcp import TcpSocket
 pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the simulated sockets imitate Linux")
 
 
-@pytest.mark.slow_except("tcp")
+@pytest.mark.quick
 @pytest.mark.parametrize("kind", PROGRAMS)
 def test_some_programs(kind):
     assert [] == [*differences(kind, range(12))]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", PROGRAMS)
 def test_many_programs(kind):
     assert [] == [*differences(kind, range(12, 400))]
 
 
-@pytest.mark.slow
 def test_a_difference_is_noticed(monkeypatch):
     monkeypatch.setattr(TcpSocket, "_outbox_has_reset", lambda _: True)  # a closed socket answers nothing
     assert next(differences("tcp", range(100)), None) is not None

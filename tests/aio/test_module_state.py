@@ -77,7 +77,6 @@ COUNTING = """
 """
 
 
-@pytest.mark.slow_except("global")
 @pytest.mark.parametrize("kind", COUNTERS)
 def test_each_run_counts_from_the_start(load, kind):
     module = load(GROW + COUNTERS[kind], COUNTING)
@@ -99,7 +98,6 @@ def count():
     assert [0, 1] == list(module.program.A)
 
 
-@pytest.mark.slow
 def test_a_late_import_lasts_and_its_module_is_restored(load):
     program = "PLUGINS = {}\ndef count():\n __import__('state_plugin')\n return PLUGINS['a']()"
     plugin = COUNTERS["global"] + "\nimport state_program\nstate_program.PLUGINS['a'] = count"
@@ -160,7 +158,6 @@ async def ask(host, key):
 """
 
 
-@pytest.mark.slow
 def test_a_cache_with_an_expiry_does_not_hide_a_leak(load):
     test = load(CLIENT + LEAK, ASKING).Test
     assert "state_program.CACHE" in fuzzed(test, 10)
@@ -168,13 +165,11 @@ def test_a_cache_with_an_expiry_does_not_hide_a_leak(load):
         fuzzed(test, 50, faults=["partition"])
 
 
-@pytest.mark.slow
 def test_later_runs_that_do_far_less_give_a_warning(load):
     with pytest.warns(ModelWarning, match="later runs do far less than the first: it had .* messages"):
         fuzzed(load(CLIENT + LEAK, ASKING).Test, 20, shared_globals=["state_program.CACHE"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "lock"), [("LOCK", "LOCK"), ("LOCKS", "LOCKS[0]")])
 def test_a_shared_lock_is_not_the_programs_error(load, name, lock):
     program = f"async def ask(host, key):\n async with {lock}: await asyncio.sleep(0.2)"
@@ -182,7 +177,6 @@ def test_a_shared_lock_is_not_the_programs_error(load, name, lock):
         fuzzed(load(CLIENT + program, ASKING).Test)
 
 
-@pytest.mark.slow
 def test_a_shared_lock_does_not_excuse_a_bug(load):
     program = "async def ask(host, key):\n await LOCK.acquire()\n raise KeyError"
     with pytest.raises(CheckFailed, match="KeyError"):
@@ -212,7 +206,6 @@ class Store:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["store", "Store.get"])
 def test_a_cached_singleton_is_no_replicated_store(load, name):
     test = load(SINGLETONS, STORING.format(reset="pass", store=f"program.{name}()")).Test
@@ -221,7 +214,6 @@ def test_a_cached_singleton_is_no_replicated_store(load, name):
     assert "linearizable histories: 5" in fuzzed(test, hosts=1)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("reset", "store"), [("DATABASE.clear()", "DATABASE"), ("program.db = Fake()", "program.db")]
 )
@@ -230,14 +222,12 @@ def test_a_fake_that_the_test_defines_and_resets_gives_a_warning(load, reset, st
         fuzzed(load("", STORING.format(reset=reset, store=store)).Test)
 
 
-@pytest.mark.slow
 def test_a_fake_does_not_excuse_the_programs_store(load):
     test = STORING.format(reset="DATABASE.clear()", store="DATABASE.setdefault(host.name, program.STORE)")
     with pytest.raises(WrongUsage, match=r"state_program\.STORE"):
         fuzzed(load("STORE = {}", test).Test)
 
 
-@pytest.mark.slow_except("program.N")
 @pytest.mark.parametrize("expression", ["program.N", "program.total()"])
 def test_an_inspected_variable_adds_up_but_no_verdict_depends_on_that(load, expression):
     program = COUNTERS["global"] + "\ndef total(): return N"
@@ -276,7 +266,6 @@ def test_a_program_that_pip_installed_from_a_directory_is_restored(load, tmp_pat
     assert "3 runs" in fuzzed(load("from state_installed import count", COUNTING).Test, 3)
 
 
-@pytest.mark.slow
 def test_totals_are_left_for_any_reader_but_not_for_later_runs(load):
     program = """
 LOG = []
@@ -314,14 +303,12 @@ def load_installed(load, tmp_path, monkeypatch):
     return load_installed
 
 
-@pytest.mark.slow
 def test_private_state_of_an_installed_package_is_restored(load_installed):
     module = load_installed(COUNTERS["global"].replace("N", "_N"), COUNTING)
     assert "3 runs" in fuzzed(module.Test, 3)
     assert "2 runs" in fuzzed(module.Test, 2)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("has_adapter", [False, True])
 def test_an_installed_cache_does_not_hide_a_leak(load_installed, has_adapter):
     test = load_installed((CLIENT + LEAK).replace("CACHE", "_CACHE"), ASKING, has_adapter=has_adapter).Test
@@ -330,14 +317,12 @@ def test_an_installed_cache_does_not_hide_a_leak(load_installed, has_adapter):
         fuzzed(test, 50, faults=["partition"])
 
 
-@pytest.mark.slow
 def test_an_installed_singleton_is_no_replicated_store(load_installed):
     test = load_installed(SINGLETONS, STORING.format(reset="pass", store="program.store()")).Test
     with pytest.raises(WrongUsage, match=r"share state_installed\.store, .*not linearizable"):
         fuzzed(test)
 
 
-@pytest.mark.slow
 def test_a_private_store_of_an_installed_package_may_be_a_fake(load_installed):
     program = "_DATA = {}\ndef connect(): return _DATA"
     test = load_installed(program, STORING.format(reset="pass", store="program.connect()")).Test
@@ -345,7 +330,6 @@ def test_a_private_store_of_an_installed_package_may_be_a_fake(load_installed):
         fuzzed(test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("expression", "expected"),
     [("IDS", [0, 1, 2]), ("program.STATS", {"a": {"orders": 3}}), ("program.size()", 3)],
@@ -384,7 +368,6 @@ SIZES = [9]
     assert 9 == module.program.PEAK
 
 
-@pytest.mark.slow
 def test_set_up_may_assign_the_value_that_an_earlier_test_left(load):
     test = """
     @after_recovery
@@ -410,7 +393,6 @@ SEEN = set()
 """
 
 
-@pytest.mark.slow
 def test_ids_need_not_be_unique_across_runs(load):
     module = load(COUNTERS["global"], UNIQUE)
     with pytest.warns(ModelWarning, match="remembers earlier runs"):
@@ -419,13 +401,11 @@ def test_ids_need_not_be_unique_across_runs(load):
     assert 6 == module.program.N
 
 
-@pytest.mark.slow
 def test_ids_that_wrap_around_in_a_later_run_fail(load):
     with pytest.raises(CheckFailed, match="ids_are_unique"):
         fuzzed(load(COUNTERS["global"] + " % 5", UNIQUE).Test, 3)
 
 
-@pytest.mark.slow
 def test_a_check_may_compare_runs(load):
     test = """
     @after_recovery
@@ -445,7 +425,6 @@ def test_ids_must_be_unique_within_a_run(load):
         fuzzed(load(COUNTERS["global"] + " // 3", UNIQUE).Test, 3)
 
 
-@pytest.mark.slow
 def test_repeated_ids_are_not_blamed_for_another_failure(load):
     test = """
     shared_globals = ["state_test.FUEL"]
@@ -459,7 +438,6 @@ SEEN ="""
         fuzzed(load(COUNTERS["global"], UNIQUE.replace("SEEN =", test)).Test, 3)
 
 
-@pytest.mark.slow
 def test_each_host_keeps_what_a_bounded_cache_held_before_the_test(load):
     program = "@functools.lru_cache\ndef section(name): return {}\nsection('server')['port'] = 80"
     test = """
@@ -470,7 +448,6 @@ def test_each_host_keeps_what_a_bounded_cache_held_before_the_test(load):
     assert "3 runs" in fuzzed(load(program, test).Test, 3)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("key", ["'early'", "'late'"])
 def test_a_bounded_cache_in_use_is_no_replicated_store(load, key):
     program = "@functools.lru_cache\ndef store(name): return {}\nstore('early')"
@@ -482,7 +459,6 @@ def test_a_bounded_cache_in_use_is_no_replicated_store(load, key):
 CALLING = "    @after_recovery\n    def calls(self): program.call()\n"
 
 
-@pytest.mark.slow
 def test_an_installed_singleton_behind_an_adapter_is_named(load_installed):
     test = STORING.format(reset="pass", store="program.store()")
     with pytest.warns(ModelWarning, match=r"share state_installed\.store"):
@@ -499,7 +475,6 @@ FAR = connect()
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["program.DATA", "program.NEAR._data"])
 def test_an_installed_store_that_an_adapter_imports_by_name_is_refused(load_installed, store):
     test = STORING.format(reset=f"{store}.clear()", store=store)
@@ -507,7 +482,6 @@ def test_an_installed_store_that_an_adapter_imports_by_name_is_refused(load_inst
         fuzzed(load_installed(CLIENTS, test, has_adapter=True).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("client", ["program.FAR", "program.OWN"])
 def test_a_store_deep_inside_an_installed_client_may_be_a_fake(load_installed, client):
     store = f"{client}._data[0][0][0]._data"
@@ -517,7 +491,6 @@ def test_a_store_deep_inside_an_installed_client_may_be_a_fake(load_installed, c
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_a_store_behind_a_bound_method_keeps_its_depth_in_an_installed_client(load_installed):
     hiding = "def hide(): return Client([[[Client([{0: Client({})}.get])]]])"
     store = "program.OWN._data[0][0][0]._data[0](0)._data"
@@ -528,7 +501,6 @@ def test_a_store_behind_a_bound_method_keeps_its_depth_in_an_installed_client(lo
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
     test = "    @after_recovery\n    def calls(self): SEEN.append(program.call())\nSEEN = []\n"
     module = load_installed("_MEMO = {}\ndef call(): return _MEMO.setdefault(0, object())", test)
@@ -536,7 +508,6 @@ def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
     assert [module.program.call()] * 5 == module.SEEN
 
 
-@pytest.mark.slow
 def test_state_of_a_package_does_not_fail_a_later_run(load_installed):
     program = "_CALLS = []\ndef call():\n _CALLS.append(0)\n assert len(_CALLS) < 4"
     assert "6 runs" in fuzzed(load_installed(program, CALLING).Test, 6)
@@ -552,7 +523,6 @@ FIRST = entry(0, kind="a")
 """
 
 
-@pytest.mark.slow
 def test_a_cache_in_use_computes_once_and_keeps_its_entries(load):
     call = """
 def call():
@@ -569,13 +539,11 @@ def call():
     assert original(0, kind="a") is module.program.FIRST
 
 
-@pytest.mark.slow
 def test_a_cache_in_use_that_cannot_be_replaced_gives_a_warning(load):
     with pytest.warns(ModelWarning, match=r"state_program\.entry outlives a run"):
         fuzzed(load(WARM + "call = functools.partial(entry, 1)", CALLING).Test, 2)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_installed", [False, True])
 def test_a_cache_of_unknown_layout_gives_a_warning(load, load_installed, monkeypatch, is_installed):
     monkeypatch.setattr(cells, "_cache_entries", lambda _function: {})
@@ -585,7 +553,6 @@ def test_a_cache_of_unknown_layout_gives_a_warning(load, load_installed, monkeyp
         fuzzed((load_installed if is_installed else load)(program, CALLING).Test, 2)
 
 
-@pytest.mark.slow
 def test_a_later_test_reads_the_statistics_of_a_cache(load):
     program = "@functools.lru_cache\ndef call(): return []"
     module = load(program, CALLING + "def test_later(): return program.call.cache_info().hits")
@@ -597,7 +564,6 @@ def test_a_later_test_reads_the_statistics_of_a_cache(load):
 NUMBERING = "IDS = []\ndef call(): IDS.append(len(IDS))\ndef last(): return IDS[-1]"
 
 
-@pytest.mark.slow
 def test_a_test_in_another_file_reads_exact_values(load, tmp_path):
     source = "import state_program\ndef test_later(): return state_program.IDS"
     (tmp_path / "test_state_later.py").write_text(source)
@@ -607,7 +573,6 @@ def test_a_test_in_another_file_reads_exact_values(load, tmp_path):
     assert [0, 1, 2] == later.test_later()
 
 
-@pytest.mark.slow
 def test_a_time_budget_leaves_no_time_to_repeat_all_runs(load, monkeypatch):
     monkeypatch.setattr("seatrial.aio.sharing.stale_results.run_plan", lambda *_: pytest.fail("repeated"))
     module = load(NUMBERING, CALLING + "def test_later(): return program.IDS")

@@ -105,7 +105,6 @@ def stream(*faults, delay=0.1):
     return reads, endings
 
 
-@pytest.mark.slow_except("fault0")
 @pytest.mark.parametrize(
     "fault",
     [
@@ -125,7 +124,6 @@ def test_a_stream_is_disturbed_but_complete(fault):
         assert not [time for time, _ in reads if fault.at < time < fault.at + fault.seconds]
 
 
-@pytest.mark.slow_except("split+loss")
 @pytest.mark.parametrize("kinds", [*combinations(["split", "delay", "loss", "partition"], 2)], ids="+".join)
 def test_a_busy_stream_catches_up_soon_after_the_repair(kinds):
     async def boot(self, host):
@@ -262,7 +260,6 @@ def test_an_idle_connection_can_be_polled():
     assert all(on_one_host(poll))
 
 
-@pytest.mark.slow_except("True-fault1-expected1")
 @pytest.mark.skipif(not hasattr(socket, "TCP_KEEPIDLE"), reason="the option has another name")
 @pytest.mark.parametrize(
     ("is_on", "fault", "expected"),

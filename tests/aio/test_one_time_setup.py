@@ -91,7 +91,6 @@ def warning_unless(is_silent):
     return nullcontext() if is_silent else pytest.warns(ModelWarning, match="once_program.* not fuzzed again")
 
 
-@pytest.mark.slow_except("flag-boot")
 @pytest.mark.parametrize(
     ("guard", "place"),
     [
@@ -109,7 +108,6 @@ def test_a_table_is_created_once_for_all_tests(load, guard, place):
     module.program.once()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guard", GUARDS)
 def test_before_run_never_repeats_a_setup_that_would_succeed(load, guard):
     module = load(GUARDS[guard], PLACES["before_run"], "row")
@@ -117,7 +115,6 @@ def test_before_run_never_repeats_a_setup_that_would_succeed(load, guard):
         assert "3 runs" in fuzzed(module.Test, 3)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", ["before_run", "boot"])
 def test_a_test_with_one_run_leaves_its_setup_for_the_next(load, place):
     module = load(GUARDS["sentinel"], PLACES[place])
@@ -126,7 +123,6 @@ def test_a_test_with_one_run_leaves_its_setup_for_the_next(load, place):
             assert "1 run" in fuzzed(module.Test, 1)
 
 
-@pytest.mark.slow
 def test_tables_may_be_created_in_any_order(load):
     guard = """
 NAMES = set()
@@ -141,7 +137,6 @@ def once(name):
         assert "12 runs" in fuzzed(load(guard, test).Test, 12)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("effect", "check"),
     [
@@ -158,7 +153,6 @@ def test_each_run_has_what_a_flag_of_before_run_guards(load, effect, check):
         assert "3 runs" in fuzzed(module.Test, 3)
 
 
-@pytest.mark.slow
 def test_a_setting_of_before_run_is_not_taken_for_a_flag(load):
     test = """
     def before_run(self): program.IS_BUGGY = True
@@ -170,7 +164,6 @@ class Later(Base):
     assert "2 runs" in fuzzed(module.Later, 2)
 
 
-@pytest.mark.slow
 def test_a_setting_does_not_reach_a_test_whose_before_run_has_other_inputs(load):
     test = """
     is_safe = True
@@ -184,7 +177,6 @@ def test_a_setting_does_not_reach_a_test_whose_before_run_has_other_inputs(load)
         fuzzed(module.Test, 2, is_safe=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("condition", ["self.options", "os.environ['SAFE']", "program.WANTED"])
 def test_a_setting_does_not_reach_a_test_with_other_surroundings(load, condition, monkeypatch):
     test = f"""
@@ -205,7 +197,6 @@ def test_a_setting_does_not_reach_a_test_with_other_surroundings(load, condition
         fuzzed(module.Test, 2, **({"options": {}} if "options" in condition else {}))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("cache", ["cache", "lru_cache"])
 def test_each_run_gets_a_new_database_from_a_cache(load, cache):
     test = """
@@ -220,13 +211,11 @@ def test_each_run_gets_a_new_database_from_a_cache(load, cache):
     assert "3 runs" in fuzzed(module.Test, 3)
 
 
-@pytest.mark.slow
 def test_a_library_object_is_kept_if_its_setup_cannot_be_repeated(load):
     guard = GUARDS["sentinel"].replace("object()", "DB.cursor()")
     assert "3 runs" in fuzzed(load(guard, PLACES["before_run"]).Test, 3)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("choice", ["random.random()", "uuid.uuid4().hex", "OWN.random()"])
 def test_a_cached_random_choice_is_drawn_again(load, choice):
     test = (
@@ -246,7 +235,6 @@ def is_first():
         fuzzed(load(guard % choice, test).Test, 4)
 
 
-@pytest.mark.slow
 def test_a_variable_may_be_set_behind_a_flag(load, monkeypatch):
     monkeypatch.delenv("ONCE_URL", raising=False)
     guard = "import os\n" + GUARDS["flag"].replace("effect()", "os.environ['ONCE_URL'] = 'x'")
@@ -255,7 +243,6 @@ def test_a_variable_may_be_set_behind_a_flag(load, monkeypatch):
         assert "3 runs" in fuzzed(load(guard, test).Test, 3)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guard", ["flag", "lru_cache"])
 def test_another_before_run_may_call_the_same_setup(load, guard):
     module = load(GUARDS[guard], f"{PLACES['before_run']}\nclass Later(Base):\n{PLACES['before_run']}")
@@ -263,7 +250,6 @@ def test_another_before_run_may_call_the_same_setup(load, guard):
         assert "2 runs" in fuzzed(test, 2)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "reset"),
     [("flag", "DONE = False"), ("cache", "once.cache_clear()"), ("lru_cache", "once.cache_clear()")],
@@ -286,7 +272,6 @@ LISTS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", LISTS)
 def test_what_hosts_add_to_an_object_of_before_run_does_not_leak(load, kind):
     test = """
@@ -302,7 +287,6 @@ def test_what_hosts_add_to_an_object_of_before_run_does_not_leak(load, kind):
         assert "4 runs" in fuzzed(module.Test, 4)
 
 
-@pytest.mark.slow
 def test_a_setup_that_cannot_be_repaired_is_named(load):
     module = load(GUARDS["flag"], PLACES["boot"], "row")
     with pytest.raises(CheckFailed, match=r"restored after each run: once_program\.DONE.*shared_globals"):
@@ -322,7 +306,6 @@ HIDDEN_BUG = """
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guard", ["flag", "key", "lru_cache"])
 def test_a_cache_beside_the_guard_does_not_hide_a_bug(load, guard):
     with pytest.raises(CheckFailed, match="a cold cache after a restart") as failure:
@@ -330,7 +313,6 @@ def test_a_cache_beside_the_guard_does_not_hide_a_bug(load, guard):
     assert "not deterministic" not in str(failure.value)
 
 
-@pytest.mark.slow
 def test_a_store_beside_the_guard_is_still_refused(load):
     test = """
     class specification:
@@ -349,14 +331,12 @@ def test_a_store_beside_the_guard_is_still_refused(load):
         fuzzed(load(GUARDS["sentinel"], test).Test)
 
 
-@pytest.mark.slow
 def test_a_kept_object_that_goes_on_changing_gives_a_warning(load):
     guard = GUARDS["sentinel"].replace("object()", "[]") + "\n X.append(len(X))"
     with pytest.warns(ModelWarning, match=r"once_program\.X is restored, so it was kept"):
         fuzzed(load(guard, PLACES["operation"]).Test, 4)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("place", ["before_run", "boot"])
 def test_a_failure_of_the_first_run_is_shrunk_and_replays(load, place):
     test = f"{PLACES[place]}\n    @operation\n    async def call(self, host): raise KeyError('the bug')"

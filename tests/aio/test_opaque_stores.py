@@ -13,8 +13,6 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
 
-pytestmark = pytest.mark.slow
-
 PROGRAM = """
 import array, collections, configparser, functools, io, queue, sqlite3, weakref
 class Box:

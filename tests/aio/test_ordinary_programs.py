@@ -74,7 +74,6 @@ def importing(**settings):
     return booting(boot, **settings)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_installed", [False, True])
 @pytest.mark.parametrize(
     ("imported", "hosts"), [("plain_settings", 2), ("plain_metrics", 1), ("plain_service", 2)]
@@ -100,7 +99,6 @@ def test_only_the_registry_is_copied_and_its_original_stays_clean(write, is_inst
     assert {} == metrics.REGISTRY
 
 
-@pytest.mark.slow
 def test_a_private_import_may_reach_several_registries_through_a_helper(write):
     write("metrics", METRICS, is_installed=True)
     write("plugins", METRICS)
@@ -112,7 +110,6 @@ def test_a_private_import_may_reach_several_registries_through_a_helper(write):
     passing(importing(), RESTART)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["REGISTRY", "collect"])
 def test_a_check_must_not_read_the_unused_original(write, name):
     write("metrics", METRICS, is_installed=True)
@@ -143,7 +140,6 @@ def test_an_import_that_raises_only_once_fails(write):
     assert "boot raises ZeroDivisionError" == run(importing()).failure.title
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("header", "body"),
     [
@@ -185,7 +181,6 @@ def counting(write, check):
     return import_module("plain_test").Test
 
 
-@pytest.mark.slow
 def test_a_counter_is_not_blamed_for_a_bug_that_does_not_need_it(write):
     with pytest.raises(CheckFailed) as failed:
         fuzzed(counting(write, "self.now - started < 0.3"), 20, faults=["pause"])
@@ -193,7 +188,6 @@ def test_a_counter_is_not_blamed_for_a_bug_that_does_not_need_it(write):
     assert "The cause may be" not in str(failed.value)
 
 
-@pytest.mark.slow
 def test_only_the_global_that_a_failure_needs_is_blamed(write):
     with pytest.raises(CheckFailed, match=r"The cause may be globals .*\): plain_service\.HOSTS\.$"):
         fuzzed(counting(write, "len(plain_service.HOSTS) == 1"))

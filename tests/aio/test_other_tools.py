@@ -60,7 +60,7 @@ FREEZERS = {
 }
 
 
-@pytest.mark.slow_except("mock")
+@pytest.mark.slow
 @pytest.mark.parametrize("name", FREEZERS)
 def test_a_frozen_clock_around_a_test_does_not_reach_the_hosts(name):
     with FREEZERS[name]():
@@ -77,8 +77,7 @@ def test_freezegun_does_not_stop_time_limits():
     assert before <= during <= clock.now()
 
 
-@pytest.mark.slow_except("mock")
-@pytest.mark.parametrize("name", ["mock", "freezegun"])
+@pytest.mark.parametrize("name", ["mock", pytest.param("freezegun", marks=pytest.mark.slow)])
 def test_a_host_may_freeze_its_clock_briefly(name):
     freezer = FREEZERS[name]()
 

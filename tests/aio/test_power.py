@@ -107,7 +107,6 @@ WRITERS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", WRITERS)
 def test_each_way_of_writing_needs_a_sync(name):
     assert {b"old", b"new"} <= outcomes(WRITERS[name]) <= {b"old", b"", b"n", b"ne", b"new"}
@@ -123,7 +122,6 @@ SYNCED = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SYNCED)
 def test_each_way_of_syncing(name):
     assert {b"new"} == outcomes(*SYNCED[name])
@@ -134,7 +132,6 @@ def test_other_faults_lose_nothing(kind):
     assert {b"new"} == outcomes(with_print, kind=kind, runs=4)
 
 
-@pytest.mark.slow
 def test_a_rename_needs_both_syncs():
     def write():
         DRAFT.write_bytes(b"new")
@@ -147,7 +144,6 @@ def test_a_rename_needs_both_syncs():
     assert {b"new"} == outcomes(write, lambda: sync(DRAFT), rename, sync)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "create", [DRAFT.touch, DRAFT.mkdir, lambda: DRAFT.hardlink_to(FILE), lambda: DRAFT.symlink_to(FILE)]
 )
@@ -156,21 +152,18 @@ def test_a_new_name_needs_a_sync_of_its_directory(create):
     assert {True} == outcomes(create, sync, read=DRAFT.exists)
 
 
-@pytest.mark.slow
 def test_removals_and_truncations_can_be_lost():
     assert {b"old", None} == outcomes(FILE.unlink)
     assert {None} == outcomes(FILE.unlink, sync)
     assert {b"old", b"o"} == outcomes(lambda: os.truncate(FILE, 1))
 
 
-@pytest.mark.slow
 def test_a_removed_tree_comes_back_with_its_data():
     inner = DRAFT / "inner"
     actions = [DRAFT.mkdir, lambda: FILE.rename(inner), os.sync, lambda: shutil.rmtree(DRAFT)]
     assert {b"old", False} == outcomes(*actions, read=lambda: inner.exists() and inner.read_bytes())
 
 
-@pytest.mark.slow
 def test_an_append_without_a_flush_is_not_synced_and_can_be_torn():
     def append():
         with FILE.open("ab") as file:
@@ -180,7 +173,6 @@ def test_an_append_without_a_flush_is_not_synced_and_can_be_torn():
     assert {b"old", b"old1", b"old12"} == outcomes(append, runs=80)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["delete", "wal"])
 def test_native_writes_survive(mode):
     path = DRAFT / "database"
@@ -199,27 +191,23 @@ def test_native_writes_survive(mode):
     assert {(7,)} == outcomes(DRAFT.mkdir, path.touch, write, read=read)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["pathlib", "print", "tempfile on the disk", "mmap"])
 def test_data_still_needs_a_sync_after_a_crash(name):
     assert {b"old", b"new"} <= outcomes(WRITERS[name], earlier="crash")
     assert {b"new"} == outcomes(WRITERS[name], earlier="crash", repair=[lambda: sync(FILE), sync])
 
 
-@pytest.mark.slow
 def test_names_still_need_a_sync_after_a_crash():
     assert {b"old", None} == outcomes(FILE.unlink, earlier="crash")
     assert {True, False} == outcomes(DRAFT.mkdir, read=DRAFT.exists, earlier="crash")
     assert {None} == outcomes(FILE.unlink, earlier="crash", repair=[sync])
 
 
-@pytest.mark.slow
 def test_a_reboot_syncs_and_so_does_a_crash_in_an_old_plan():
     assert {b"new"} == outcomes(with_print, earlier="reboot")
     assert {b"new"} == outcomes(with_print, earlier="crash", keeps_page_cache=False)
 
 
-@pytest.mark.slow
 def test_fuzzing_finds_a_retry_that_is_acknowledged_without_a_sync(tmp_path):
     async def boot(self, host):
         assert self.acknowledged <= {file.name for file in host.disk.iterdir()}, "record lost"
@@ -237,7 +225,6 @@ def test_fuzzing_finds_a_retry_that_is_acknowledged_without_a_sync(tmp_path):
         fuzzed(test, 300, max_fault_seconds=0.5, traces=tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("syncs_at_boot", [False, True])
 def test_fuzzing_finds_a_read_of_what_a_crash_left_unsynced(syncs_at_boot):
     async def boot(self, host):

@@ -39,7 +39,7 @@ def test_new_writes_the_server_and_its_test(capsys):
 
 @pytest.mark.parametrize(
     ("hosts", "runs"),
-    [(1, 2), pytest.param(3, 25, marks=pytest.mark.slow), pytest.param(4, 8, marks=pytest.mark.slow)],
+    [(1, 2), (3, 25), (4, 8)],
 )
 def test_the_correct_server_passes(hosts, runs):
     test = planted_test(like=LIKE)
@@ -65,7 +65,7 @@ def test_the_correct_server_survives_ten_minutes():
 
 @pytest.mark.parametrize(
     "bug",
-    [pytest.param(bug, marks=pytest.mark.deep if bug == RARE else pytest.mark.slow) for bug in RAFT_BUGS],
+    [pytest.param(bug, marks=pytest.mark.deep if bug == RARE else ()) for bug in RAFT_BUGS],
 )
 def test_a_planted_bug_violates_a_property(bug):
     definition = define(planted_test(bug, LIKE)())
@@ -77,7 +77,6 @@ def test_a_planted_bug_violates_a_property(bug):
         assert any(failure and failure.moments for failure in failures)
 
 
-@pytest.mark.slow_except("election")
 @pytest.mark.parametrize("trigger", TRIGGERS)
 def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
     definition = define(planted_test(like=LIKE)())
@@ -95,7 +94,6 @@ def test_an_aimed_fault_strikes_the_server_that_takes_the_step(trigger):
         assert 0 <= crash.time - max(step.time, fault.at) < 0.006
 
 
-@pytest.mark.slow_except("n1")
 @pytest.mark.parametrize("planned", ["n1", "n2", "n3"])
 def test_an_aimed_power_failure_loses_data_wherever_it_strikes(planned, monkeypatch):
     monkeypatch.setitem(RAFT_BUGS, "no sync", [("os.fsync(file.fileno())", "pass")])
@@ -120,7 +118,6 @@ def test_a_fault_whose_trigger_never_comes_is_not_counted():
     assert "never injected: crash, reboot, partition" in coverage.summary()
 
 
-@pytest.mark.slow
 def test_a_failure_shows_the_logs_and_replays(capsys):
     program, test = sources("a vote ignores the log", LIKE)
     Path("planted_store.py").write_text(program, encoding="utf-8")

@@ -165,7 +165,6 @@ def test_every_property_has_a_script():
     assert {prop.name for prop in SAFETY} == VIOLATIONS.keys()
 
 
-@pytest.mark.slow_except("paper")
 @pytest.mark.parametrize("notation", NOTATIONS)
 def test_each_notation_gets_the_same_verdicts(notation):
     assert failure_of(CORRECT, NOTATIONS[notation]) is None
@@ -174,7 +173,6 @@ def test_each_notation_gets_the_same_verdicts(notation):
         assert (f"the property {name} is violated", len(script)) == (failure.title, round(failure.time))
 
 
-@pytest.mark.slow_except("False")
 @pytest.mark.parametrize("placeholder", [False, True])
 def test_a_compacted_log_is_compared_with_the_whole_ones(placeholder):
     assert failure_of(CORRECT, compacted(placeholder)) is None
@@ -182,7 +180,6 @@ def test_a_compacted_log_is_compared_with_the_whole_ones(placeholder):
         assert name in failure_of(VIOLATIONS[name], compacted(placeholder)).title
 
 
-@pytest.mark.slow_except("None")
 @pytest.mark.parametrize("command", [None, "", {}])
 def test_a_server_may_restart_with_a_placeholder_and_no_commit_index(command):
     def view(term, role, log, commit, vote):
@@ -252,7 +249,6 @@ def test_json_does_not_make_entries_differ():
     assert failure_of(CORRECT, view) is None
 
 
-@pytest.mark.slow_except("restarted0")
 @pytest.mark.parametrize("restarted", [(1, F, [], 0, None), (0, F, [], 0, None), (1, F, [], 0, "n4")])
 def test_a_crash_may_erase_a_vote_that_no_election_needs(restarted):
     """The server may have died before it stored and sent the vote."""
@@ -271,7 +267,6 @@ def test_history_survives_the_restart_of_a_leader():
     assert "n1 and n3 were both elected in term 1" in failure_of(script, lambda *state: state[:4]).message
 
 
-@pytest.mark.slow_except("log0-False")
 @pytest.mark.parametrize(("log", "is_kept"), [([], False), ([B], False), ([A], True)])
 def test_a_leader_that_restarts_as_the_leader_must_keep_its_log(log, is_kept):
     failure = failure_of([*ELECTED, ("n1", 1, L, [A], 0, "n1"), (CRASH, "n1", 1, L, log, 0, "n1")])
@@ -326,7 +321,6 @@ REFUSALS = {
 }
 
 
-@pytest.mark.slow_except("its vote is a bool", "which is -1 while there is none")
 @pytest.mark.parametrize("message", REFUSALS)
 def test_an_invalid_or_ambiguous_view_is_refused(message):
     with pytest.raises(WrongUsage, match=re.escape(message)):
@@ -380,7 +374,7 @@ VACUOUS = {
 }
 
 
-@pytest.mark.slow_except("raft_view always returned None")
+@pytest.mark.quick
 @pytest.mark.parametrize("message", VACUOUS)
 def test_a_pass_is_not_vacuous(message):
     script, notation = VACUOUS[message]
@@ -389,7 +383,6 @@ def test_a_pass_is_not_vacuous(message):
         test().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_the_summary_says_what_was_not_checked():
     test, _ = scripted(CORRECT[:-1], raft_unchecked=["log-matching"])
     test().test_keeps_its_properties()

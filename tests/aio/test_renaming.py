@@ -117,7 +117,6 @@ def scrambled(name):
     return f"x{name.encode().hex()}"
 
 
-@pytest.mark.slow_except("stores its name", "counts in a method")
 @pytest.mark.parametrize("program", PROGRAMS)
 def test_renaming_does_not_change_the_verdict_on_a_lock(verdict, program):
     expected, *lines = PROGRAMS[program]
@@ -139,7 +138,6 @@ IDS = {
 }
 
 
-@pytest.mark.slow_except("100 * int($name[1])")
 @pytest.mark.parametrize("value", IDS)
 def test_a_value_from_boot_identifies_a_host_if_it_numbers_or_names_them(verdict, value):
     source = FRAME.format(f"{ACQUIRE}; return $node.$count").replace("hosts = 1", "hosts = 2")
@@ -229,7 +227,6 @@ LOOPS = {
 }
 
 
-@pytest.mark.slow_except("own add")
 @pytest.mark.parametrize("program", LOOPS)
 def test_renaming_does_not_change_the_verdict_on_a_loop(verdict, program):
     expected, start, body = LOOPS[program]
@@ -264,7 +261,6 @@ class Test(FuzzAsyncio):
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("spell", [str, scrambled])
 def test_an_attribute_of_the_same_name_does_not_make_a_global_a_record(tmp_path, monkeypatch, spell):
     (tmp_path / "renamed_store.py").write_text(renamed(SHARED, spell))

@@ -48,7 +48,7 @@ def load(tmp_path, monkeypatch):
 
 
 def spellings(colliding):
-    return pytest.mark.parametrize("name", [colliding, pytest.param("other", marks=pytest.mark.slow)])
+    return pytest.mark.parametrize("name", [colliding, "other"])
 
 
 COMPARING = """
@@ -60,7 +60,6 @@ COMPARING = """
 """
 
 
-@pytest.mark.slow
 @spellings("app")
 def test_a_compared_attribute_may_be_called_app(load, name):
     with pytest.raises(WrongUsage, match="one object on all hosts"):
@@ -76,7 +75,6 @@ LOCAL_IMPORT = """
 """
 
 
-@pytest.mark.slow
 @spellings("renamed_limits")
 def test_a_variable_is_not_taken_for_a_module_from_which_the_check_imports(load, name):
     test = COMPARING.partition("    @after_recovery")[0].replace("NAME", "data") + LOCAL_IMPORT
@@ -84,7 +82,6 @@ def test_a_variable_is_not_taken_for_a_module_from_which_the_check_imports(load,
         fuzzed(load("class Node: data = {}", test, name, limits="LIMIT = 3").Test)
 
 
-@pytest.mark.slow
 @spellings("data")
 def test_an_attribute_of_other_hosts_does_not_hide_a_compared_one(load, name):
     program = "class Node: data = {}\nclass Proxy: NAME = {}"
@@ -104,7 +101,6 @@ def test_an_attribute_of_other_hosts_does_not_hide_a_compared_one(load, name):
         fuzzed(load(program, test, name).Test)
 
 
-@pytest.mark.slow
 @spellings("cache")
 @pytest.mark.parametrize("limit", ["NAME", "program.NAME"])
 def test_a_check_that_reads_a_global_does_not_read_an_attribute(load, name, limit):
@@ -137,7 +133,6 @@ NAME = []
 """
 
 
-@pytest.mark.slow
 @spellings("data")
 @pytest.mark.parametrize("reset", ["this.NAME = 0", "NAME.clear()", "program.NAME = 0", "Log.NAME = 0"])
 def test_a_store_is_no_fake_because_its_namesake_is_reset(load, name, reset):
@@ -145,7 +140,6 @@ def test_a_store_is_no_fake_because_its_namesake_is_reset(load, name, reset):
         fuzzed(load("NAME = 0", STORING.format(reset=reset), name).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("reset", ["Node.data.clear()", "Replica.data.clear()", "n = Node; n.data.clear()"])
 def test_a_fake_may_be_reset_under_any_name(load, reset):
     with pytest.warns(ModelWarning, match="which the test resets"):
@@ -251,7 +245,6 @@ IMPORTING = """
 SERVICE = "import renamed_metrics\nrenamed_metrics.register('calls')"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "helper",
     [
@@ -268,7 +261,6 @@ def test_a_helper_must_not_read_the_unused_original_of_a_registry(load, helper):
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 @spellings("renamed_metrics")
 def test_an_attribute_may_have_the_name_of_a_registry(load, name):
     module = load("def read(node): return node.NAME", IMPORTING, name, metrics=METRICS, service=SERVICE)
@@ -313,7 +305,6 @@ from operator import eq
 """
 
 
-@pytest.mark.slow_except("getter-apps first")
 @pytest.mark.parametrize(("store", "comparison"), [*product(STORES, COMPARISONS)])
 def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, comparison):
     program, way = STORES[store]
@@ -323,7 +314,6 @@ def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, compa
     assert "__getattribute__" not in vars(module.program.Node)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", STORES)
 def test_a_helper_may_read_a_cache_whose_sharing_makes_no_difference(load, store):
     program, way = STORES[store]
@@ -331,7 +321,6 @@ def test_a_helper_may_read_a_cache_whose_sharing_makes_no_difference(load, store
     assert "5 runs" in fuzzed(load(program, test, way).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", ["module", "getter", "property"])
 @pytest.mark.parametrize("comparison", COMPARISONS.values(), ids=COMPARISONS)
 def test_naming_a_compared_store_does_not_make_it_a_record(load, store, comparison):
@@ -341,14 +330,12 @@ def test_naming_a_compared_store_does_not_make_it_a_record(load, store, comparis
         fuzzed(load(program, test, way).Test)
 
 
-@pytest.mark.slow
 @spellings("data")
 def test_a_check_may_read_its_own_namesake_of_a_shared_attribute(load, name):
     test = VIEWING.replace("NAME", "data").format("self.NAME") + "Test.NAME = True"
     assert "5 runs" in fuzzed(load(STORES["class"][0], test, name).Test)
 
 
-@pytest.mark.slow
 def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
     program = "started = []\nclass Node:\n def __init__(self, name): self.name = name; started.append(name)"
     test = """
@@ -361,13 +348,11 @@ def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 def test_a_program_is_not_blamed_for_a_reference_that_cannot_be_copied(load):
     program = "seen = set()\nadd = (seen.add,)\nclass Node:\n def call(self):\n  add[0](1)\n  assert seen"
     assert "5 runs" in fuzzed(load(program, CALLING).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["renamed_program", "other"])
 @pytest.mark.parametrize("count", ["len(NAME.acked)", "max(len(NAME.acked) for _ in self.live)"])
 def test_a_check_may_import_its_record_under_any_name(load, name, count):
@@ -383,14 +368,12 @@ def test_a_check_may_import_its_record_under_any_name(load, name, count):
     assert "5 runs" in fuzzed(load("acked = []", test, name).Test)
 
 
-@pytest.mark.slow
 def test_a_check_may_take_the_parts_of_all_apps_first(load):
     test = VIEWING.format("eq(*(disk.data for disk in [host.app.disk for host in self.live]))")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
         fuzzed(load(STORES["part"][0], test, "disk.data").Test)
 
 
-@pytest.mark.slow
 def test_a_client_keeps_its_own_variables_while_it_reads_an_app(load):
     program = """
 import asyncio
@@ -410,7 +393,6 @@ async def ask(node):
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("method", ["__del__", "__copy__", "__reduce_ex__"])
 def test_copying_a_global_runs_none_of_its_code(load, method):
     program = """
@@ -428,7 +410,6 @@ class Node:
     assert not module.program.journal.getvalue()
 
 
-@pytest.mark.slow
 def test_a_store_that_may_be_a_fake_asks_for_shared_globals(load):
     test = VIEWING.format("all(dict(program.store) == host.app.NAME for host in self.live)")
     module = load(STORES["getter"][0], test, "data()")
@@ -438,7 +419,6 @@ def test_a_store_that_may_be_a_fake_asks_for_shared_globals(load):
     assert "5 runs" in fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_every_run_is_repeated_if_a_check_reads_a_shared_store(load, monkeypatch):
     monkeypatch.setattr("seatrial.aio.sharing.verdict.REPEATED_RUNS", 0)
     module = load(STORES["getter"][0], VIEWING.format(COMPARISONS["helper"]), "data()")
@@ -484,7 +464,6 @@ async def ask(node): return await node.snapshot()
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "check",
     [
@@ -502,7 +481,6 @@ def test_a_check_that_expects_the_content_of_the_shared_store_warns(load, check)
         fuzzed(load(ANSWERING, test, "data").Test)
 
 
-@pytest.mark.slow
 def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
     program = "import types\nstore = {}\ndef Node(): return types.SimpleNamespace(data=store)"
     test = VIEWING.format("None not in program.store and eq(*(host.app.data for host in self.live))")
@@ -510,7 +488,6 @@ def test_a_named_store_may_be_compared_through_apps_of_a_built_in_class(load):
         fuzzed(load(program, test, "data").Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "copies",
     [
@@ -530,7 +507,6 @@ def test_a_method_that_runs_later_sees_the_store_of_its_host(load, copies):
         fuzzed(load(ANSWERING, test, "data").Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "role", ["class Role(enum.Enum): UP = 1", "class Role: name = 'up'\nRole.UP = Role()"]
 )
@@ -552,7 +528,6 @@ class Node:
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "use",
     [
@@ -576,7 +551,6 @@ def using_two_apps(statements):
 REQUESTING = "await program.asyncio.sleep(0.1); await gather(first.request(), program.answer())"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("entry", ['("ping", future)', "[0, future]", "{1: future}"])
 def test_a_table_of_the_clients_requests_asks_for_shared_globals(load, entry):
     invariant = """
@@ -591,14 +565,12 @@ def test_a_table_of_the_clients_requests_asks_for_shared_globals(load, entry):
     assert "5 runs" in fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_a_request_does_not_excuse_the_rest_of_its_table(load):
     test = using_two_apps(f"assert await first.snapshot() == await second.snapshot(); {REQUESTING}")
     with pytest.raises(WrongUsage, match="opens fails"):
         fuzzed(load(ANSWERING, test, "data").Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("copies", [1, 2, 3])
 @pytest.mark.parametrize("end", ["pass", "first.clear()"])
 @pytest.mark.parametrize(("kind", "add"), [("dict", "setdefault"), ("list", "append"), ("set", "add")])
@@ -619,7 +591,6 @@ class Node:
         fuzzed(load(program, test, "data").Test)
 
 
-@pytest.mark.slow
 def test_a_counter_may_number_the_requests_of_the_client(load):
     program = """
 import asyncio, itertools
@@ -654,7 +625,6 @@ class Node:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "use", ["await gather(first.wait(), second.wake())", "first.swap(1); assert second.swap(None)"]
 )
@@ -665,7 +635,6 @@ def test_hosts_must_not_share_a_variable_for_a_moment(load, use):
     assert "__getattribute__" not in vars(module.program.Node)
 
 
-@pytest.mark.slow
 def test_a_large_table_does_not_hide_a_brief_variable(load, monkeypatch):
     monkeypatch.setattr("seatrial.aio.sharing.transients.COMPARISONS", 500)
     program = HANDING_OVER + "TABLE = [[number] for number in range(500)]"
@@ -673,14 +642,12 @@ def test_a_large_table_does_not_hide_a_brief_variable(load, monkeypatch):
         fuzzed(load(program, using_two_apps("first.swap(1); assert second.swap(None)"), "data").Test)
 
 
-@pytest.mark.slow
 def test_no_run_is_repeated_if_no_global_changes(load):
     module = load(HANDING_OVER, using_two_apps("Test.checked += 1") + "Test.checked = 0", "data")
     fuzzed(module.Test)
     assert 5 == module.Test.checked
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "check", ["first.leader == second.leader", "len({first.leader, second.leader}) == 1"]
 )
@@ -698,7 +665,6 @@ class Node:
     assert "__eq__" not in vars(module.program.Peer)
 
 
-@pytest.mark.slow
 def test_a_check_may_listen_to_one_host(load):
     program = """
 listeners = []
@@ -714,7 +680,6 @@ class Node:
         fuzzed(load(program, using_two_apps(use), "data").Test)
 
 
-@pytest.mark.slow
 def test_a_counter_may_number_the_entries_of_a_table_that_no_scan_sees(load):
     program = """
 import asyncio
@@ -735,7 +700,6 @@ async def request():
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 def test_a_check_may_change_a_global_of_its_own_while_it_reads_apps(load):
     program = HANDING_OVER + "def enter(): table[1] = 1\ndef leave(): del table[1]"
     test = using_two_apps("for host in self.live: program.enter(); assert host.app; program.leave()")
@@ -743,7 +707,6 @@ def test_a_check_may_change_a_global_of_its_own_while_it_reads_apps(load):
         fuzzed(load(program, test, "data").Test)
 
 
-@pytest.mark.slow
 def test_parts_of_apps_must_not_share_a_variable_for_a_moment(load):
     program = HANDING_OVER + "Part = Node\nclass Node:\n def __init__(self): self.part = Part()"
     test = using_two_apps("a, b = first.part, second.part; a.swap(1); assert b.swap(None)")
@@ -751,7 +714,6 @@ def test_parts_of_apps_must_not_share_a_variable_for_a_moment(load):
         fuzzed(load(program, test, "part.data").Test)
 
 
-@pytest.mark.slow
 def test_a_module_as_app_must_not_share_a_variable_for_a_moment(load):
     program = STORES["module as app"][0] + "\nqueue = []\ndef put(): queue.append(1)\ndef get(): queue.pop()"
     module = load(program, using_two_apps("first.put(); second.get()"), "data")
@@ -760,7 +722,6 @@ def test_a_module_as_app_must_not_share_a_variable_for_a_moment(load):
     assert type(module.program) is type(sys)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("decorator", ["operation", "client_operation", "after_recovery"])
 @pytest.mark.parametrize("read", ["store.get(1)", "store.pop(1, None)"])
 def test_any_method_of_a_test_may_read_the_app_of_another_host(load, decorator, read):
@@ -780,7 +741,6 @@ def test_any_method_of_a_test_may_read_the_app_of_another_host(load, decorator, 
         fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("wait", "check"),
     [
@@ -828,7 +788,6 @@ POLLING = """
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("store", STORES)
 def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store):
     program, way = STORES[store]
@@ -839,13 +798,11 @@ def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store
         fuzzed(load(program, POLLING.format(use), way).Test)
 
 
-@pytest.mark.slow
 def test_an_operation_may_read_the_metric_of_another_host(load):
     use = "other.call(lambda: other.app.data.update({value: 1})); assert value in other.app.data"
     assert "5 runs" in fuzzed(load(STORES["module"][0], POLLING.format(use)).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guard", "check"), [("host.name == 'n1'", "True"), ("False", "0 not in program.store")]
 )
@@ -859,7 +816,6 @@ def test_waiting_for_a_shared_store_warns_despite_an_early_return_or_a_record(lo
         fuzzed(load(STORES["module"][0], test).Test)
 
 
-@pytest.mark.slow
 def test_a_client_operation_keeps_its_requests_after_reading_an_app(load):
     program = """
 import asyncio
@@ -888,7 +844,6 @@ class Node:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
 @pytest.mark.parametrize(
     "put",
@@ -900,7 +855,6 @@ def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
         fuzzed(load(BINDING.format(kind, put), test, "data").Test)
 
 
-@pytest.mark.slow
 def test_a_store_that_cannot_be_copied_warns(load):
     test = using_two_apps("first.put(); assert second.has()")
     put = "type('Subclass', (tuple,), {'__call__': lambda self, *item: self[0].update([item])})([store])"
@@ -908,7 +862,6 @@ def test_a_store_that_cannot_be_copied_warns(load):
         fuzzed(load(BINDING.format("dict", put), test, "data").Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
 @pytest.mark.parametrize("view", ["None", "store.keys()", "store.keys().mapping", "put(9, [store])"])
 def test_a_store_is_found_through_its_bound_methods(load, kind, view):
@@ -919,7 +872,6 @@ def test_a_store_is_found_through_its_bound_methods(load, kind, view):
     assert "5 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("records", ["[]", "program.Fake.rows"])
 def test_a_bound_method_may_write_to_the_test_or_to_a_listed_fake(load, records):
     program = "class Fake: rows = []\nhook = Fake.rows.append\ndef start(): hook(1)"
@@ -936,7 +888,6 @@ def test_a_bound_method_may_write_to_the_test_or_to_a_listed_fake(load, records)
     assert "5 runs" in fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("listed", ["Fake", "Fake.get", "Fake.put", "put"])
 def test_any_name_of_a_bound_method_lists_its_store(load, listed):
     program = BINDING.format("dict", "store.__setitem__") + "del store\nclass Fake: get, put = get, put"
@@ -944,7 +895,6 @@ def test_any_name_of_a_bound_method_lists_its_store(load, listed):
     assert "5 runs" in fuzzed(module.Test, shared_globals=[f"renamed_program.{listed}"])
 
 
-@pytest.mark.slow
 def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
     program = BINDING.format("dict", "store.__setitem__") + "Node.data = store\ndel Node.__init__"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
@@ -959,7 +909,6 @@ def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_a_bound_method_that_hosts_assign_is_no_fake(load):
     program = BINDING.format("dict", "lambda key, value: globals().update(get={key: value}.get)")
     module = load(program + "del store", using_two_apps("first.put(); assert second.has()"), "data")
@@ -967,7 +916,6 @@ def test_a_bound_method_that_hosts_assign_is_no_fake(load):
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 def test_a_check_may_read_its_record_through_a_bound_method(load):
     test = """
     async def boot(self, host): program.record(host.name)
@@ -977,14 +925,12 @@ def test_a_check_may_read_its_record_through_a_bound_method(load):
     assert "5 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
 
 
-@pytest.mark.slow
 def test_a_record_does_not_hide_a_brief_variable_of_its_module(load):
     test = using_two_apps("first.swap(1); assert second.swap(None); program.checked += 1")
     with pytest.raises(WrongUsage, match=r"renamed_program\.slot.*opens fails"):
         fuzzed(load(HANDING_OVER + "checked = 0", test, "data").Test)
 
 
-@pytest.mark.slow
 def test_a_check_that_needs_a_hosts_globals_does_not_hide_timeouts(load):
     program = """
 store = {}
@@ -1003,7 +949,6 @@ class Node:
         fuzzed(load(program, test).Test)
 
 
-@pytest.mark.slow
 def test_timeouts_do_not_excuse_a_history_that_needs_a_shared_record(load):
     test = """
     specification = Register
@@ -1041,7 +986,6 @@ class Node:
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("hosts", [2, 5])
 @pytest.mark.parametrize("wait", ["slot()", "asyncio.wait_for(slot(), 1)"])
 @pytest.mark.parametrize(
@@ -1059,7 +1003,6 @@ def test_one_host_must_not_answer_the_future_of_another(load, use, wait, hosts):
         fuzzed(module.Test)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "end", ["await committed", "await committed; del store['last']", "pass", "committed.cancel()"]
 )

@@ -11,8 +11,6 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
 
-pytestmark = pytest.mark.slow
-
 PROGRAM = """
 import sqlite3
 from configparser import ConfigParser

@@ -122,9 +122,9 @@ async def draw_everything(host):
     ]
 
 
-@pytest.mark.slow
-def test_randomness_depends_only_on_the_seed():
-    gc.unfreeze()
+def test_randomness_depends_only_on_the_seed(monkeypatch):
+    unfrozen = (random.Random(), random.Random())  # see conftest.py
+    monkeypatch.setitem(globals(), "GLOBAL_GENERATORS", unfrozen)
     first, again, other = (on_one_host(draw_everything, seed=seed) for seed in (1, 1, 2))
     assert first == again
     assert [] == [value for value, changed in zip(first, other, strict=True) if value == changed]
@@ -204,7 +204,6 @@ def refusal(action, *arguments):
     return str(raised.value)
 
 
-@pytest.mark.slow_except("thread", "blocking connect", "TLS client", "file")
 @pytest.mark.parametrize("name", ESCAPES)
 def test_an_escape_is_refused_with_its_line(name, tmp_path):
     action, expected = ESCAPES[name]
@@ -213,7 +212,6 @@ def test_an_escape_is_refused_with_its_line(name, tmp_path):
     assert [] == [*tmp_path.iterdir()]
 
 
-@pytest.mark.slow
 def test_busy_waiting_is_refused():
     assert "waits for its clock" in refusal(spin)
 
@@ -271,7 +269,6 @@ def snapshot():
     )
 
 
-@pytest.mark.slow_except("ValueError")
 @pytest.mark.parametrize("error", [None, ValueError, KeyboardInterrupt, SystemExit, "refusal"])
 def test_every_patch_is_undone(error):
     disks = []

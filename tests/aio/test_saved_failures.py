@@ -77,7 +77,6 @@ def python(*arguments, **environment):
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("environment", [{}, {"PYTHONHASHSEED": "77"}], ids=["random", "fixed"])
 def test_from_pytest_to_replay(environment):
     Path("test_gossip.py").write_text(PROGRAM, encoding="utf-8")
@@ -96,7 +95,6 @@ def test_from_pytest_to_replay(environment):
     assert (0, True) == (fixed.returncode, "no longer reproduces" in fixed.stdout)
 
 
-@pytest.mark.slow
 def test_replay_names_the_first_difference():
     Path("test_gossip.py").write_text(PROGRAM.replace("got <b>", "has <b>"), encoding="utf-8")
     replayed = python("seatrial", "replay", FIXTURE, "--import", "test_gossip.py")
@@ -104,7 +102,6 @@ def test_replay_names_the_first_difference():
     assert re.search(r"is event \d+:\n  saved: .*got <b>.*\n  now: +.*has <b>", replayed.stdout)
 
 
-@pytest.mark.slow
 def test_a_failure_that_needs_a_fixture_never_counts_as_fixed():
     fixture = "import pytest\n@pytest.fixture(autouse=True)\ndef send():\n    globals()['REPEATS'] = 1\n"
     Path("test_gossip.py").write_text(
@@ -116,7 +113,6 @@ def test_a_failure_that_needs_a_fixture_never_counts_as_fixed():
     assert (20, True) == (replayed.returncode, "undecided" in replayed.stdout)
 
 
-@pytest.mark.slow
 def test_state_that_outlives_a_run_is_pointed_out():
     leak = "        RUNS.append(1)\n        assert len(RUNS) == 1\n"
     source = PROGRAM.replace("== 1", "> 0").replace("REPEATS = 1", "REPEATS, RUNS = 1, []") + leak
@@ -124,7 +120,6 @@ def test_state_that_outlives_a_run_is_pointed_out():
     assert "it fails only the second time" in python("pytest").stdout
 
 
-@pytest.mark.slow
 def test_parametrized_fixtures():
     fixture = (
         "\n    @pytest.fixture(autouse=True, params=[1, 2])\n    def size(self, request):\n        pass\n"
@@ -135,7 +130,6 @@ def test_parametrized_fixtures():
     assert "4 passed" in python("pytest").stdout
 
 
-@pytest.mark.slow
 def test_fuzz_time_is_shared_with_other_tests():
     correct = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=1")
     budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.25\n"

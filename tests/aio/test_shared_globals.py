@@ -70,7 +70,7 @@ def load(tmp_path, monkeypatch):
     sys.modules.pop("shared_test")
 
 
-@pytest.mark.slow_except("STORE")
+@pytest.mark.quick
 @pytest.mark.parametrize("variable", STORES)
 def test_servers_that_never_replicate_are_refused(load, variable):
     with pytest.raises(WrongUsage, match=f"share shared_program.{variable}, .*not linearizable") as refused:

@@ -31,7 +31,7 @@ def test_new_writes_the_service_and_its_test(capsys):
     )
 
 
-@pytest.mark.parametrize("runs", [2, pytest.param(60, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("runs", [2, 60])
 def test_the_correct_service_passes(runs):
     test = planted_test()
     test.settings = settings(max_examples=runs, derandomize=True, database=None)
@@ -51,7 +51,6 @@ def test_the_correct_service_survives_ten_minutes():
     assert "never injected" not in test.fuzzed
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
 @pytest.mark.parametrize("line", ["os.fsync(file.fileno())", "os.fsync(descriptor)"])
 def test_the_service_needs_each_fsync(line, monkeypatch):
@@ -63,7 +62,6 @@ def test_the_service_needs_each_fsync(line, monkeypatch):
     assert "power" in {fault.kind for fault in plan.faults}
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
 def test_the_service_syncs_what_it_finds_after_a_crash(monkeypatch):
     """n2 is killed after a rename, serves the new value while n1 is cut off, and then loses power."""
@@ -98,7 +96,6 @@ def test_the_service_syncs_what_it_finds_after_a_crash(monkeypatch):
     assert not failures(None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_is_found_and_shrunk(bug):
     definition = define(planted_test(bug)())

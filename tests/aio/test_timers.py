@@ -27,7 +27,6 @@ async def call_at(seconds):
     await event.wait()
 
 
-@pytest.mark.slow_except("time_out-time")
 @pytest.mark.parametrize(
     ("wait", "clock"), [(asyncio.sleep, time.monotonic), (time_out, time.time), (call_at, time.perf_counter)]
 )

@@ -79,6 +79,7 @@ def _working_directory(tmp_path, monkeypatch):
 WRITE, READ = Call(1, "write", "n1", {"value": "7"}), Call(3, "read", "n1", {})
 
 
+@pytest.mark.quick
 def test_a_lost_write_is_not_linearizable():
     test = variant(specification=Register)
     passing(test, WRITE, READ)
@@ -137,6 +138,7 @@ def test_a_base_class_does_not_tolerate_assertions():
     assert "the operation read raises AssertionError" == run(test, READ).failure.title
 
 
+@pytest.mark.quick
 def test_an_invariant_sees_a_state_that_lasts_one_iteration():
     @operation
     async def write(self, host, value):
@@ -192,6 +194,7 @@ def test_every_host_must_be_up_after_recovery(boot, reason):
     assert ("a host is not up after recovery", True) == (failure.title, reason in failure.message)
 
 
+@pytest.mark.quick
 def test_checks_after_recovery():
     @after_recovery
     async def reads(self, host):
@@ -207,7 +210,6 @@ def test_checks_after_recovery():
     assert run(variant(hangs=hangs)).failure.message.startswith("it has not finished after 5 s\n")
 
 
-@pytest.mark.slow
 def test_an_endless_loop_is_interrupted():
     async def boot(self, host):
         while True:
@@ -250,7 +252,7 @@ VACUOUS = {
 }
 
 
-@pytest.mark.slow_except("all fail")
+@pytest.mark.quick
 @pytest.mark.parametrize("name", VACUOUS)
 def test_vacuous(name):
     members, message, excuse = VACUOUS[name]
@@ -260,6 +262,7 @@ def test_vacuous(name):
         assert "5 runs" in fuzz(variant(**members, never=[excuse]))
 
 
+@pytest.mark.quick
 def test_undecided_histories_are_no_pass(monkeypatch):
     monkeypatch.setattr("seatrial.aio.checking.operations.MAX_STATES", 1)
     with pytest.raises(CheckFailed, match="5 of 5 histories were too hard to check"):
@@ -330,7 +333,6 @@ INVALID = {
 }
 
 
-@pytest.mark.slow_except("invalid Variant.hosts", "write must be a plain method")
 @pytest.mark.parametrize("message", INVALID)
 def test_an_invalid_test_is_refused(message):
     with pytest.raises(WrongUsage, match=message):
@@ -368,7 +370,6 @@ def recording(log, fails=lambda _: False, **members):
     return variant(boot=boot, **members)
 
 
-@pytest.mark.slow
 def test_hypothesis_chooses_the_seeds():
     first, again, other = [], [], []
     for log, number in (first, 1), (again, 1), (other, 2):
@@ -376,7 +377,6 @@ def test_hypothesis_chooses_the_seeds():
     assert (4, True, False) == (len({*first}), first == again, first == other)
 
 
-@pytest.mark.slow
 def test_a_failure_is_tried_first_the_next_time():
     options = settings(max_examples=50, derandomize=False, database=InMemoryExampleDatabase())
     first, second = [], []
@@ -402,7 +402,6 @@ def test_values_come_from_strategies():
     assert {(bytes, bool)} == {tuple(map(type, value)) for value in seen}
 
 
-@pytest.mark.slow
 def test_strategies_do_not_make_runs_repeat():
     log, write = [], operation(value=st.integers())(taking_value())
     fuzz(recording(log, write=write, seconds=1, settings=settings(FEW, max_examples=40)))

@@ -97,7 +97,6 @@ def test_trials_decide_the_verdict_and_report_the_measurement() -> None:
         assert (result.message or "").startswith("it won 3 of 3, 100 %")
 
 
-@pytest.mark.slow
 def test_incomplete_search_gives_no_verdict() -> None:
     result = ClaimEvaluator(limits=Limits(states=5)).evaluate(BY_ID["majority-leads"])
     assert (result.verdict, exit_code([result])) == (ClaimVerdict.UNSETTLED, 20)
@@ -157,12 +156,11 @@ class AllMustWrite(Kubernetes):
 deep = pytest.mark.deep
 
 
-@pytest.mark.slow_except("apiserver-authorises-NoAuthoriser-false")
 @pytest.mark.parametrize(
     ("name", "mutant", "verdict"),
     [
         ("apiserver-authorises", apiserver.NoAuthoriser, "false"),
-        pytest.param("single-master-down", node.StopWhenCutOff, "false", marks=pytest.mark.slow),
+        ("single-master-down", node.StopWhenCutOff, "false"),
         ("ha-no-single-point", AllMustWrite, "false"),
         ("even-stops-at-one-loss", MajorityOfFollowers, "true"),
         ("majority-of-followers", MajorityOfFollowers, "unsettled"),
@@ -202,7 +200,6 @@ def test_verdict_is_independent_of_load_balancing_policy() -> None:
     )
 
 
-@pytest.mark.slow
 def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatch) -> None:
     """If sandboxes survived a crash, etcd would not hold all of the cluster's state."""
     crash = kubelet.HANDLERS[Crash]
@@ -219,7 +216,6 @@ def test_detects_state_that_survives_a_host_crash(monkeypatch: pytest.MonkeyPatc
     )
 
 
-@pytest.mark.slow
 def test_detects_two_values_for_a_key(monkeypatch: pytest.MonkeyPatch) -> None:
     """If a write kept the key's old value, etcd would not be a key-value store."""
 
@@ -243,7 +239,6 @@ def test_detects_apiserver_that_outlives_its_host(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.parametrize("name", ["stacked-three", "external-three-three", "external-double-cost"])
-@pytest.mark.slow
 def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     before = ClaimEvaluator().evaluate(BY_ID[name]).verdict
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2 + 2)
@@ -259,7 +254,6 @@ def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.
     ],
     ids=lambda value: getattr(value, "name", None) or value.__name__,
 )
-@pytest.mark.slow
 def test_vote_properties_kill_their_mutants(prop: Property, mutant: type) -> None:
     broken = always(GROUP, prop, terms=2, entries=1, requests=1, protocol=mutant)
     assert ClaimEvaluator().evaluate(make_claim((broken,))).verdict is ClaimVerdict.FALSE

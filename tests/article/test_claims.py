@@ -51,7 +51,6 @@ def evidence_results(results: dict[str, ClaimResult]) -> Iterator[EvidenceResult
     return (answer for result in results.values() for answer in result.evidence_results)
 
 
-@pytest.mark.slow
 def test_results_match_manifest(results: dict[str, ClaimResult]) -> None:
     """Verdicts, evidence kinds, state counts and trace ids change only when a model does."""
     actual = {
@@ -78,7 +77,6 @@ def test_results_match_manifest(results: dict[str, ClaimResult]) -> None:
     assert exit_code(list(results.values())) == 0
 
 
-@pytest.mark.slow
 def test_corrected_statements_hold(results: dict[str, ClaimResult]) -> None:
     """Every claim that is not true has a correction, which is checked too."""
     for name, result in results.items():
@@ -87,7 +85,6 @@ def test_corrected_statements_hold(results: dict[str, ClaimResult]) -> None:
 
 
 @pytest.mark.parametrize("name", FALSE_CLAIMS)
-@pytest.mark.slow
 def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str, ClaimResult]) -> None:
     """The reference search finds no shorter one."""
     answer = next(evidence for evidence in results[name].as_said if evidence.trace is not None)
@@ -100,7 +97,6 @@ def test_false_claims_have_shortest_counterexamples(name: str, results: dict[str
     assert reference.verdict is (Verdict.INCOMPLETE if answer.trace.actions else Verdict.VIOLATED)
 
 
-@pytest.mark.slow
 def test_every_trace_replays(results: dict[str, ClaimResult]) -> None:
     """This includes lassos and traces of mutants."""
     traces = {answer.trace.id: answer.trace for answer in evidence_results(results) if answer.trace}
@@ -109,7 +105,6 @@ def test_every_trace_replays(results: dict[str, ClaimResult]) -> None:
         assert replay(trace).finding == trace.finding
 
 
-@pytest.mark.slow
 def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, ClaimResult]) -> None:
     """Counting an entry before it is on disk has a separate counterexample for each role."""
     crashed = [
@@ -122,7 +117,6 @@ def test_early_acknowledgement_covers_leader_and_follower(results: dict[str, Cla
     assert crashed == ["n1", "n2"]
 
 
-@pytest.mark.slow
 def test_mutant_names_in_evidence_are_accepted_by_the_cli(results: dict[str, ClaimResult]) -> None:
     with_mutant = [
         result
@@ -200,20 +194,17 @@ def test_chinese_is_complete(claim: Claim) -> None:
         assert set() == set(WORDS.findall(re.sub(r"article-[a-z-]+", "", CHINESE[text]))) - TERMS, text
 
 
-@pytest.mark.slow
 def test_chinese_page_has_no_english_prose(results: dict[str, ClaimResult]) -> None:
     page = claims_page(list(results.values()), chinese)
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
-@pytest.mark.slow
 def test_generated_pages_are_current(results: dict[str, ClaimResult]) -> None:
     evaluated, recorded = list(results.values()), Path(__file__).with_name("claims_figures.json")
     assert_published(reports.claim_pages(evaluated), evaluated, CLAIM_EVIDENCE, recorded)
 
 
-@pytest.mark.slow
 def test_gallery_captions_are_current(results: dict[str, ClaimResult]) -> None:
     """The gallery must not show sentences that a claim no longer makes. ``make traces`` updates them."""
     stored = json.loads((ROOT / "seatrial" / "traces" / "captions.json").read_text(encoding="utf-8"))

@@ -41,14 +41,12 @@ def test_single_claim_report(run: Run) -> None:
     assert (result.code, result.err) == (0, "")
 
 
-@pytest.mark.slow
 def test_claim_refuted_by_lemma_shows_counterexample(run: Run) -> None:
     output = " ".join(run("claims", "external-double-cost").out.split())
     counterexample = "✗ 2 control-plane nodes and 3 etcd members tolerate any one failure: 5 hosts"
     assert f"{counterexample} (lemma external-costs-twice)" in output
 
 
-@pytest.mark.slow
 def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "claim.json"
     result = run("claims", "no-leader-all-candidates", "-o", file)
@@ -60,7 +58,6 @@ def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
     assert report["correct"].startswith("A group starts with no leader")
 
 
-@pytest.mark.slow
 def test_mutant_option(run: Run) -> None:
     """The claim is evaluated on the mutant, which must exist and affect the claim."""
     result = run("claims", "apiserver-authorises", "--mutant", "no-authoriser", "--format", "json")
@@ -85,7 +82,6 @@ def test_traditional_chinese_aliases(run: Run) -> None:
     assert {chinese} == {*others}
 
 
-@pytest.mark.slow
 def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ctrl-C reports the claims evaluated so far, and exits with 130."""
     evaluate = ClaimEvaluator.evaluate
@@ -102,7 +98,6 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     assert run("claims", "node-parts").code == 130
 
 
-@pytest.mark.slow_except("80-zh-TW")
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("width", [80, 100])
 def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -114,7 +109,6 @@ def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -
     assert [] == [line for line in output.splitlines() if line.lstrip()[:1] in set("，。；：）")]
 
 
-@pytest.mark.slow
 def test_a_claim_as_a_diagram(run: Run) -> None:
     """A trace format shows the claim's trace, so it requires a single claim."""
     result = run("claims", "no-leader-all-candidates", "--format", "mermaid")

@@ -29,7 +29,6 @@ def crash_summaries(
     return {span: row.summary for span, row in zip(spans, study_result.rows, strict=True)}
 
 
-@pytest.mark.slow
 def test_fixed_timeouts_elect_no_leader() -> None:
     """In the absence of randomness, leader election consistently took longer than 10 seconds (§9.3)."""
     row = crash_summaries((150, 150), trials=5)[150, 150]
@@ -53,7 +52,6 @@ def test_five_milliseconds_of_randomness() -> None:
     assert crash_summaries((150, 155))[150, 155]["median_ms"] == pytest.approx(287, rel=0.15)
 
 
-@pytest.mark.slow
 def test_fifty_milliseconds_of_randomness() -> None:
     """With 50ms of randomness the worst-case completion time (over 1000 trials) was 513ms (§9.3)."""
     row = crash_summaries((150, 200), trials=1000)[150, 200]
@@ -75,7 +73,6 @@ def test_timeouts_below_broadcast_time_elect_no_leader() -> None:
     assert crash_summaries((5, 10), trials=1)[5, 10]["without_leader"] == 1
 
 
-@pytest.mark.slow
 def test_shorter_timeouts_reduce_downtime() -> None:
     """Downtime can be reduced by reducing the election timeout (§9.3)."""
     spans = ((25, 50), (50, 100), (100, 200), (150, 300))
@@ -92,7 +89,6 @@ def test_downtime_is_at_least_half_the_minimum_timeout() -> None:
     assert 75 * MS <= min(downtimes) <= 120 * MS
 
 
-@pytest.mark.slow
 def test_shortest_timer_usually_wins() -> None:
     """With equal logs and a wide timeout range, the first server to time out nearly always wins."""
     rows = crash_summaries((150, 155), (150, 300), logs_differ=False)
@@ -237,7 +233,6 @@ def test_api_rejects_invalid_settings() -> None:
 
 
 @pytest.mark.parametrize("args", [("election", "--trials", 2, "--timeouts", "150-300"), ("sizing",)], ids=str)
-@pytest.mark.slow
 def test_chinese_output(capsys: pytest.CaptureFixture[str], args: tuple[Any, ...]) -> None:
     """No English prose remains, lines fit, and none starts with closing punctuation."""
     lines = run_in_process(capsys, *args, "--lang", "zh-TW").out.splitlines()

@@ -79,7 +79,8 @@ def compare(logs: Any, terms: int, length: int, leader: str | None) -> None:
     ("size", "terms", "length"),
     [
         (1, 1, 1),
-        *(pytest.param(*case, marks=pytest.mark.slow) for case in [(2, 2, 2), (3, 3, 1)]),
+        (2, 2, 2),
+        (3, 3, 1),
         *(
             pytest.param(*case, marks=pytest.mark.deep)
             for case in [(3, 3, 2), (3, 4, 1), (4, 3, 1), (5, 3, 1)]
@@ -104,7 +105,6 @@ def test_without_a_term_the_lowest_is_found_or_all_are_refuted() -> None:
                 Cluster.from_logs(logs)
 
 
-@pytest.mark.slow_except("deposed-leader")
 @pytest.mark.parametrize(
     ("logs", "options", "winners", "safe"),
     [
@@ -136,7 +136,6 @@ def test_known_answers(capsys: Capture, logs: str, options: Any, winners: str, s
     assert result.code == 0
 
 
-@pytest.mark.slow
 def test_earlier_questions_do_not_change_the_run() -> None:
     logs = [[1, 2, 4], [1, 2], None, [1], [1, 3]]
     assert len({Cluster.from_logs(logs).trace.id for _ in range(3)}) == 1
@@ -193,7 +192,6 @@ def test_bad_input(capsys: Capture, arguments: list[object], fragment: str) -> N
     assert_usage_error(run_in_process(capsys, "ask", "--logs", *arguments), fragment)
 
 
-@pytest.mark.slow
 def test_saved_overwrite_replays(capsys: Capture, tmp_path: Path) -> None:
     file = tmp_path / "run.json"
     result = run_in_process(

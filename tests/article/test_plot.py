@@ -56,7 +56,6 @@ def test_practice_chart_fits_its_axes(up):
     assert all(LEFT <= float(x) <= RIGHT and TOP <= float(y) <= BOTTOM for x, y in points)
 
 
-@pytest.mark.slow
 def test_cumulative_curve_matches_trials() -> None:
     """The curve rises from 0 to 100% with a step per trial, and stays at 0 if no leader is elected."""
     wide, curves = study_result().rows[0], paths(election_chart(study_result()))
@@ -69,7 +68,6 @@ def test_cumulative_curve_matches_trials() -> None:
     assert curves["150-150"] == f"M{LEFT} {BOTTOM}H{RIGHT}V{BOTTOM}"
 
 
-@pytest.mark.slow
 def test_svg_has_panels_and_description() -> None:
     root = ET.fromstring(draw(election_chart(study_result())))  # noqa: S314  # trusted input
     texts = [text.text for text in root.iter(f"{SVG}text")]

@@ -37,7 +37,6 @@ def answered(court: ClaimEvaluator) -> dict[str, AnsweredQuestion]:
     return {question.id: answer(question, court) for question in QUESTIONS}
 
 
-@pytest.mark.slow
 def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuestion]) -> None:
     """The evidence supports every statement, and every trace replays."""
     for name, result in answered.items():
@@ -51,7 +50,6 @@ def test_correct_model_gives_expected_answers(answered: dict[str, AnsweredQuesti
         )
 
 
-@pytest.mark.slow
 def test_every_search_has_its_command(answered: dict[str, AnsweredQuestion]) -> None:
     """Each search comes with a command that reproduces it, including its parameters."""
     commands = {command_of(result) for result in answered["two-datacentres"].evidence_results}
@@ -93,7 +91,6 @@ SITUATIONS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", BY_ID)
 def test_the_trace_shows_the_situation_in_the_question(name, answered):
     result = answered[name]
@@ -101,7 +98,6 @@ def test_the_trace_shows_the_situation_in_the_question(name, answered):
     assert SITUATIONS[name].occurs(shown.case, shown.result)
 
 
-@pytest.mark.slow
 def test_the_trace_for_silent_nodes_has_no_ready_node(answered):
     """The first trace in the evidence has Ready control-plane nodes, which the question excludes."""
     assert answered["silent-nodes"].trace.property == "no-execute-removed"
@@ -137,7 +133,6 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
 """Maps a question to the index of a statement in its answer, and a mutant or parameters that flip it."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("question", QUESTIONS, ids=lambda evidence: evidence.id)
 def test_mutant_or_parameters_change_the_answer(question: Question, court: ClaimEvaluator) -> None:
     index, change = CHANGES[question.id]
@@ -156,7 +151,6 @@ def test_mutant_or_parameters_change_the_answer(question: Question, court: Claim
     assert (result.holds, result.text) == (False, say(statement.no, *statement.arguments()))
 
 
-@pytest.mark.slow
 def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, AnsweredQuestion]) -> None:
     """The required cluster size is derived from the model's quorum function."""
     statement = answered["two-failures"].short[0]
@@ -187,14 +181,12 @@ def test_chinese_is_complete(question: Question) -> None:
     assert [] == [text for text in texts_of(question) if text not in CHINESE]
 
 
-@pytest.mark.slow
 def test_chinese_pages_have_no_english_prose(answered: dict[str, AnsweredQuestion]) -> None:
     page = "\n".join(answer_page(result, chinese) for result in answered.values())
     lines = [re.sub("`[^`]*`", "", line) for line in page.splitlines()]
     assert [] == [line for line in lines if FUNCTION_WORDS.search(line)]
 
 
-@pytest.mark.slow
 def test_generated_pages_are_current(answered: dict[str, AnsweredQuestion]) -> None:
     answers, recorded = list(answered.values()), Path(__file__).with_name("questions_figures.json")
     assert_published(reports.question_pages(answers), answers, QUESTION_EVIDENCE, recorded)
@@ -227,7 +219,6 @@ def test_no_arguments_lists_questions(run: Run) -> None:
     assert [question["id"] for question in run("ask", "--format", "json").json["questions"]] == list(BY_ID)
 
 
-@pytest.mark.slow
 def test_answer_layout(run: Run) -> None:
     """The answer comes first, then the evidence, the trace and the command to play it."""
     result = run("ask", "deposed", "read")
@@ -268,7 +259,6 @@ def test_question_lookup(run: Run) -> None:
     )
 
 
-@pytest.mark.slow_except("stacked-two-failures-stacked-three", "even-two-failures-even-stops-at-one-loss")
 @pytest.mark.parametrize(
     ("query", "question", "claim"),
     [
@@ -298,7 +288,6 @@ def test_the_nearest_questions_are_offered_but_not_answered(run, query, question
     assert formatter(BY_ID[question].question) in result.err
 
 
-@pytest.mark.slow
 def test_a_question_selected_by_keywords_is_named(run):
     """A diagram does not quote the question, so the reader could take it for the answer to another."""
     result = run("ask", "deposed", "read", "--format", "mermaid")
@@ -310,7 +299,6 @@ def test_chinese_keywords_need_no_language_option():
     assert find_question(["第四個成員"]) is BY_ID["two-failures"]
 
 
-@pytest.mark.slow
 def test_a_page_begins_with_the_question(run: Run) -> None:
     """The question and answer precede the trace, in both languages."""
     page = run("ask", "deposed-leader", "--format", "html").out
@@ -323,7 +311,6 @@ def test_a_page_begins_with_the_question(run: Run) -> None:
     assert positions[-1] < page.index("<main>")
 
 
-@pytest.mark.slow
 def test_answer_without_trace_rejects_html_but_allows_markdown(
     run: Run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -338,7 +325,6 @@ def test_answer_without_trace_rejects_html_but_allows_markdown(
     assert "| 2 | 5 | 3 + 5 |" in file.read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, AnsweredQuestion]) -> None:
     """A mutant's behaviour must not be presented as that of every cluster."""
     page = answer_page(answered["stateful-pod"], english)
@@ -346,7 +332,6 @@ def test_evidence_from_a_mutant_is_marked_conditional(answered: dict[str, Answer
     assert f"- Assumption: {rule} Possible: db-0 runs on w1 and on w2 at once" in page
 
 
-@pytest.mark.slow
 def test_markdown_puts_each_command_on_its_own_line(answered: dict[str, AnsweredQuestion]) -> None:
     page = answer_page(answered["deposed-leader"], english)
     assert re.search(r"8 steps\*\)\\\n  `seatrial check kubernetes-deposed-leader ", page)

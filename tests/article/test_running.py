@@ -55,7 +55,6 @@ class Player:
         return path
 
 
-@pytest.mark.slow
 def test_failover_is_saved_and_can_be_rewound(tmp_path):
     player = Player(3).wait(600)
     (old,) = player.leaders
@@ -87,7 +86,6 @@ def test_dropped_messages_never_arrive():
     assert [1, 0, 0] == [server["term"] for server in player.wait(100).servers]
 
 
-@pytest.mark.slow_except("3")
 @pytest.mark.parametrize("servers", range(2, 8))
 def test_split_vote_elects_nobody_until_a_later_term(servers):
     player = Player(servers).wait(600).move("split-vote").wait(140)
@@ -119,7 +117,6 @@ def test_candidates_of_a_split_vote_wait_for_their_timers_as_in_the_paper():
     assert "split" in player.stretch["events"][player.frame["events"][0]][0]
 
 
-@pytest.mark.slow
 def test_saving_keeps_the_run_on_the_screen(tmp_path):
     player = Player(mutant="vote-twice").move("split-vote").wait(60)
     assert ["election-safety", "one-vote-per-term"] == [*player.frame["violations"]]
@@ -168,7 +165,6 @@ def random_moves(rng, servers):
         yield time, [kind, *rng.sample(names, 2 if kind.startswith("toggle") else 1)]
 
 
-@pytest.mark.slow_except("0")
 @pytest.mark.parametrize("seed", [0, 2, 4])
 def test_skipping_idle_time_changes_nothing(seed, monkeypatch):
     """The oracle is the same clock, taking every step."""
@@ -205,7 +201,6 @@ def test_a_run_that_is_never_idle_has_a_limit(monkeypatch):
     assert 1 == len(player.move("restart", "n1").wait(700).leaders)
 
 
-@pytest.mark.slow_except("0")
 @pytest.mark.parametrize("seed", range(4))
 def test_link_repeats_a_run_that_was_rewound(seed):
     player = Player(3)
@@ -238,7 +233,6 @@ def play_and_take_over(name, tmp_path):
     assert replay(player.save("trace", tmp_path)).finding is not None
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", [*(test.mutant.name for test in RAFT_TESTS[::3]), "vote-twice"])
 def test_planted_bug_plays_and_can_be_taken_over(name, tmp_path):
     play_and_take_over(f"zoo/{name}", tmp_path)
@@ -250,7 +244,6 @@ def test_every_trace_of_raft_plays_and_can_be_taken_over(name, tmp_path):
     play_and_take_over(name, tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("trace", "name"), [("returns-with-pre-vote", "n1"), ("snapshot", "n1"), ("membership", "n1")]
 )
@@ -260,7 +253,6 @@ def test_variant_of_raft_elects_a_leader_after_the_player_takes_over(trace, name
     assert 1 == len(player.leaders)
 
 
-@pytest.mark.slow
 def test_recording_of_figure_8_ends_with_the_papers_last_panel(tmp_path):
     CliRunner().invoke(play.play, ["figure-8", "-o", str(tmp_path / "page.html")], catch_exceptions=False)
     packed = re.search(r'id="packed">([^<]*)', (tmp_path / "page.html").read_text(encoding="utf-8"))[1]
@@ -291,7 +283,6 @@ def test_value_of_an_option_is_no_figure(opened):
         opened("raft", "--mutant", "figure-8")
 
 
-@pytest.mark.slow
 def test_command_line(opened):
     assert 5 == len(Player(page=opened("raft")).servers)
     assert 4 == len(Player(page=opened("raft", "--servers", "4")).servers)
@@ -301,7 +292,6 @@ def test_command_line(opened):
         opened("raft", "--logs", "1 / 1", "--servers", "3")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [None, "vote-twice"])
 def test_leader_of_figure_7_repairs_all_logs(opened, tmp_path, mutant):
     player = Player(mutant=mutant, page=opened("figure-7"))

@@ -71,7 +71,6 @@ def test_unrelated_evidence_leaves_a_claim_unsettled(court):
     assert correction_json(result)["correct_holds"] is None
 
 
-@pytest.mark.slow_except("evidence0-subject0-True", "evidence9-subject9-False")
 @pytest.mark.parametrize(
     ("evidence", "subject", "is_present"),
     [
@@ -172,7 +171,6 @@ def test_every_scenario_in_an_answer_can_be_named_in_a_command():
     ] == []
 
 
-@pytest.mark.slow
 def test_growth_adds_and_promotes_each_learner_in_turn():
     result = ClaimEvaluator().run_evidence(find_question(["three-to-five-members"]).short[0].evidence[0])
     changes = [str(action).partition("change to ")[2] for action in result.result.violation.actions]

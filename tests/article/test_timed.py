@@ -36,7 +36,6 @@ def run(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
     return Scheduler(row).run(trial_random(seed, row, trial))
 
 
-@pytest.mark.slow_except("settings0-0")
 @pytest.mark.parametrize("trial", range(5))
 @pytest.mark.parametrize("settings", [{}, {"servers": 3}, {"servers": 6, "logs_differ": False}])
 def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[str, Any]) -> None:
@@ -53,7 +52,6 @@ def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[s
     assert any(server.leads() for server in state.locals[1 : len(row.system.processes) - 1])
 
 
-@pytest.mark.slow
 def test_time_is_monotonic() -> None:
     times = [time for time, _, _ in run(experiment(150, 151))]
     assert times == sorted(times)
@@ -99,7 +97,6 @@ def test_mutant_that_elects_no_leader_is_rejected() -> None:
         experiment(150, 300, protocol=NobodyVotes)
 
 
-@pytest.mark.slow_except("CommitQuorumHalf", "TruncateWithoutConflict")
 @pytest.mark.parametrize(
     "mutant",
     [

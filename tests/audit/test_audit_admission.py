@@ -20,7 +20,6 @@ def of_class(name):
     return {"scopeSelector": {"matchExpressions": [expression]}}
 
 
-@pytest.mark.slow_except("limit0-never-always")
 @pytest.mark.parametrize(
     ("limit", "after_loss", "after_drain"),
     [
@@ -89,7 +88,6 @@ def secured(**context):
     return {"containers": [container(securityContext=HARDENED | context)]}
 
 
-@pytest.mark.slow_except("spec0-refusing0")
 @pytest.mark.parametrize(
     ("spec", "refusing"),
     [
@@ -145,7 +143,6 @@ def guarded(hosts, gate=None, **hook):
 ONLY_WEB = {"objectSelector": {"matchLabels": {"app": "web"}}}
 
 
-@pytest.mark.slow_except("objects0-never", "objects9-always")
 @pytest.mark.parametrize(
     ("objects", "expected"),
     [
@@ -246,7 +243,6 @@ def on_disruption(action, *earlier):
     return {"podFailurePolicy": {"rules": [*earlier, rule]}}
 
 
-@pytest.mark.slow_except("objects0-always-always")
 @pytest.mark.parametrize(
     ("objects", "after_loss", "after_drain"),
     [
@@ -333,7 +329,6 @@ def on(operation, resource, **rule):
 OUTSIDE_SYSTEM = {"namespaceSelector": {"matchLabels": {"kubernetes.io/metadata.name": "default"}}}
 
 
-@pytest.mark.slow_except("rules5-selectors5-lose")
 @pytest.mark.parametrize(
     ("rules", "selectors", "passing"),
     [
@@ -373,7 +368,6 @@ def test_webhook_on_attachments(tmp_path):
     assert "unknown" == recovery(tmp_path, objects, drain="a")
 
 
-@pytest.mark.slow_except("guards0-always")
 @pytest.mark.parametrize(("guards", "expected"), [(["web"], "always"), (["web", "other"], "unknown")])
 def test_webhooks_that_need_each_other(tmp_path, guards, expected):
     selector = {"matchExpressions": [{"key": "app", "operator": "In", "values": guards}]}
@@ -521,7 +515,6 @@ def test_attachments_of_neighbours(tmp_path, neighbours, needed):
     assert ("never", "always") == (with_limit(needed - 1), with_limit(needed))
 
 
-@pytest.mark.slow_except("spec1-status1-unknown", "spec9-status9-never")
 @pytest.mark.parametrize(
     ("spec", "status", "expected"),
     [
@@ -569,7 +562,6 @@ def test_absent_service_cannot_be_accepted(tmp_path, namespace):
 EVICTIONS = on("CREATE", "pods/eviction")
 
 
-@pytest.mark.slow_except("loss")
 @pytest.mark.parametrize(
     ("objects", "failure", "verdict"),
     [

@@ -100,7 +100,6 @@ def outcomes(directory, value):
     return found
 
 
-@pytest.mark.slow_except("nested arrays")
 @pytest.mark.parametrize("shape", UNRELATED)
 def test_unrelated_data_is_harmless_unless_its_path_promises_objects(tmp_path, shape):
     suspects = outcomes(tmp_path, UNRELATED[shape])[False]
@@ -153,7 +152,6 @@ PROMISING = [
 ]
 
 
-@pytest.mark.slow_except("None", "mapping with a kind")
 @pytest.mark.parametrize("envelope", [None, *ENVELOPES])
 def test_unknown_content_in_place_of_objects_is_noticed(tmp_path, envelope):
     texts = map(ENVELOPES[envelope], MESSAGES) if envelope else MESSAGES
@@ -185,13 +183,11 @@ def test_list_with_an_overwritten_head_is_noticed(tmp_path, suffix, byte):
             assert read_dump([tmp_path]).is_damaged, length
 
 
-@pytest.mark.slow_except("mixed page", "budget without a kind")
 @pytest.mark.parametrize("shape", UNREADABLE)
 def test_unreadable_objects_are_noticed_under_any_name(tmp_path, shape):
     assert [] == outcomes(tmp_path, UNREADABLE[shape])[True]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", CONTAINERS)
 @pytest.mark.parametrize("suffix", FORMATS)
 def test_list_that_is_cut_anywhere_is_noticed(tmp_path, suffix, form):

@@ -71,7 +71,6 @@ CASES = [
 ]
 
 
-@pytest.mark.slow_except("vpa.json-0-6 survived", "five-limit-ranges.json --lose a-12-LimitRange")
 @pytest.mark.parametrize(("command", "code", "fragment"), CASES)
 def test_case(capsys, command, code, fragment):
     file, *options = command.split()

@@ -65,7 +65,6 @@ def every_output(capsys, directory, objects, host="a"):
     }
 
 
-@pytest.mark.slow_except("objects0-holds-0")
 @pytest.mark.parametrize(
     ("objects", "verdict", "code"),
     [
@@ -129,7 +128,6 @@ def test_saved_report_replays_without_the_dump(capsys, saved):
     assert "default/big has 0 of 1 pods ready" in result.out
 
 
-@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", TRACE_FORMATS)
 def test_show(capsys, saved, form):
     result = run_in_process(capsys, "show", saved, "--format", form)
@@ -153,7 +151,6 @@ def test_cite(capsys, saved):
     assert json.loads(saved.read_text("utf-8"))["trace"]["id"] in result.out
 
 
-@pytest.mark.slow
 def test_every_saved_trace_replays(capsys, tmp_path):
     run_in_process(capsys, "audit", HARBOR, "--drain", "north-1,north-2", "--traces", tmp_path)
     assert [12] * 5 == [run_in_process(capsys, "replay", path).code for path in tmp_path.iterdir()]
@@ -163,7 +160,6 @@ NOT_AN_AUDIT = "its steps are not those of an audit"
 BEGIN = ("actions", 0, "parts", 0, 1)
 
 
-@pytest.mark.slow_except("path3-99-its steps are not those of an audit")
 @pytest.mark.parametrize(
     ("path", "value", "message"),
     [
@@ -207,7 +203,6 @@ def describes_another_cluster(path, old, new):
     return type(old) is type(new) and not isinstance(old, list) and (field in NAMES or is_amount)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("value", [99, -7, "x", [[9]], 2**70], ids=str)
 def test_no_damaged_field_of_a_trace_goes_unnoticed(tmp_path, value):
     """The id is recomputed, or its check would reject every edit before the audit reads it."""
@@ -223,7 +218,6 @@ def test_no_damaged_field_of_a_trace_goes_unnoticed(tmp_path, value):
                 replay(damaged)
 
 
-@pytest.mark.slow
 def test_no_damaged_field_of_a_dump_crashes_or_is_quoted(tmp_path):
     objects, errors = constrained(), []
     for path, value in zip(paths(objects), cycle([[MARKER], None, {"x": [MARKER]}, -1, ""]), strict=False):
@@ -235,7 +229,6 @@ def test_no_damaged_field_of_a_dump_crashes_or_is_quoted(tmp_path):
     assert [] == [error for error in errors if MARKER in error or "\n" in error]
 
 
-@pytest.mark.slow
 def test_secrets_are_in_no_output(capsys, tmp_path):
     objects = order_matters(env=[{"name": "KEY", "value": MARKER}], args=[MARKER], command=[MARKER])
     for item in objects:
@@ -256,7 +249,6 @@ def test_secrets_are_in_no_syntax_error(capsys, tmp_path, text):
         assert MARKER not in result.err
 
 
-@pytest.mark.slow
 def test_names_stay_text_in_html(capsys, tmp_path):
     markup = '"></script><img src=x>'
     outputs = every_output(capsys, tmp_path, order_matters(f"big{markup}", f"a{markup}"), f"a{markup}")
@@ -265,7 +257,6 @@ def test_names_stay_text_in_html(capsys, tmp_path):
         assert "img src=x" in outputs[command, "html"]
 
 
-@pytest.mark.slow
 def test_names_stay_text_in_the_terminal(capsys, tmp_path):
     controls = "\x1b]0;title\x07\x9b2J\rz"
     outputs = every_output(capsys, tmp_path, order_matters(f"big{controls}", f"a{controls}"), f"a{controls}")
@@ -274,7 +265,6 @@ def test_names_stay_text_in_the_terminal(capsys, tmp_path):
     ]
 
 
-@pytest.mark.slow
 def test_report_does_not_depend_on_the_hash_seed():
     arguments = ("audit", HARBOR, "--lose", "east-1", "--drain", "north-1,north-2", "--format", "json")
     first, second = (wait_for_exit(start_subprocess(*arguments, PYTHONHASHSEED=seed)) for seed in "12")

@@ -7,7 +7,6 @@ from audit_differential import compare
 from audit_generator import SHAPES
 
 
-@pytest.mark.slow_except("tangled")
 @pytest.mark.parametrize("shape", SHAPES)
 def test_predictions_agree_with_the_oracle(tmp_path, shape):
     seen = Counter()
@@ -31,6 +30,5 @@ def test_a_pod_that_an_uncertain_budget_may_keep_is_not_known_to_return(tmp_path
     assert [] == compare("tangled", 514, tmp_path, Counter())
 
 
-@pytest.mark.slow
 def test_the_bound_on_the_priority_of_victims_is_not_too_tight(tmp_path):
     assert [] == compare("crowded", 70, tmp_path, Counter())

@@ -77,7 +77,6 @@ def test_json_or_yaml_without_data_is_noticed(tmp_path):
     assert [] == harmless(tmp_path, ["all.txt"], ["", "bash: kubectl: command not found\n"])
 
 
-@pytest.mark.slow_except("json-list")
 @pytest.mark.parametrize("value", [as_list([BUDGET]), BUDGET], ids=["list", "object"])
 @pytest.mark.parametrize("suffix", FORMATS)
 def test_dump_that_is_cut_anywhere_is_noticed(tmp_path, suffix, value):
@@ -199,6 +198,7 @@ TIMEOUT = "Error from server (Timeout): the server was unable to return a respon
 NO_METRICS = "E0101 12:00:00.000000 1 memcache.go:287] couldn't get resource list for metrics.k8s.io\n"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("newline", ["\n", "\r\n"])
 def test_an_earlier_line_does_not_hide_a_failed_request(tmp_path, newline):
     starts = [*PREAMBLES, NO_METRICS, FORBIDDEN, "Collecting budgets...\n", "Error when retrieving token\n"]

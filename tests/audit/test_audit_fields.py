@@ -23,7 +23,6 @@ def assert_named(directory, objects, name, **failure):
     audit(directory, objects, accept=name, **failure).assert_survives()
 
 
-@pytest.mark.slow_except("spec1-novel-template")
 @pytest.mark.parametrize("place", ["template", "pod"])
 @pytest.mark.parametrize(
     ("spec", "name"),
@@ -120,6 +119,7 @@ def test_custom_controller(tmp_path):
     assert_named(tmp_path, [*two_nodes(), pod("db", "a", owner=("Database", "db"))], "controller:Database")
 
 
+@pytest.mark.quick
 def test_accepting_hides_neither_a_violation_nor_another_unknown(tmp_path):
     options = {"drain": "a", "accept": "pod.readinessGates"}
     assert "violated" == audit(tmp_path, two_nodes(nodeSelector={HOST: "a"}, **GATED), **options).verdict
@@ -207,7 +207,6 @@ def test_admission_policy_whose_bindings_were_not_dumped(tmp_path):
     assert_named(tmp_path, [*two_nodes(), unbound], "policy:p")
 
 
-@pytest.mark.slow_except("source0-hostPath.type")
 @pytest.mark.parametrize(
     ("source", "name"),
     [

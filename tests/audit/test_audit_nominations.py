@@ -29,7 +29,6 @@ APART = {"podAntiAffinity": {REQUIRED: [term(HOST, app="low")]}}
 NEAR = {"podAffinity": {REQUIRED: [term(HOST, app="partner")]}}
 
 
-@pytest.mark.slow_except("1-2-options0-True")
 @pytest.mark.parametrize(
     ("preemptors", "spares", "options", "recovers"),
     [

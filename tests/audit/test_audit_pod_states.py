@@ -89,7 +89,6 @@ def test_yaml_that_lost_its_budgets_is_refused(tmp_path):
         audit_cluster(path, drain="a")
 
 
-@pytest.mark.slow_except("kind=Job-holds")
 @pytest.mark.parametrize(
     ("ignore", "verdict"),
     [

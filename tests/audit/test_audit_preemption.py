@@ -152,7 +152,6 @@ def test_victim_that_keeps_returning_to_the_zone_does_not_stall_the_audit(tmp_pa
         assert (0, "always") == (answers["default/x"].ready_min, answers["default/web"].recovery)
 
 
-@pytest.mark.slow_except("None")
 @pytest.mark.parametrize("min_available", [None, 1, 2, 3])
 def test_every_choice_among_many_equal_pods_is_found(tmp_path, min_available):
     sizes = {"p": 1, "q": 1, "r": 2, "s": 3, "t": 1}

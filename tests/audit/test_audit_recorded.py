@@ -60,7 +60,6 @@ def test_every_recorded_case_has_a_prediction(tmp_path, cluster):
     assert {"before", *PREDICTIONS[cluster]} == {entry["case"] for entry in observations(tmp_path, cluster)}
 
 
-@pytest.mark.slow_except("quarry-drain upper-2")
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/cluster.json"), cluster, name)
@@ -77,7 +76,6 @@ def test_prediction_is_exact_and_contains_the_real_outcome(tmp_path, cluster, na
     assert {"exhausted"} == {answer.method for answer in case.workloads.values()}
 
 
-@pytest.mark.slow_except("quarry-drain upper-2")
 @pytest.mark.parametrize(("cluster", "name"), CASES)
 def test_incomplete_dump_still_contains_the_real_outcome(tmp_path, cluster, name):
     case = predict(recorded(tmp_path, f"{cluster}/short.yaml"), cluster, name, max_states=1)
@@ -86,7 +84,6 @@ def test_incomplete_dump_still_contains_the_real_outcome(tmp_path, cluster, name
             assert_within(case, observed)
 
 
-@pytest.mark.slow_except("tundra")
 @pytest.mark.parametrize("cluster", CLUSTERS)
 def test_json_and_yaml_give_the_same_report(tmp_path, cluster):
     from_json, from_yaml = (
@@ -112,7 +109,6 @@ def test_blocked_drain_names_every_pod_that_really_stayed(tmp_path):
     assert {"double", "percent", "pinned", "sick", "single"} == blocked
 
 
-@pytest.mark.slow
 def test_two_drains_that_each_complete_block_in_turn():
     results = [
         audit_cluster(HARBOR, drain=nodes).cases[0].drain
@@ -136,7 +132,6 @@ def test_damaged_cluster_is_judged_against_its_present_level(tmp_path, cluster):
     assert any("Already short" in note for note in report.as_json()["notes"])
 
 
-@pytest.mark.slow
 def test_damaged_harbor_has_no_voter_to_spare(tmp_path):
     dump = recorded(tmp_path, "harbor/after-first-case.json")
     report = audit_cluster(dump, etcd_members=DATA / "harbor" / "members.json")
@@ -151,7 +146,6 @@ def test_fencing_does_not_move_a_zonal_volume(tmp_path):
     assert (2, 2) == summary(case.workloads["default/db"])[:2], "its volume is in the lost zone"
 
 
-@pytest.mark.slow_except("webhook on eviction")
 @pytest.mark.parametrize(
     ("seed", "undecided"),
     [
@@ -187,7 +181,6 @@ MEMBER_LISTS = {
 """The voters, and the numbers of voters that are down, of learners, and of nodes whose loss stops writes."""
 
 
-@pytest.mark.slow_except("one.json", "three-and-unstarted-learner.json")
 @pytest.mark.parametrize(
     "file", sorted(path.name for path in (DATA / "etcd").iterdir() if ".status" not in path.name)
 )

@@ -58,6 +58,7 @@ def test_terminal_starts_with_the_answer(options, opening):
     assert text.index(" not checked: - ") < text.index(" next: - ")
 
 
+@pytest.mark.quick
 def test_unknown_answer_is_not_a_pass(tmp_path):
     text = on_terminal(audit(tmp_path, two_nodes(schedulerName="x"), drain="a"))
     assert text.startswith("UNDETERMINED. The audit cannot tell whether")

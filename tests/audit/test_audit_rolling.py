@@ -106,7 +106,6 @@ def test_invalid_argument(tmp_path, options):
         audit(tmp_path, two_nodes(), **options)
 
 
-@pytest.mark.slow_except("objects0-none-verdicts0")
 @pytest.mark.parametrize(
     ("objects", "impact", "verdicts"),
     [

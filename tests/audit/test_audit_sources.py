@@ -306,7 +306,6 @@ PATHS_OF_A_KIND = [
 ]
 
 
-@pytest.mark.slow_except("cut", "table")
 @pytest.mark.parametrize("damage", DAMAGE)
 def test_damage_is_refused_by_path_or_by_content(tmp_path, damage):
     others = (

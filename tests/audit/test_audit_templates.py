@@ -38,7 +38,6 @@ def on_openshift(template, constraint="restricted-v2"):
     return objects
 
 
-@pytest.mark.slow_except("template1-runAsUser")
 @pytest.mark.parametrize(
     ("template", "field"),
     [

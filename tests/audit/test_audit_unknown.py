@@ -20,7 +20,6 @@ def test_the_unchanged_cluster_survives(tmp_path):
     assert audit(tmp_path, two_nodes(), lose="a")
 
 
-@pytest.mark.slow_except("spec2-scheduling gates")
 @pytest.mark.parametrize(
     ("spec", "fragment"),
     [
@@ -112,7 +111,6 @@ def test_other_controller(tmp_path, reference):
     assert_unknown(tmp_path, objects, "is not modelled")
 
 
-@pytest.mark.slow_except("spec-change1-scaled down")
 @pytest.mark.parametrize(
     ("part", "change", "fragment"),
     [

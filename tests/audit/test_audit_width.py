@@ -18,7 +18,6 @@ def reports():
     return [audit_cluster(SAMPLE, **failure).findings for failure in failures]
 
 
-@pytest.mark.slow_except("80-en")
 @pytest.mark.parametrize("language", ["en", "zh-TW"])
 @pytest.mark.parametrize("width", [60, 80, 100])
 def test_report_fits_the_terminal(reports, monkeypatch, width, language):

@@ -75,7 +75,6 @@ def is_killed(syncs: int, *args: object) -> bool:
     return process.returncode == 99
 
 
-@pytest.mark.slow
 def test_resumes_after_a_kill(tmp_path: Path, run: Run) -> None:
     """A kill while writing a checkpoint loses no states and counts none twice."""
     assert is_killed(150, "check", "raft", "--checkpoint", tmp_path)
@@ -98,7 +97,6 @@ def test_resumes_after_many_kills(tmp_path: Path, run: Run, *, is_upgrade: bool)
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
-@pytest.mark.slow_except('args1-started with mutant none, not "vote-twice"')
 @pytest.mark.parametrize(
     ("args", "message"),
     [
@@ -115,13 +113,11 @@ def test_resume_rejects_different_options(
     assert_usage_error(run(*SMALL, *args, "--resume", checkpoint), message)
 
 
-@pytest.mark.slow
 def test_resume_rejects_changed_model(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Raft, "vote_quorum", lambda *_: 1)
     assert_usage_error(run(*SMALL, "--resume", checkpoint), "the model's behaviour has changed")
 
 
-@pytest.mark.slow
 def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, run: Run) -> None:
     """A run that stops immediately keeps its position within the level."""
     assert 20 == run("check", "raft", "--max-states", 500, "--checkpoint", tmp_path).code
@@ -129,7 +125,6 @@ def test_resuming_beyond_the_depth_limit_counts_nothing_twice(tmp_path: Path, ru
     assert_matches_manifest(run("check", "raft", "--resume", tmp_path, "--format", "json"))
 
 
-@pytest.mark.slow
 def test_resumes_without_system_locks(checkpoint: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """The lock file that another platform left behind does not count as a running search."""
     (checkpoint / LOCK).touch()
@@ -147,7 +142,6 @@ def _change_a_count(path: Path) -> None:
     path.write_text(re.sub(r'"transitions": \d', '"transitions": 90', path.read_text()))
 
 
-@pytest.mark.slow_except("prints-_flip_bit-is damaged: prints has the wrong checksum")
 @pytest.mark.parametrize(
     ("name", "damage", "message"),
     [
@@ -167,7 +161,6 @@ def test_resume_names_the_damaged_file(
     assert_usage_error(run(*SMALL, "--resume", checkpoint), str(checkpoint), message)
 
 
-@pytest.mark.slow
 def test_checkpoint_directory_belongs_to_one_run(checkpoint: Path, run: Run, tmp_path: Path) -> None:
     """Concurrent use, reuse by another run, and directories without a checkpoint are rejected."""
     assert_usage_error(
@@ -192,7 +185,6 @@ def file_size_limit() -> Iterator[None]:
     resource.setrlimit(resource.RLIMIT_FSIZE, before)
 
 
-@pytest.mark.slow
 def test_checkpoint_survives_a_full_disk(tmp_path: Path, run: Run, request: pytest.FixtureRequest) -> None:
     """A failed write ends the run with an error, and the run resumes from its last checkpoint."""
     request.getfixturevalue("file_size_limit")
@@ -218,7 +210,6 @@ def test_remaining_states_are_estimated_once_levels_shrink(levels: list[int], re
     assert remaining == estimate_remaining(levels)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["failures", "kinds"])
 def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
     """Resuming with more runs gives the same report as doing all of them at once.
@@ -232,7 +223,6 @@ def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
     assert "runs 170" in run("status", tmp_path / "run").out
 
 
-@pytest.mark.slow
 def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Finished mutants and controls are restored from the checkpoint."""
     args = ("zoo", "--scenario", "kubernetes-topology", "--all")
@@ -242,7 +232,6 @@ def test_zoo_resumes(tmp_path: Path, run: Run, monkeypatch: pytest.MonkeyPatch) 
     assert expected.out == run(*args, "--resume", tmp_path / "run").out
 
 
-@pytest.mark.slow
 def test_liveness_graph_exceeds_memory_limit(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Liveness analysis needs every transition in memory."""
     monkeypatch.setattr("seatrial.checker.search.graph.BYTES_PER_TRANSITION", 2**40)

@@ -73,7 +73,6 @@ def write_module(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Callable[[s
 # Listing and help
 
 
-@pytest.mark.slow
 def test_list_prints_one_line_per_item(run: Run) -> None:
     listing = run("list", "--format", "json").json
     *sections, _hint = run("list", "--all").out.split("\n\n")
@@ -85,7 +84,6 @@ def test_list_prints_one_line_per_item(run: Run) -> None:
     assert re.search(r"^  raft-election +Three servers elect a leader, ", sections[0], re.MULTILINE)
 
 
-@pytest.mark.slow
 def test_list_verbose(run: Run) -> None:
     """The verbose list has descriptions, sources and default parameters."""
     result = run("list", "--verbose")
@@ -280,6 +278,7 @@ def test_holds_exits_0(run: Run) -> None:
     assert "  witnesses not reached within these bounds: leader-replaced, entry-committed" in result.out
 
 
+@pytest.mark.quick
 def test_violation_exits_12_with_trace(run: Run) -> None:
     result = run("check", "raft", "--mutant", "quorum-half", *REFERENCE)
     assert (result.code, result.err) == (12, "")
@@ -295,7 +294,6 @@ def test_report_order_is_verdict_counterexample_statistics(run: Run) -> None:
     assert sorted(positions) == positions
 
 
-@pytest.mark.slow
 def test_kubernetes_defaults_to_an_ha_cluster(run: Run) -> None:
     result = run("check", "kubernetes", "--format", "json")
     assert 0 == result.code, result.err
@@ -376,7 +374,6 @@ def test_a_witness_cannot_be_selected_with_another_property(run: Run) -> None:
     assert "a search for the witness leader-elected checks no other property" in result.err
 
 
-@pytest.mark.slow
 def test_check_avoids_unneeded_imports() -> None:
     """Importing every library and model would take longer than most searches."""
     args = ("check", "lease-lock", "--leases", 1, "--writes", 1)
@@ -403,7 +400,6 @@ def test_workers(run: Run) -> None:
     assert [run(*args, workers).json["workers"] for workers in ("2", "auto")] == [2, cpus]
 
 
-@pytest.mark.slow
 def test_symmetry_reduces_state_count(run: Run) -> None:
     args = ("check", "raft-election", "--format", "json")
     full, reduced = run(*args).json, run(*args, "--symmetry").json
@@ -482,7 +478,6 @@ def test_output_file(run: Run, tmp_path: Path) -> None:
     assert f"Trace {report['trace']['id']}, 2 steps:\n" in result.out
 
 
-@pytest.mark.slow
 def test_output_file_with_json_format_still_prints_text(run: Run, tmp_path: Path) -> None:
     result = run("check", "raft-election", "-o", tmp_path / "report.json", "--format", "json", *REFERENCE)
     assert result.out.startswith("raft-election: HOLDS.")
@@ -530,7 +525,6 @@ def test_output_writes_through_symlink(tmp_path: Path) -> None:
     assert "new" == file.read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
     file = tmp_path / "report.json"
     file.write_text("older", encoding="utf-8")
@@ -549,7 +543,6 @@ def test_kill_during_write_keeps_previous_report(tmp_path: Path) -> None:
 needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="requires /dev/full")
 
 
-@pytest.mark.slow_except("prove majorities-intersect-2-majorities-intersect", "list raft-2-Scenarios")
 @needs_full_disk
 @pytest.mark.parametrize(
     ("args", "code", "expected"),
@@ -572,7 +565,6 @@ def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int
     assert expected in result.out
 
 
-@pytest.mark.slow
 @needs_full_disk
 @pytest.mark.parametrize(
     ("args", "code"), [(("check", "raft", "--mutant", "quorum-half", *REFERENCE), 12), (("list",), 2)]
@@ -603,7 +595,6 @@ def test_output_option_is_consistent_across_commands(run: Run) -> None:
         assert expected in output, command
 
 
-@pytest.mark.slow_except("list raft")
 @pytest.mark.parametrize(
     "args", ["list raft", "prove majorities-intersect", "cite {}", "replay {}", "show {}"]
 )
@@ -685,7 +676,6 @@ def test_usage_errors(run: Run, args: str, message: str) -> None:
     assert_usage_error(run("check", *shlex.split(args)), message)
 
 
-@pytest.mark.slow
 def test_large_symmetry_group_warns_and_continues(run: Run) -> None:
     result = run("check", "raft", "--servers", 6, "--symmetry", "--max-depth", 1)
     assert result.code == 20
@@ -699,7 +689,6 @@ def test_weights_out_of_range(run: Run, weight: str) -> None:
     assert_usage_error(result, "; use KIND=X, with X from 0 to 1,000,000")
 
 
-@pytest.mark.slow
 def test_maximum_weight_is_usable(run: Run) -> None:
     weight = ("--weight", "time-out=1000000")
     assert (
@@ -845,6 +834,7 @@ def test_user_mutant_with_wrong_signature_is_rejected(
     assert_usage_error(run("simulate", "raft", "--mutant", "bad_raft:Bad"), message)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("rule", "message"),
     [
@@ -887,7 +877,6 @@ def test_user_mutant_must_override_exactly_one_rule(
     )
 
 
-@pytest.mark.slow
 def test_user_mutant_may_take_varargs(run: Run, write_module: Callable[[str, str], None]) -> None:
     write_module(
         "sloppy_raft",
@@ -1021,6 +1010,7 @@ def report(run: Run, tmp_path: Path) -> Path:
     return file
 
 
+@pytest.mark.quick
 def test_replay_reproduces_violation(run: Run, report: Path) -> None:
     trace_id = json.loads(report.read_text(encoding="utf-8"))["trace"]["id"]
     result = run("replay", report)
@@ -1041,7 +1031,6 @@ def test_replay_reproduces_deadlock(run: Run, tmp_path: Path) -> None:
     assert result.out.endswith(": reproduced after 2 steps: no action is enabled.\n")
 
 
-@pytest.mark.slow
 def test_show(run: Run, report: Path) -> None:
     """`show` prints the same trace as `check`, plus a note where the run leaves the proof."""
     checked = run("check", "raft", "--mutant", "quorum-half", *REFERENCE)
@@ -1089,7 +1078,6 @@ def test_prove_as_json(run: Run) -> None:
     assert proof["told"]
 
 
-@pytest.mark.slow
 def test_prove_raft_by_induction(run: Run) -> None:
     """The proof succeeds, and the JSON has the number of solver queries."""
     result = run("prove", "raft", "--format", "json")
@@ -1099,7 +1087,7 @@ def test_prove_raft_by_induction(run: Run) -> None:
     assert proof["questions"] > 200
 
 
-@pytest.mark.slow_except("--trace-value1-The proof allows all 12 steps of this run.")
+@pytest.mark.quick
 @pytest.mark.parametrize(
     ("option", "value", "message"),
     [
@@ -1202,7 +1190,6 @@ def test_unknown_lemma_or_table(run: Run, args: str, message: str) -> None:
 # In a subprocess
 
 
-@pytest.mark.slow
 def test_subprocess() -> None:
     """The program imports from its working directory, and exits with the verdict's code.
 
@@ -1216,7 +1203,6 @@ def test_subprocess() -> None:
     assert '"verdict": "violated"' in result.out
 
 
-@pytest.mark.slow
 def test_broken_pipe_keeps_exit_code() -> None:
     process = start_subprocess("check", "dining:scenario", "--mutant", "dining:Grabs", *REFERENCE)
     assert process.stdout is not None
@@ -1258,7 +1244,6 @@ def run_on_terminal(
     return CliResult(process.wait(), out, ""), received.decode()
 
 
-@pytest.mark.slow
 def test_interrupted() -> None:
     """Ctrl-C exits with 130, and reports an incomplete search with the counts so far."""
     result, _ = run_on_terminal(*LONG_CHECK, interrupt=True)
@@ -1269,7 +1254,6 @@ def test_interrupted() -> None:
     assert int(depth[1]) >= 4
 
 
-@pytest.mark.slow
 def test_interrupted_as_json() -> None:
     result, _ = run_on_terminal(*LONG_CHECK, "--format", "json", *REFERENCE, interrupt=True)
     assert (
@@ -1286,7 +1270,6 @@ def test_interrupted_during_import(tmp_path: Path) -> None:
     assert (130, "", "seatrial: interrupted\n") == (result.code, result.out, result.err)
 
 
-@pytest.mark.slow
 def test_progress_on_a_terminal() -> None:
     """The progress line is erased when the search ends."""
     result, terminal = run_on_terminal(*LONG_CHECK, "--max-states", 600, *REFERENCE)
@@ -1298,7 +1281,6 @@ def test_progress_on_a_terminal() -> None:
     assert after_last_erase == ""
 
 
-@pytest.mark.slow
 def test_progress_without_a_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Progress is printed periodically, on separate lines."""
     monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0.0)

@@ -147,7 +147,6 @@ def test_commands_are_found_in_sentences(text, expected):
     assert expected == list(commands_in(text))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command", ["explain", "show --all", "check rafts", "check raft --mutant x", "zoo x", "prove x"]
 )
@@ -156,7 +155,6 @@ def test_a_wrong_suggestion_does_not_parse(command):
         parse(command)
 
 
-@pytest.mark.slow
 def test_every_suggestion_parses(suggestions):
     """If a sentence continues after a command with a new word, add that word to `PROSE`."""
     errors = {}
@@ -169,7 +167,6 @@ def test_every_suggestion_parses(suggestions):
     assert len(suggestions) > 70
 
 
-@pytest.mark.slow
 def test_the_quick_suggestions_run(suggestions, run):
     shutil.copy(ROOT / "examples/cluster.json", "cluster.json")
     run("check raft --mutant vote-twice -o trace.json")
@@ -184,7 +181,6 @@ def test_the_quick_suggestions_run(suggestions, run):
     assert not {command: result.err for command, result in results.items() if result.code not in {0, 12}}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("guess", "suggested"),
     [
@@ -211,7 +207,6 @@ def test_a_name_of_another_kind_leads_to_its_command(run, guess, suggested):
     assert run(suggested).code in {0, 12}
 
 
-@pytest.mark.slow
 def test_every_built_in_name_has_a_command():
     _, arguments = next(uses_of("election-safety"))
     assert "check raft --property election-safety" == " ".join(arguments)
@@ -221,7 +216,6 @@ def test_every_built_in_name_has_a_command():
     assert [] == list(uses_of("no-such-name"))
 
 
-@pytest.mark.slow
 def test_a_folded_summary_says_that_it_hides_steps(run):
     run("check kubernetes-stacked --control-planes 1 --worker-nodes 1 --events 1 -o outage.json")
     text = run("show outage.json --summary").out
@@ -239,7 +233,6 @@ def test_python_suggests_servers_for_nodes():
         check("raft", nodes=3)
 
 
-@pytest.mark.slow
 def test_a_suggestion_for_the_trace_of_a_model_imports_that_model(run):
     run("new my_model")
     assert 12 == run("check my_model.py --mutant trusting -o trace.json").code

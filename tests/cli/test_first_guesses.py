@@ -76,7 +76,7 @@ def run(capsys, monkeypatch, tmp_path):
 @pytest.mark.parametrize(
     ("command", "code", "text"),
     [
-        *(pytest.param(*guess, marks=pytest.mark.slow) for guess in CHEAP),
+        *CHEAP,
         *(pytest.param(*guess, marks=pytest.mark.deep) for guess in EXPENSIVE),
     ],
 )
@@ -86,13 +86,11 @@ def test_guess(run, command, code, text):
     assert code == result.code
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("guess", ["help check", "version", "mutants raft", "draw ST-2PAWDJDPDQ"])
 def test_the_suggested_command_works(run, guess):
     assert 0 == run(run(guess).err.partition("use seatrial ")[2]).code
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "name"),
     [
@@ -108,14 +106,12 @@ def test_options_of_a_whole_cluster_select_it(run, options, name):
     assert "one failure, at worst" in result.out
 
 
-@pytest.mark.slow
 def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
     result = run(f"check kubernetes-stacked {TINY} --output report.html")
     assert 0 == run(result.err.partition("or run seatrial ")[2]).code
     assert "<html" in (tmp_path / "report.page.html").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "present", "absent"),
     [
@@ -148,7 +144,6 @@ def test_the_answer_on_a_terminal_is_short_and_qualified(run, monkeypatch, optio
     assert absent not in text
 
 
-@pytest.mark.slow
 def test_workers_are_not_taken_for_worker_nodes(run):
     assert_usage_error(run("check kubernetes --zones 2 --workers 2"), "use --worker-nodes")
     assert (
@@ -163,7 +158,6 @@ def test_no_format_is_suggested_that_the_command_lacks(run, guess):
     assert "-o " not in result.err
 
 
-@pytest.mark.slow
 def test_the_options_for_the_unchecked_failures_work(run):
     _, omitted = run(f"check kubernetes-stacked {TINY} --format json").json["survival"]["assumptions"]
     _, options = omitted.split("simulate on this cluster with ")
@@ -175,7 +169,6 @@ def test_a_whole_cluster_drops_no_option(run):
     assert_usage_error(run("check kubernetes --zones 2 --schedulers 2"), "--schedulers")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "verdict", "warns"),
     [("--max-states 3", "INCOMPLETE", False), ("--property host-died", "REACHED", True)],
@@ -187,7 +180,6 @@ def test_a_search_option_keeps_the_search_of_every_state(run, options, verdict, 
     assert warns == ("unlikely to finish" in result.err)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planes", "members", "host"), [(2, 0, "cp1"), (1, 3, "cp1"), (3, 2, "db1"), (3, 0, None), (2, 3, None)]
 )

@@ -4,7 +4,6 @@ import re
 import shlex
 
 import dining
-import pytest
 from attrs import evolve
 from console import run_in_process
 
@@ -18,7 +17,6 @@ def unwrapped(text):
     return " ".join(text.split())
 
 
-@pytest.mark.slow
 def test_list_fits_one_screen(capsys):
     lines = run_in_process(capsys, "list").out.splitlines()
     starters = [name for names in help_data()["starters"].values() for name in names]
@@ -27,14 +25,12 @@ def test_list_fits_one_screen(capsys):
     assert "seatrial list --all" in lines[-1]
 
 
-@pytest.mark.slow
 def test_list_names_the_scenarios_of_plugins(capsys, monkeypatch):
     scenarios = (*catalogue.scenarios(), evolve(dining.scenario, name="raft-of-a-plugin"))
     monkeypatch.setattr(catalogue, "scenarios", lambda: scenarios)
     assert "\nFrom plugins\n  raft-of-a-plugin\n" in run_in_process(capsys, "list").out
 
 
-@pytest.mark.slow
 def test_statistics_need_verbose(capsys):
     """The default report lacks only lines that have no bearing on the verdict."""
     brief, verbose = (
@@ -50,7 +46,6 @@ def test_statistics_need_verbose(capsys):
     assert "\n  bounds reached: " in brief
 
 
-@pytest.mark.slow
 def test_frequencies_of_a_simulation_need_verbose(capsys):
     command = ("simulate", "raft", "--runs", 20)
     brief, verbose = (run_in_process(capsys, *command, *flag).out for flag in ((), ["--verbose"]))
@@ -60,7 +55,6 @@ def test_frequencies_of_a_simulation_need_verbose(capsys):
     assert "\n  next: raise the bounds that are 0" in brief
 
 
-@pytest.mark.slow
 def test_following_the_next_steps_finds_a_bug_and_saves_it(capsys, tmp_path):
     holds = run_in_process(capsys, "check", "lease-lock").out
     larger, bug = re.search(r"next: .* with (.*), or .* with (.*)", unwrapped(holds)).groups()

@@ -40,13 +40,11 @@ def parse(line):
         return context.params
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("command", "former", "current"), SPELLINGS)
 def test_both_spellings_mean_the_same(command, former, current):
     assert parse(f"{command} {current}") == parse(f"{command} {former}") != parse(command)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("command", "former", "current"), [s for s in SPELLINGS if "CALM" not in s[1]])
 def test_giving_both_is_an_error(command, former, current):
     for first, second in ((former, current), (current, former)):
@@ -54,7 +52,6 @@ def test_giving_both_is_an_error(command, former, current):
             parse(f"{command} {first} {second}")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("command", "former", "current"), [s for s in SPELLINGS if "=" not in s[1]])
 def test_help_shows_the_current_name(capsys, command, former, current):
     text = run_in_process(capsys, *command.split(), "--help").out
@@ -67,14 +64,12 @@ def test_the_table_is_covered():
     assert {option for options in TABLE["options"].values() for option in options} <= set(tested)
 
 
-@pytest.mark.slow
 def test_former_command(capsys):
     args = ("--trials", 2, "--format", "json")
     assert run_in_process(capsys, "sizing", *args) == run_in_process(capsys, "practice", *args)
     assert "practice" not in run_in_process(capsys, "--help").out
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("args", "start", "expected"),
     [
@@ -108,7 +103,6 @@ def test_parameter_of_a_user_keeps_its_name(tmp_path, monkeypatch):
         parse("simulate own_names:scenario --host-failures 1")
 
 
-@pytest.mark.slow
 def test_label_is_shown_and_name_is_stored(capsys):
     command = ("check", "kubernetes", "--deaths", 2, "--max-states", 5, "--engine", "reference")
     assert "host-failures 2" in run_in_process(capsys, *command).out
@@ -117,7 +111,6 @@ def test_label_is_shown_and_name_is_stored(capsys):
     assert_usage_error(run_in_process(capsys, "check", "kubernetes", "--deaths", "x"), "--host-failures")
 
 
-@pytest.mark.slow
 def test_label_is_a_python_keyword():
     for keyword in ("deaths", "host_failures"):
         with pytest.raises(WrongUsage, match=f"invalid {keyword}: -1"):

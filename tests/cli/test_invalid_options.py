@@ -44,7 +44,6 @@ def story():
     return cluster
 
 
-@pytest.mark.slow_except("check kubernetes-audit", "prove raft --trace story.json")
 @pytest.mark.parametrize("command", COMMANDS)
 def test_invalid_options_are_refused(command, story, capsys, monkeypatch, tmp_path):
     monkeypatch.chdir(tmp_path)

@@ -29,12 +29,6 @@ def run(capsys: pytest.CaptureFixture[str]) -> Run:
     return partial(run_in_process, capsys)
 
 
-@pytest.mark.slow_except(
-    "-leave-what-failed",
-    "--format markdown-leave-what-failed",
-    "--format svg-write-on-one-disk",
-    "--summary-write-on-one-disk",
-)
 @pytest.mark.parametrize(
     "name", ["candidate-ignores-same-term-append", "leave-what-failed", "write-on-one-disk"]
 )
@@ -50,7 +44,6 @@ def test_trace_is_in_chinese(run: Run, name: str, options: str) -> None:
     assert [] == ENGLISH_WORD.findall(re.sub(r"(?s)(?<=[。」]) ?[（(].*?[)）]", "", text))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "code", "verdict"),
     [
@@ -66,19 +59,16 @@ def test_report_is_in_chinese(run: Run, options: str, code: int, verdict: str) -
     assert [] == ENGLISH_WORD.findall(result.out[result.out.index("參數") :])
 
 
-@pytest.mark.slow_except("json")
 @pytest.mark.parametrize("form", ["json", "itf", "shiviz", "dot", "mermaid", "pytest"])
 def test_machine_formats_do_not_change(run: Run, form: str) -> None:
     command = ("show", "ST-2PAWDJDPDQ", "--format", form)
     assert run(*command) == run(*command, "--lang", "zh-TW")
 
 
-@pytest.mark.slow
 def test_page_opens_in_chinese(run: Run) -> None:
     assert '<html lang="zh-Hant"' in run("show", "ST-2PAWDJDPDQ", "--format", "html", "--lang", "zh-TW").out
 
 
-@pytest.mark.slow
 def test_generated_captions_are_translated_even_after_saving(run: Run, tmp_path: Path) -> None:
     path = tmp_path / "trace.json"
     report = run("check", "kubernetes-stacked", "--zones=2", "--events=1", "--lang=zh-TW", "-o", path)
@@ -89,7 +79,6 @@ def test_generated_captions_are_translated_even_after_saving(run: Run, tmp_path:
     assert "負載平衡器沒有可轉送的對象" in result.out
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "options", ["", "--verbose", "--format markdown", "--format svg", "--format html", "--summary"]
 )
@@ -115,7 +104,6 @@ def test_untranslated_parts_stay_as_they_are() -> None:
     assert localize(say("sent: {}", Identifier("none")), "zh-TW").endswith("none")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", ["", "--format markdown", "--format svg", "--summary"])
 def test_users_data_is_not_translated(run: Run, tmp_path: Path, options: str) -> None:
     (path := tmp_path / "trace.json").write_text(
@@ -129,7 +117,6 @@ def test_users_data_is_not_translated(run: Run, tmp_path: Path, options: str) ->
     assert "是" in shown  # seatrial's own word for True
 
 
-@pytest.mark.slow_except("False-raft --runs 2 --steps 5")
 @pytest.mark.parametrize(
     "command",
     [

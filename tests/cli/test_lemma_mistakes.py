@@ -13,7 +13,7 @@ from seatrial.cli.streams import configure_streams
 X, Y = z3.Ints("x y")
 
 
-@pytest.mark.slow_except("x + y")
+@pytest.mark.quick
 @pytest.mark.parametrize("members", [X, z3.Sum(X, Y), z3.If(X > Y, X, Y)], ids=str)
 def test_python_cannot_drop_a_branch_on_a_z3_term(members):
     @lemma()
@@ -39,7 +39,6 @@ def test_notation_is_readable_in_ascii():
     assert b"for all a: a and b => not c" == "∀ a: a ∧ b ⇒ ¬c".encode("ascii", "seatrial")
 
 
-@pytest.mark.slow
 def test_pytest_checks_a_lemma_named_like_a_test(tmp_path):
     (tmp_path / "test_claims.py").write_text(
         "from seatrial import lemma, symbolic_int\n"

@@ -27,7 +27,6 @@ class NoSelfVote(Raft):
         return frozenset()
 
 
-@pytest.mark.slow
 def test_a_users_mutant_may_override_two_rules():
     """Alone, the first override elects two leaders. With the second, a candidate needs both other votes."""
 

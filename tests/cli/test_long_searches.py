@@ -46,7 +46,6 @@ def test_few_states_warn_early_only_before_a_restart(capsys, will_restart, secon
     assert warns == bool(capsys.readouterr().err)
 
 
-@pytest.mark.slow
 def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "PATIENCE", 0)
     monkeypatch.setattr(further, "LARGE_STATES", 10)
@@ -107,7 +106,6 @@ def test_fewer_servers_are_advised_only_for_the_ordinary_search(given, options, 
         assert f"  Lower {lower}, or try random runs:" == forecast.quicker_commands(raft, given, options)[0]
 
 
-@pytest.mark.slow
 def test_five_servers_get_no_warning(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "SMALL_PATIENCE", 0)
     command = "check raft --servers 5 --terms 1 --entries 0 --requests 0 --crashes 0"

@@ -18,7 +18,6 @@ def _working_directory(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.syspath_prepend(tmp_path)
 
 
-@pytest.mark.slow_except("chain-replication")
 @pytest.mark.parametrize("example", examples())
 def test_every_example_can_be_copied(capsys: Capsys, example: str) -> None:
     """The copy has the new name and the same mutants, and its test imports both."""
@@ -35,7 +34,6 @@ def test_every_example_can_be_copied(capsys: Capsys, example: str) -> None:
     assert f"from {name} import MUTANTS, {name}\n" in Path(f"test_{name}.py").read_text(encoding="utf-8")
 
 
-@pytest.mark.slow
 def test_example_mutant_is_found_by_name(capsys: Capsys) -> None:
     """The name works in the CLI and the API, and the trace replays without --import."""
     result = run_in_process(capsys, "check", "lease-lock", "--mutant", "trusting", "-o", "trace.json")
@@ -85,7 +83,6 @@ def test_invalid_name_is_rejected_without_writing(capsys: Capsys, name: str, lik
     assert [] == list(Path().iterdir())
 
 
-@pytest.mark.slow
 def test_examples_appear_in_help_and_list(capsys: Capsys) -> None:
     help_text = run_in_process(capsys, "new", "--help").out
     listing = run_in_process(capsys, "list", "--all").out

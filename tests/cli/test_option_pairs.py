@@ -272,7 +272,6 @@ def declaring_scenarios():
         known |= options
 
 
-@pytest.mark.slow
 @each(list(declaring_scenarios()))
 @pytest.mark.parametrize("verb", ["check"])
 def test_each_option_with_each_other(verb, scenario, sweep):

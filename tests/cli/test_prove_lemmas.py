@@ -67,7 +67,6 @@ def test_notation(term, expected):
     assert expected == Notation(tuple(definitions)).write(term)
 
 
-@pytest.mark.slow
 def test_report_and_lesson_show_why(prove):
     _, report = prove("even-member-adds-nothing", "--lang", "zh-TW")
     assert "多出的成員" in report
@@ -77,7 +76,6 @@ def test_report_and_lesson_show_why(prove):
         assert "tolerated(6) = 2, tolerated(5) = 2" in text
 
 
-@pytest.mark.slow
 @each_lemma
 def test_every_lemma_is_explained_in_both_languages(prove, claim):
     _, text = prove(claim.name, "--format", "json")
@@ -105,7 +103,6 @@ def test_cvc5_agrees(prove, claim):
     assert {"proved": "unsat", "refuted": "sat"}[claim.expected] == answer.strip()
 
 
-@pytest.mark.slow_except("my_lemmas.py:witnes-2-did you mean witness")
 @pytest.mark.parametrize(
     ("arguments", "expected_code", "expected"),
     [
@@ -143,7 +140,6 @@ def test_mistakes(prove, source, message):
     assert 2 == code
 
 
-@pytest.mark.slow
 def test_check_lemma(prove):
     runpy.run_path("test_flexible.py")["test_flexible_quorums"]()
     with pytest.raises(CheckFailed, match="a = 2, b = 1, c = 1"):

@@ -12,8 +12,6 @@ from seatrial import check
 from seatrial.checker.report import SearchSummary
 from seatrial.render.text.summary import summarize
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def run(monkeypatch, capsys):

@@ -14,8 +14,6 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
 from seatrial.render.text.summary import summarize
 
-pytestmark = pytest.mark.slow
-
 WARNING = "This mutant can stop making progress"
 ELECTION = ("check", "raft-election", "--no-deepen")
 
@@ -110,7 +108,6 @@ class SkipsTheLogCheck(Raft):
         return True
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("has_own_bounds", "verdict"), [(False, "violated"), (True, "vacuous")])
 def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(has_own_bounds, verdict):
     report = with_progress_warning(

@@ -41,7 +41,6 @@ def assert_harmless(capsys, path, message):
     assert before == contents(path.parent)
 
 
-@pytest.mark.slow_except("keys1-../outside-not a valid checkpoint", "keys6-value6-invalid shape")
 @pytest.mark.parametrize(
     ("keys", "value", "message"),
     [
@@ -65,7 +64,6 @@ def test_invalid_header(keys, value, message, path, capsys):
     assert_harmless(capsys, path, message)
 
 
-@pytest.mark.slow_except("buckets-uint16-3-4096")
 @pytest.mark.parametrize(
     ("name", "dtype", "index", "value"),
     [
@@ -85,7 +83,6 @@ def test_index_out_of_range(path, capsys, *, name, dtype, index, value):
     assert_harmless(capsys, path, "is damaged")
 
 
-@pytest.mark.slow_except("edits0-a level is missing")
 @pytest.mark.parametrize(
     ("edits", "message"),
     [
@@ -116,7 +113,6 @@ def test_directory_in_place_of_a_file(path, capsys):
     assert_harmless(capsys, path, "prints cannot be read")
 
 
-@pytest.mark.slow
 def test_a_hard_link_backup_stays_unchanged(path, capsys):
     backup = shutil.copytree(path, path.with_name("backup"), copy_function=os.link)
     before = contents(backup)
@@ -124,7 +120,6 @@ def test_a_hard_link_backup_stays_unchanged(path, capsys):
     assert contents(backup) == before
 
 
-@pytest.mark.slow_except("lock-link")
 @pytest.mark.parametrize(
     ("name", "link"),
     [
@@ -150,7 +145,6 @@ def test_status_escapes_control_characters(path, capsys):
     assert "scenario \\x1b[2J" in run_in_process(capsys, "status", path).out
 
 
-@pytest.mark.slow
 def test_resumes_with_windows_quirks(path, capsys, monkeypatch):
     """The lock file is missing, the header is UTF-16, and a reader blocks the first attempt to replace it."""
     expected = outcome(run_in_process(capsys, *RESUME, shutil.copytree(path, path.parent / "copy")))

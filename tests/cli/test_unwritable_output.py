@@ -6,7 +6,6 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 
-@pytest.mark.slow_except("check")
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_counterexample_is_printed_if_the_disk_is_full(command, capsys):
@@ -21,7 +20,6 @@ def test_a_path_that_cannot_be_examined_is_refused_before_the_search(capsys):
     assert_usage_error(result, "invalid --output")
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize(
     "command",

@@ -59,7 +59,6 @@ CHOOSE_THEIR_OWN_NAMES = {
 }
 
 
-@pytest.mark.slow_except("new")
 @pytest.mark.parametrize("command", CHOOSE_THEIR_OWN_NAMES.values(), ids=CHOOSE_THEIR_OWN_NAMES)
 def test_a_file_or_link_with_the_name_of_an_output_survives(command, run):
     """A first run reveals the names. Each is then taken in turn by a file and by a link."""
@@ -81,7 +80,6 @@ def test_a_file_or_link_with_the_name_of_an_output_survives(command, run):
             assert output.name in result.err or "is not empty" in result.err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["gallery", "regenerate", "claims", "audit"])
 def test_a_command_replaces_its_own_files_among_the_users(name, run):
     plant("out/notes.json", "out/claims/notes.json", "out/about.html", "made/zoo/notes.txt")
@@ -99,7 +97,6 @@ def test_new_keeps_a_dangling_link(run):
     assert_usage_error(run("new my_lock"), "my_lock.py already exists")
 
 
-@pytest.mark.slow
 def test_claims_keeps_the_users_captions(run):
     caption = {"statement": {"english": "Mine.", "chinese": None}}
     Path("in/captions.json").write_text(json.dumps({"trace.json": caption}), encoding="utf-8")
@@ -109,7 +106,6 @@ def test_claims_keeps_the_users_captions(run):
     assert caption.items() <= captions["trace.json"].items()
 
 
-@pytest.mark.slow_except("replay in/trace.json-in/trace.json")
 @pytest.mark.parametrize(
     ("command", "source"),
     [
@@ -133,7 +129,6 @@ def test_an_output_never_replaces_an_input(command, source, run):
 
 
 @pytest.mark.parametrize("command", ["show --format json", "check raft --max-states 5 --start-from"])
-@pytest.mark.slow
 def test_a_trace_can_be_refreshed_or_continued_in_place(command, run):
     before = json.loads(Path("in/trace.json").read_bytes())
     Path("in/trace.json").write_text(json.dumps(before, sort_keys=True))
@@ -161,7 +156,6 @@ def test_a_failed_write_through_a_link_keeps_the_file(tmp_path):
     assert MINE == file.read_bytes()
 
 
-@pytest.mark.slow
 def test_output_to_stdout_keeps_a_log_that_is_open_for_appending(tmp_path):
     log = tmp_path / "log"
     plant(log)
@@ -179,7 +173,6 @@ def test_saving_a_story_keeps_a_link(tmp_path):
     assert trace.id == json.loads((tmp_path / "story.json").read_bytes())["id"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("edits", [{"Client": "Customer"}, {"Client": "Customer", "< 3": "< 1"}])
 def test_resuming_keeps_files_inside_a_checkpoint(edits, run, tmp_path, monkeypatch):
     """Renaming a class makes the search rebuild its files, and delete the earlier ones."""
@@ -203,7 +196,6 @@ def test_resuming_keeps_files_inside_a_checkpoint(edits, run, tmp_path, monkeypa
     assert all(MINE == Path("out", name).read_bytes() for name in names)
 
 
-@pytest.mark.slow_except("checkpoint.json---resume")
 @pytest.mark.parametrize("option", ["--checkpoint", "--resume"])
 @pytest.mark.parametrize("name", ["lock", "checkpoint.json.new", "checkpoint.json", "prints"])
 def test_a_directory_with_one_file_is_no_checkpoint(name, option, run):
@@ -213,7 +205,6 @@ def test_a_directory_with_one_file_is_no_checkpoint(name, option, run):
     assert before == files()
 
 
-@pytest.mark.slow
 def test_a_saved_failure_keeps_a_file_with_its_name(tmp_path):
     test = tmp_path / "test_bug.py"
     test.write_text(

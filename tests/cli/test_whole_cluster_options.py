@@ -15,7 +15,6 @@ VALUES = {
 }  # fmt: skip
 
 
-@pytest.mark.slow
 def test_a_trace_keeps_every_parameter(capsys, tmp_path):
     path = tmp_path / "report.json"
     options = ["--worker-nodes=4", *(f"--{name}={value}" for name, value in VALUES.items())]
@@ -47,7 +46,6 @@ def test_bad_values_are_refused(options, message, capsys):
     assert_usage_error(run_in_process(capsys, "simulate", "kubernetes-external", *options.split()), message)
 
 
-@pytest.mark.slow
 def test_first_nodes_with_the_default_number_of_workers(capsys):
     options = ("--cuts", 0, "--events", 1, "--first-nodes", "w1,w2")
     result = run_in_process(capsys, "check", "kubernetes-stacked", *options)
@@ -55,7 +53,6 @@ def test_first_nodes_with_the_default_number_of_workers(capsys):
     assert "one failure, at worst" in result.out
 
 
-@pytest.mark.slow
 def test_shiviz_has_the_messages_of_the_load_balancer(capsys):
     """The balancer is a background process, so a step in which it sends may have no event of its own."""
     options = ("--events", 1, "--first-nodes", "w2,w2", "--format", "shiviz")

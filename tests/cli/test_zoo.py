@@ -129,7 +129,6 @@ def test_single_mutant_report(run: Run) -> None:
         assert expected in result.out
 
 
-@pytest.mark.slow
 def test_liveness_mutant_report(run: Run) -> None:
     """The counterexample is a lasso, which is not necessarily the shortest."""
     result = run("zoo", "candidate-ignores-same-term-append", "--format", "json")
@@ -239,6 +238,7 @@ def test_surviving_mutant_is_reported_with_its_bounds(run: Run, register: Callab
     assert single.out.startswith("wrong: The rule is written in")
 
 
+@pytest.mark.quick
 def test_violated_control_fails(run: Run, register: Callable[[Scenario], str]) -> None:
     """A property that also rejects the correct protocol proves nothing about the mutant."""
     name = register(evolve(dining_with_mutant(dining.Grabs), build=build_with_bug))
@@ -341,7 +341,6 @@ RECORDED = json.loads(Path(__file__).with_name("simulations.json").read_text(enc
 QUICK = {"vote-twice", "match-index-too-high", "create-over", "take-lease-at-once", "quorum-half"}
 
 
-@pytest.mark.slow_except("quorum-half", "vote-twice", "take-lease-at-once")
 @pytest.mark.parametrize(
     "name", [name if name in QUICK else pytest.param(name, marks=pytest.mark.deep) for name in RECORDED]
 )
@@ -361,7 +360,6 @@ def test_every_safety_mutant_is_recorded() -> None:
     } == {*RECORDED}
 
 
-@pytest.mark.slow
 def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0)
     assert (result.code, result.err) == (0, "")
@@ -371,7 +369,6 @@ def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     assert "  the run failed after 12 steps; shrunk to 8, which a search proved the shortest" in result.out
 
 
-@pytest.mark.slow
 def test_simulation_reports_action_weights(run: Run) -> None:
     """A mutant that few runs expose has its own weights."""
     result = run("zoo", "evict-by-force", "--by", "simulation")
@@ -379,7 +376,6 @@ def test_simulation_reports_action_weights(run: Run) -> None:
     assert expected in " ".join(result.out.split())
 
 
-@pytest.mark.slow
 def test_seed_determines_the_runs(run: Run) -> None:
     args = ("zoo", "vote-not-persisted", "--by", "simulation", "--format", "json", "--seed")
     steps = [run(*args, seed).json["walked_steps"] for seed in (0, 1, 1)]
@@ -387,7 +383,6 @@ def test_seed_determines_the_runs(run: Run) -> None:
     assert steps[0] != steps[1]
 
 
-@pytest.mark.slow
 def test_simulation_without_violation_is_incomplete(run: Run) -> None:
     result = run("zoo", "ack-before-fsync", "--by", "simulation", "--runs", 1)
     assert result.code == 20
@@ -427,7 +422,6 @@ def test_usage_errors(run: Run) -> None:
     )
 
 
-@pytest.mark.slow
 def test_surviving_user_mutant_reports_parameters_and_bounds(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -69,7 +69,6 @@ def test_hook_assigned_under_its_old_name(old, new, base, target):
     assert original == getattr(description, new)
 
 
-@pytest.mark.slow
 def test_hook_of_an_instance_explains_a_violation(monkeypatch):
     description = core.Description()
     description.account = lambda *_: "The store trusts an old lease."
@@ -95,7 +94,6 @@ def test_data_under_an_old_name_is_no_hook():
     assert ("savings", None) == (description.account, description.explain_violation("p", [], []))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["failures", "kinds"])
 def test_simulation_reports_the_default_weights(strategy, capsys):
     """The text mentions them only if they were used."""

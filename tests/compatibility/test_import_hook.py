@@ -9,8 +9,6 @@ from pathlib import Path
 import pytest
 from prerequisites import required_module
 
-pytestmark = pytest.mark.slow
-
 PROJECT = tomllib.loads((Path(__file__).parents[2] / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 PLUGIN = PROJECT["entry-points"]["pytest11"]["seatrial"]
 

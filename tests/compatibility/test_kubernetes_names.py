@@ -130,7 +130,6 @@ def test_a_spec_keeps_as_released():
     assert Spec() == evolve(released, as_released=False) != released
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("module", TABLE["modules"])
 def test_an_old_module_can_be_the_first_import(module):
     subprocess.run([sys.executable, "-c", f"import {module}"], check=True)

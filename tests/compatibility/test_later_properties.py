@@ -37,7 +37,6 @@ def test_a_later_property_is_required_when_it_is_selected():
     assert LATER in search_once(SCENARIO, {"entries": 0}, property=LATER).unexercised
 
 
-@pytest.mark.slow
 def test_a_property_of_the_user_is_required(former_never):
     def terms_grow(before, after):
         return before["n1"].term <= after["n1"].term
@@ -46,7 +45,6 @@ def test_a_property_of_the_user_is_required(former_never):
         check(SCENARIO, entries=0, never=former_never, properties=[terms_grow], deepen=False)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("recording", RECORDINGS, ids=lambda path: path.parent.name)
 def test_no_released_scenario_has_a_new_requirement(recording):
     """If this fails, see "Add a property to a released scenario" in docs/development/releasing.md."""

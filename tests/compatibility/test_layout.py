@@ -27,7 +27,6 @@ def python(*arguments, cwd=ROOT, codes=(0,)):
     return done.stdout
 
 
-@pytest.mark.slow_except("scenario0")
 @pytest.mark.parametrize("scenario", [figure_7, FIGURE_7, "seatrial.scenarios.raft.figures:figure_7"])
 def test_each_name_of_a_moved_scenario_gives_the_released_id(scenario):
     cluster = Cluster(scenario)
@@ -47,7 +46,6 @@ def traces_that_name_a_module():
             yield pytest.param(path, id=path.stem)
 
 
-@pytest.mark.slow_except("figure-7")
 @pytest.mark.parametrize("path", list(traces_that_name_a_module()))
 def test_a_course_trace_replays_in_a_new_process(path, tmp_path):
     """In this process the module is already imported, which makes any name trusted."""
@@ -62,7 +60,6 @@ def test_no_alias_leads_to_another_or_hides_a_module():
     assert [] == [path for path in paths if path.with_suffix(".py").exists() or any(path.glob("*.py"))]
 
 
-@pytest.mark.slow
 def test_a_moved_module_is_still_an_attribute_of_its_package():
     program = """
 import seatrial.properties.raft.scenarios
@@ -126,19 +123,16 @@ for name, module in [*sys.modules.items()]:
 """
 
 
-@pytest.mark.slow
 @needs_links
 def test_the_links_of_a_clone_import_our_modules():
     python("-c", THROUGH_THE_LINKS)
 
 
-@pytest.mark.slow
 @needs_links
 def test_python_m_checker_runs_the_command_line():
     assert python("-m", "seatrial", "--version") == python("-m", "checker", "--version")
 
 
-@pytest.mark.slow
 def test_python_m_runs_a_module_by_its_old_name():
     assert "" == python("-m", "seatrial.properties.raft.scenarios")
     python("-m", "seatrial.checker.cli", "check", "raft", codes=(1,))  # a package must not pass for a check

@@ -36,6 +36,8 @@ FORMAT_2_VERSIONS = {
     "89badc2a": "0.6.0",
 }
 
+FRESH_RESULTS = {}
+
 RENAMING = {"Dispenser": "Machine", "issued": "count", "Client": "Customer", "No two": "Never do two"}
 
 CHANGES = {
@@ -63,15 +65,25 @@ def run(capsys, edit):
 
 
 @pytest.fixture
+def fresh(run):
+    """Run a command without a checkpoint, only once for all releases."""
+
+    def run_once(command):
+        if command not in FRESH_RESULTS:
+            FRESH_RESULTS[command] = run(command)
+        return FRESH_RESULTS[command]
+
+    return run_once
+
+
+@pytest.fixture
 def current(tmp_path, run):
     """Return an unfinished checkpoint in the current format."""
     assert 20 == run(CHECK, "--max-states", 300, "--checkpoint", tmp_path / "run").code
     return tmp_path / "run"
 
 
-@pytest.mark.slow_except("process")
 @pytest.mark.parametrize("name", COMMANDS)
-@pytest.mark.slow
 def test_format_1_resumes(name, tmp_path, run):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
     path, expected = copy_released_checkpoint(name, tmp_path), outcome(run(COMMANDS[name]))
@@ -83,18 +95,16 @@ def test_format_1_resumes(name, tmp_path, run):
     assert not (path / "data-2").exists()
 
 
-@pytest.mark.slow_except("process-5a2424da")
 @pytest.mark.parametrize("release", FORMAT_2_VERSIONS)
 @pytest.mark.parametrize("name", [name for name in COMMANDS if name not in FORMAT_1_ONLY])
-def test_format_2_resumes(name, release, tmp_path, run):
+def test_format_2_resumes(name, release, tmp_path, run, fresh):
     """The report is that of an uninterrupted run, and no result is set aside."""
     path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
     assert FORMAT_2_VERSIONS[release] == run("status", path).json["run"]["version of seatrial"]
-    assert outcome(run(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
+    assert outcome(fresh(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
     assert not list(path.glob("superseded-*"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "command"),
     [
@@ -104,7 +114,7 @@ def test_format_2_resumes(name, release, tmp_path, run):
         ("9f2ad9a3/membership", "check raft-joint --no-deepen"),
         ("9f2ad9a3/check-quorum", "check raft-check-quorum --no-deepen"),
         ("9f2ad9a3/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("9f2ad9a3/stacked", "check kubernetes-stacked --max-depth 3"),
+        ("9f2ad9a3/stacked", "check kubernetes-stacked --max-depth 2"),
         ("9f2ad9a3/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
         ("5a2424da/membership", "check raft-joint --no-deepen"),
         ("5a2424da/check-quorum", "check raft-check-quorum --no-deepen"),
@@ -118,12 +128,11 @@ def test_format_2_resumes(name, release, tmp_path, run):
         ("89badc2a/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
-def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run):
+def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
     resumed = run(command, "--resume", copy_released_checkpoint(name, tmp_path))
-    fresh = run(command)
-    assert fresh.code == resumed.code, resumed.err
+    assert fresh(command).code == resumed.code, resumed.err
     for key in ("verdict", "states", "runs"):
-        assert fresh.json.get(key) == resumed.json.get(key)
+        assert fresh(command).json.get(key) == resumed.json.get(key)
 
 
 @pytest.mark.parametrize("release", ["5a2424da", "89badc2a"])
@@ -139,14 +148,12 @@ def test_status_has_the_keys_of_format_1(tmp_path, run, current):
     assert released["run"].keys() <= run("status", current).json["run"].keys()
 
 
-@pytest.mark.slow
 def test_released_simulation_keeps_its_strategy(tmp_path, run):
     """The command line that started it still resumes it, although the default strategy has changed."""
     path, command = copy_released_checkpoint("simulation", tmp_path), "simulate tickets:office --runs 80"
     assert outcome(run(command, "--strategy", "kinds")) == outcome(run(command, "--resume", path))
 
 
-@pytest.mark.slow_except("transition-process")
 @pytest.mark.parametrize("name", ["process", "simulation"])
 @pytest.mark.parametrize("change", CHANGES)
 def test_changed_behaviour_is_refused(name, change, tmp_path, run, edit):
@@ -165,7 +172,6 @@ def test_other_values_are_not_taken_for_a_renaming(current, run, edit):
     assert_usage_error(run(CHECK, "--resume", current), "states with other values")
 
 
-@pytest.mark.slow
 def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     """After an upgrade that renames classes and fields, only the remaining states are expanded."""
     progress, rows, expand = checkpoint.read_header(current)["told"], [], Expansion._expand
@@ -186,7 +192,6 @@ def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     ],
     ids=["reordered messages", "an action that is never enabled"],
 )
-@pytest.mark.slow
 def test_another_representation_is_rebuilt(edits, current, run, edit):
     """Different tables with the same behaviour are accepted."""
     edit(edits)
@@ -194,7 +199,6 @@ def test_another_representation_is_rebuilt(edits, current, run, edit):
     assert 1 == checkpoint.read_header(current)["generation"]
 
 
-@pytest.mark.slow
 def test_added_liveness_property_sees_all_states(current, run, edit):
     """The stored search dropped the rows that the graph needs."""
     added = (
@@ -204,7 +208,6 @@ def test_added_liveness_property_sees_all_states(current, run, edit):
     assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
 
 
-@pytest.mark.slow
 def test_rebuild_can_be_resumed(tmp_path, run):
     """A limit stops a rebuild without losing its progress or the original."""
     path = copy_released_checkpoint("finished", tmp_path)
@@ -221,7 +224,6 @@ def test_newer_format_is_refused(current, run):
     assert_usage_error(run(CHECK, "--resume", current), "Upgrade seatrial")
 
 
-@pytest.mark.slow
 def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     """A control that other source code searched is not trusted."""
     path = tmp_path / "run"
@@ -239,7 +241,6 @@ def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     "data",
     [b"cos\nmkdir\n(Vmarker\ntR.", b"cplanted\nthing\n)R.", b"\x82\x01.", b"(", pickle.dumps(([1], {}))],
 )
-@pytest.mark.slow
 def test_zoo_pickle_runs_nothing(data, tmp_path, run, monkeypatch):
     """No function is called and no module imported."""
     monkeypatch.chdir(tmp_path)

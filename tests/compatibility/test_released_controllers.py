@@ -25,7 +25,6 @@ def test_a_run_of_the_earlier_controllers_replays_with_its_changes(trace):
 
 
 @pytest.mark.parametrize("identifier", ["ST-RE4TIZSAQD", "ST-UXXMTONNKQ"])
-@pytest.mark.slow
 def test_a_cited_scale_down_still_opens(identifier, capsys):
     assert replay(identifier).trace.id == load(Path(identifier)).id == identifier
     assert 0 == run_in_process(capsys, "cite", identifier).code

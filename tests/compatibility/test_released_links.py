@@ -12,7 +12,6 @@ LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding=
 CITED = json.loads((Path(__file__).with_name("89badc2a") / "links.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("link", LINKS, ids=range(len(LINKS)))
 def test_link_of_version_1_shows_the_same_run(link):
     page = RunningPage(Setup({"servers": 5}))

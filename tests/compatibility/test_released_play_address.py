@@ -19,7 +19,6 @@ def post(address, body):
         return json.loads(response.read()) if response.status == 200 else response.status
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", ["", "--servers 2", "--down 1", "--batch 2", "--mutant vote-twice"])
 def test_the_printed_address_of_raft(options, capsys, monkeypatch):
     answers = {}

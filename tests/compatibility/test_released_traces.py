@@ -19,20 +19,14 @@ from seatrial.registry.modules import load_module
 
 PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
 
-QUICK_SAMPLE = 50
-"""One in this many traces of each file is in the quick tier, except whole clusters."""
-
 
 def stored(suffix, releases=("f8a2c34", "34ba862")):
     for release in releases:
         file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
-        for index, trace in enumerate(map(json.loads, file.read_text(encoding="utf-8").splitlines())):
-            is_whole_cluster = trace["scenario"] in {"kubernetes-stacked", "kubernetes-external"}
-            marks = [pytest.mark.slow] if index % QUICK_SAMPLE or is_whole_cluster else []
-            yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}", marks=marks)
+        for trace in map(json.loads, file.read_text(encoding="utf-8").splitlines()):
+            yield pytest.param(trace, id=f"{release}-{trace['scenario']}-{trace['id']}")
 
 
-@pytest.mark.slow_except("f8a2c34-article-intruder-ST-KHT3CCSIKA")
 @pytest.mark.parametrize(
     "trace",
     list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])),
@@ -43,7 +37,6 @@ def test_a_shipped_trace_can_be_cited(trace):
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
-@pytest.mark.slow_except("f8a2c34-raft-no-op-ST-CBCK43X5SW")
 @pytest.mark.parametrize(
     "trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"]))
 )
@@ -53,7 +46,6 @@ def test_a_recorded_run_replays(trace):
 
 
 @pytest.mark.parametrize("trace", list(stored("-programs", ["2a64200"])))
-@pytest.mark.slow
 def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     module = trace["scenario"].partition(":")[0]
     monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
@@ -64,7 +56,6 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 
 
-@pytest.mark.slow_except("5a2424da-raft-ST-6EDGF234TA")
 @pytest.mark.parametrize(
     "trace",
     [
@@ -80,7 +71,6 @@ def test_a_story_replays_and_can_be_cited(trace):
     assert make_citation(story, Path("trace")).id == trace["id"]
 
 
-@pytest.mark.slow_except("5a2424da")
 @pytest.mark.parametrize("release", ["2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])
 def test_an_audit_report_opens(release):
     file = Path(__file__).with_name(release) / "audit-report.json"

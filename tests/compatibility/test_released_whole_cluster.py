@@ -38,7 +38,6 @@ def test_pages_use_the_older_model():
     assert recorded_case(replayed.trace).is_outdated
 
 
-@pytest.mark.slow
 def test_the_cited_command_finds_the_same_trace(capsys):
     lines = run_in_process(capsys, "cite", REPORT).out.splitlines()
     command = next(line for line in lines if line.startswith("  seatrial check"))
@@ -47,7 +46,6 @@ def test_the_cited_command_finds_the_same_trace(capsys):
     assert "older model" in report
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", RESUMED)
 def test_a_checkpoint_resumes_on_the_older_model(name, capsys, tmp_path):
     path = shutil.copytree(HERE / "checkpoints" / "c1399734" / name, tmp_path / name)
@@ -58,7 +56,6 @@ def test_a_checkpoint_resumes_on_the_older_model(name, capsys, tmp_path):
     assert not list(path.glob("superseded-*"))
 
 
-@pytest.mark.slow
 def test_a_new_checkpoint_keeps_its_model_and_defaults(capsys, tmp_path):
     command = ["check", "kubernetes-stacked", "--max-states", 5]
     run_in_process(capsys, *command, "--checkpoint", tmp_path)
@@ -67,7 +64,6 @@ def test_a_new_checkpoint_keeps_its_model_and_defaults(capsys, tmp_path):
     assert '"readyz", not "tcp"' in run_in_process(capsys, *command, "--health-check", "tcp").err
 
 
-@pytest.mark.slow
 def test_check_warns_of_a_start_on_the_older_model():
     def cp2_is_up(cluster):
         assert cluster["cp2"].is_up
@@ -77,7 +73,6 @@ def test_check_warns_of_a_start_on_the_older_model():
     assert replay(REPORT).trace.parameters == report.trace.parameters
 
 
-@pytest.mark.slow
 def test_fuzz_warns_of_a_start_on_the_older_model():
     class Continued(Fuzz):
         scenario = "kubernetes-stacked"
@@ -116,7 +111,6 @@ class OneRange(Kubernetes):
         return super().range_of("w1")
 
 
-@pytest.mark.slow
 def test_a_mutant_of_the_basic_rules_applies():
     cluster = Cluster("kubernetes-stacked", mutant=OneRange)
     cluster.settle()

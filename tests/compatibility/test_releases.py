@@ -75,7 +75,7 @@ def aliases(tmp_path_factory):
 def probes():
     for release in EXPECTED:
         for part in PARTS:
-            marks = pytest.mark.deep if part == "deep" else pytest.mark.slow
+            marks = pytest.mark.deep if part == "deep" else ()
             yield pytest.param(release, part, marks=marks)
 
 
@@ -127,7 +127,6 @@ def test_differences_are_found():
     ]
 
 
-@pytest.mark.slow
 def test_every_alias_resolves_in_a_checkout(aliases):
     """The links at the top of the checkout do not shadow the aliases, so each class exists once."""
     program = """
@@ -140,14 +139,12 @@ print(resolve_name("model.raft.rules:Raft") is resolve_name("seatrial.model.raft
     assert done.stdout == "True\n", done.stderr
 
 
-@pytest.mark.slow
 def test_python_m_checker(aliases):
     """The old name of the command runs today's."""
     done = python("-m", "checker", "--help", aliases=aliases)
     assert done.stdout.startswith("Usage: seatrial"), done.stderr
 
 
-@pytest.mark.slow
 def test_users_module_wins(aliases, tmp_path):
     """A user's own package called model stays theirs, and start-up loads nothing of seatrial."""
     (tmp_path / "model").mkdir()
@@ -158,7 +155,6 @@ def test_users_module_wins(aliases, tmp_path):
     assert python("-c", "import model.world", aliases=aliases, cwd=tmp_path).stdout == "False\n"
 
 
-@pytest.mark.slow
 def test_old_reader_imports_nothing_for_a_data_file(aliases, tmp_path):
     """Only a generated test, whose source contains the trace, has the trace's modules imported."""
     shutil.copy(HERE / "f8a2c34" / "programs" / "test_generated_lasso.py", tmp_path)

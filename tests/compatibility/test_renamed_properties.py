@@ -24,7 +24,6 @@ def report_for(name):
         return error.report
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("asked", "name"), [(OLD, OLD), (OLD.replace("-", "_"), OLD), (NEW, NEW), (None, NEW)]
 )
@@ -36,7 +35,6 @@ def test_a_report_has_the_names_that_the_call_used(asked, name):
     assert len(report.property_statuses()) == len(report_for(NEW).property_statuses())
 
 
-@pytest.mark.slow
 @either_name
 @pytest.mark.parametrize("asked", [OLD, NEW, None])
 def test_a_report_answers_to_both_names(asked, name):
@@ -47,7 +45,6 @@ def test_a_report_answers_to_both_names(asked, name):
     assert stored[report.trace.property] == stored[name] == report.property_statuses()[name] == "violated"
 
 
-@pytest.mark.slow
 @either_name
 def test_stored_data_has_the_old_name(name):
     report = report_for(name)

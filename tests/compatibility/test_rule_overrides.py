@@ -178,7 +178,6 @@ def test_no_old_name_is_a_new_one(module):
         assert len({*renames, *renames.values()}) == 2 * len(renames)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("form", ["mutant", "mixin", "patch"])
 def test_search_finds_a_bug_that_is_planted_under_an_old_name(form):
     """A candidate counts the votes of all servers from the start."""
@@ -277,7 +276,6 @@ def test_helper_under_the_new_name_is_no_override(model, helper, use, decorate):
         type("Unclear", (correct,), {"quorum": always})
 
 
-@pytest.mark.slow
 def test_search_finds_a_bug_whose_helper_has_the_new_name():
     class Boastful(Raft):
         def last_entry_id(self):

@@ -58,7 +58,6 @@ def test_trace_shows_the_new_name_and_stores_the_old():
     assert trace.property == content["property"] == replay(trace).trace.as_json()["property"]
 
 
-@pytest.mark.slow
 def test_report_answers_to_the_old_name():
     content = TRACES["watch-skips-one"]
     old = content["property"]
@@ -99,7 +98,6 @@ def test_plugin_of_the_old_group_is_loaded_once(monkeypatch):
         assert catalogue._modules.__wrapped__(catalogue.PLUGIN_GROUP).count(plugin) == 1
 
 
-@pytest.mark.slow
 def test_fuzz_reaches_a_witness_under_its_old_name():
     class Partition(Fuzz):
         scenario = "raft-split-check-quorum"

@@ -11,17 +11,15 @@ from seatrial.checker.search import checkpoint
 from seatrial.checker.search.backend import CompiledBackend
 from seatrial.checker.search.distributed import coordinator
 
-slow = pytest.mark.slow
-
 CORRECTED = [
     ("gap-finished", "check gap:gap", 12),
     ("2a64200/gap", "check gap:gap", 12),
     ("2a64200/registers", "check registers:registers", 12),
-    pytest.param("2a64200/registers-simulation", "simulate registers:registers --runs 5", 12, marks=slow),
-    pytest.param("ordered", "check ordered_words:words", 0, marks=slow),
-    pytest.param("all-silent", "check kubernetes-all-silent", 0, marks=slow),
-    pytest.param("2a64200/all-silent", "check kubernetes-all-silent", 0, marks=slow),
-    pytest.param("surplus", "check kubernetes-surplus", 0, marks=slow),
+    ("2a64200/registers-simulation", "simulate registers:registers --runs 5", 12),
+    ("ordered", "check ordered_words:words", 0),
+    ("all-silent", "check kubernetes-all-silent", 0),
+    ("2a64200/all-silent", "check kubernetes-all-silent", 0),
+    ("surplus", "check kubernetes-surplus", 0),
 ]
 
 CHECK = "check tickets:office"
@@ -65,7 +63,6 @@ def assert_starts_again(run, command, path):
     return expected[0]
 
 
-@pytest.mark.slow_except("gap-finished-check gap:gap-12")
 @pytest.mark.parametrize(("name", "command", "code"), CORRECTED)
 def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run):
     path = copy_released_checkpoint(name, tmp_path)
@@ -73,7 +70,6 @@ def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run
     assert ("violated" if code else "holds") == run("status", path).json["verdict"]
 
 
-@pytest.mark.slow_except("gap")
 @pytest.mark.parametrize("name", ["gap", "2a64200/gap-rebuilding"])
 def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, run):
     """The stored part is the same in both releases, and the violation lies beyond it."""
@@ -82,7 +78,6 @@ def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, 
     assert "repeating its work" in " ".join(resumed.err.split())
 
 
-@slow
 @pytest.mark.parametrize(
     "name",
     [
@@ -102,7 +97,6 @@ def test_any_difference_starts_again(name, edits, tmp_path, run, monkeypatch):
     assert_starts_again(run, command, copy_released_checkpoint(name, tmp_path))
 
 
-@slow
 @pytest.mark.parametrize(
     "edits", [STEP, PROPERTY, WITNESS, VALUES], ids=["step", "property", "witness", "values"]
 )
@@ -117,7 +111,6 @@ def test_finished_search_of_this_release(edits, tmp_path, run, monkeypatch):
         assert_usage_error(run(CHECK, "--resume", tmp_path / "run"), "behaviour has changed")
 
 
-@slow
 @pytest.mark.parametrize("name", ["cluster", "2a64200/cluster"])
 @pytest.mark.parametrize("edits", [{}, STEP, PROPERTY, WITNESS], ids=["same", "step", "property", "witness"])
 def test_distributed_search(name, edits, tmp_path, run, monkeypatch):
@@ -132,14 +125,12 @@ def test_distributed_search(name, edits, tmp_path, run, monkeypatch):
     assert bool(edits) == (path / "superseded-0" / "node-0").is_dir()
 
 
-@slow
 def test_zoo_starts_again(tmp_path, run):
     path = copy_released_checkpoint("2a64200/zoo", tmp_path)
     edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
     assert 0 == assert_starts_again(run, "zoo --scenario kubernetes-topology --all", path)
 
 
-@pytest.mark.slow
 def test_a_kill_before_the_files_are_moved_loses_nothing(tmp_path, run, monkeypatch):
     path = copy_released_checkpoint("gap-finished", tmp_path)
     before = stored(path)

@@ -30,13 +30,11 @@ def load(loss):
     return Measurement.load(measurement_path(COMMITTED, loss))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("loss", LOSSES)
 def test_each_duration_lies_in_its_range(loss):
     assert [] == [str(timing) for timing in compare(load(loss)) if not timing.agrees]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("loss", "changes", "subjects"),
     [
@@ -53,7 +51,6 @@ def test_a_false_duration_disagrees(loss, changes, subjects):
     assert subjects == [timing.subject for timing in timings if not timing.agrees]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("seconds", "code", "text"), [(10, 0, "leader agrees"), (300, 1, "(OUTSIDE)")])
 def test_the_command_reports_a_duration(tmp_path, seconds, code, text):
     evolve(load("leader"), every_write=seconds).save(measurement_path(tmp_path, "leader"))

@@ -77,7 +77,6 @@ SITUATIONS = {
 }
 
 
-@pytest.mark.slow
 def test_a_seed_determines_the_scenario_under_any_hash_seed():
     program = "from conformance.generator import *; print([generate(seed) for seed in DEFAULT_SEEDS])"
     for hash_seed in ("1", "2"):

@@ -54,7 +54,6 @@ def disagreements(recording, **parameters):
     return [check.subject for check in replay(recording, **parameters) if not check.agrees]
 
 
-@pytest.mark.slow_except("3", "13")
 @pytest.mark.parametrize("seed", DEFAULT_STORIES)
 def test_the_model_allows_every_observation_but_the_known_ones(seed):
     recording = load(seed)
@@ -63,7 +62,6 @@ def test_the_model_allows_every_observation_but_the_known_ones(seed):
     assert KNOWN_DISAGREEMENTS.get(seed, []) == found
 
 
-@pytest.mark.slow
 def test_the_model_allows_workers_to_be_lost_when_every_backend_is_degraded():
     assert [] == disagreements(Recording.load(story_path(Path(__file__).parent, 58)))
 
@@ -111,7 +109,6 @@ def test_a_leader_that_keeps_its_quorum_may_not_change():
     assert ["members that claim to lead"] == disagreements(first_scene(ONE_CUT, {"leaders": others}))
 
 
-@pytest.mark.slow
 def test_a_refusal_is_compared():
     recording = load(REPLACED_MEMBER)
     recording.results[recording.story.steps.index(("add_member", "db4"))] = "ok"
@@ -124,7 +121,6 @@ def test_a_step_that_the_model_cannot_take_disagrees():
     assert ["restart"] == disagreements(recording)
 
 
-@pytest.mark.slow
 def test_a_faulty_model_disagrees():
     assert "write via cp1" in disagreements(first_scene(REPLACED_MEMBER, {}), mutant=FirstEndpointOnly)
 

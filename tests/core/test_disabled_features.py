@@ -7,9 +7,6 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import scenarios
 
 
-@pytest.mark.slow_except(
-    "ongaro-{'servers': 2, 'restarts': 0}-()", "raft-{'requests': 0}-()", "raft-return-{'cuts': 0}-()"
-)
 @pytest.mark.parametrize(
     ("name", "parameters", "missing"),
     [

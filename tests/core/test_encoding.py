@@ -123,7 +123,6 @@ VALUES = st.recursive(
 )
 
 
-@pytest.mark.slow
 @given(VALUES, VALUES)
 def test_encodings_are_equal_iff_values_are_equal(a: object, b: object) -> None:
     """A collision would merge distinct states."""

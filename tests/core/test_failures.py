@@ -66,6 +66,7 @@ def test_a_later_part_does_not_hide_a_failure(engine, later):
     assert ("no-failure",) == check(model((A, "exit"), later), engine=engine).result.violated
 
 
+@pytest.mark.quick
 def test_a_failure_is_not_a_reached_witness():
     """Both end the search, but only one is a success."""
 
@@ -127,13 +128,6 @@ def test_exit_codes(command, name, code, capsys):
     assert "test_failures.py" in "".join(capsys.readouterr())
 
 
-@pytest.mark.slow_except(
-    "False-0-add-compiled",
-    "False-0-send-compiled",
-    "False-1-rest-reference",
-    "True-0-rest-compiled",
-    "True-1-add-compiled",
-)
 @engines
 @pytest.mark.parametrize("event", ["add", "rest", "send"])
 @pytest.mark.parametrize("limit", [0, 1])

@@ -234,7 +234,6 @@ MALFORMED: Mapping[str, tuple[Callable[[], Scenario], str]] = {
 }
 
 
-@pytest.mark.slow_except("actions not a tuple")
 @pytest.mark.parametrize("case", MALFORMED)
 def test_malformed_model_is_rejected(case: str) -> None:
     make_scenario, message = MALFORMED[case]
@@ -282,7 +281,6 @@ FAILING: Mapping[str, tuple[Callable[[Worker], Any], str]] = {
 }
 
 
-@pytest.mark.slow_except("raises", "returns a mutable state", "sends a message outside a tuple")
 @pytest.mark.parametrize("case", FAILING)
 def test_failing_handler_gives_a_counterexample(case: str) -> None:
     handler, message = FAILING[case]
@@ -386,7 +384,6 @@ def test_simulation_and_fuzzing_check_pairs_of_equal_states(tmp_path: Path) -> N
     assert "one-at-a-time: both work" == fuzz_summary(make_scenario, traces=tmp_path)
 
 
-@pytest.mark.slow
 def test_vacuous_if_no_action_is_enabled() -> None:
     assert_vacuous(
         with_system(react=lambda process, local, event: None), "somebody-works, deliver, begin, finish"
@@ -397,10 +394,12 @@ def react_without_finish(process: ProcessId, local: Worker, event: object) -> Ou
     return None if isinstance(event, Finish) else react(process, local, event)
 
 
+@pytest.mark.quick
 def test_vacuous_if_one_action_kind_is_never_enabled() -> None:
     assert_vacuous(with_system(react=react_without_finish), "finish")
 
 
+@pytest.mark.quick
 def test_vacuous_if_a_bound_excludes_every_step() -> None:
     """This is the situation with ``--terms 0``."""
     bounds = (Bound("busy", 0, Worker, lambda worker: worker.busy),)
@@ -418,7 +417,6 @@ def unbounded_system(**changes: Any) -> System:
     return system(bounds=(), **changes)
 
 
-@pytest.mark.slow
 def test_vacuous_if_a_property_matches_no_process() -> None:
     assert_vacuous(lambda: scenario(properties=(matches_no_process, somebody_works)), "matches-no-process")
     unbounded = scenario(lambda _, __: unbounded_system(), (matches_no_process, somebody_works))
@@ -426,7 +424,6 @@ def test_vacuous_if_a_property_matches_no_process() -> None:
     assert "never occurred: matches-no-process; " in fuzz_summary(lambda: unbounded)
 
 
-@pytest.mark.slow
 def test_coverage_missed_by_random_runs_is_inconclusive() -> None:
     """A longer run might reach the condition, so it is reported but the result is not vacuous."""
 
@@ -441,6 +438,7 @@ def test_coverage_missed_by_random_runs_is_inconclusive() -> None:
     assert "passed" == fuzz_summary(lambda: unbounded)
 
 
+@pytest.mark.quick
 def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path) -> None:
     """The violation is reported as usual, although no random run reached it."""
 
@@ -462,7 +460,6 @@ def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path) -> Non
     assert [f"{report.trace.id}.json"] == [path.name for path in tmp_path.iterdir()]
 
 
-@pytest.mark.slow
 def test_never_option_allows_missing_coverage() -> None:
     """Unknown names in ``never`` are rejected."""
     begin_only = with_system(

@@ -109,7 +109,6 @@ def test_rule_descriptions_are_unique() -> None:
     assert len(descriptions) == len(set(descriptions))
 
 
-@pytest.mark.slow_except("ImmediateHeartbeat")
 @pytest.mark.parametrize("protocol", [protocol for protocol in PROTOCOLS if protocol is not Membership])
 def test_every_rule_is_called(protocol: type[Raft]) -> None:
     """A search of a small group calls every rule, so mutating any of them can have an effect."""

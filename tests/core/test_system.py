@@ -239,7 +239,6 @@ def test_react_is_memoized() -> None:
     assert len(calls) == len(set(calls)) == 6
 
 
-@pytest.mark.slow
 def test_step_and_actions_agree_with_the_disabled_reason() -> None:
     """An action has a successor iff it has no reason to be disabled, and `actions` yields exactly those."""
     system = raft_group(ALL_FAULTS)
@@ -298,7 +297,6 @@ for number in range(120):
 """
 
 
-@pytest.mark.slow
 def test_walk_does_not_depend_on_the_hash_seed() -> None:
     outputs = {
         subprocess.run(

@@ -92,7 +92,6 @@ def zone_spellings(random, zones):
         yield saved(random, map(separator.join, rows))
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*may be (a title|several zones)")
 def test_the_usual_spellings_of_zones_are_read():
     random = Random(1)  # noqa: S311
@@ -240,7 +239,6 @@ def test_real_names_are_read_without_a_warning(text):
     assert text.split(",") == zones_of(text)
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore:.*may be several zones")
 def test_a_python_list_is_never_split_and_its_command_gives_the_same_zones():
     random = Random(2)  # noqa: S311
@@ -324,7 +322,7 @@ def random_logs(random):
 
 
 @pytest.mark.filterwarnings("ignore:the first row")
-@pytest.mark.parametrize("count", [15, pytest.param(400, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("count", [15, 400])
 def test_logs_are_read_correctly_or_refused(count):
     random = Random(count)  # noqa: S311
     for _ in range(count):

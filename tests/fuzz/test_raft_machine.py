@@ -32,11 +32,16 @@ class RaftMachine(RuleBasedStateMachine):
         super().__init__()
         self.cluster = self.start.copy()
 
+    def elect(self, server, voters=None):
+        """A leader keeps its term, even if it has not heard of a later one."""
+        if not self.cluster[server].is_leader:
+            self.cluster.elect(server, voters)
+
     @rule(server=SERVERS, writes=WRITES, to=GROUPS)
     def lead(self, server, writes, to):
         """A server wins an election, accepts writes, and replicates them to some peers."""
         with suppress(NotPossible):
-            self.cluster.elect(server)
+            self.elect(server)
             for _ in range(writes):
                 self.cluster.request(server)
             self.cluster.replicate(server, to)
@@ -46,10 +51,10 @@ class RaftMachine(RuleBasedStateMachine):
         """A leader is deposed while its write is in flight. Its successor's first heartbeat is delayed."""
         old, new, voter = servers
         with suppress(NotPossible):
-            self.cluster.elect(old)
+            self.elect(old)
             self.cluster.request(old)
             self.cluster.send(old)
-            self.cluster.elect(new, voters=[voter])
+            self.elect(new, voters=[voter])
             self.cluster.send(new, to=[old])
             self.lead(new, writes, to=[voter])
 
@@ -61,14 +66,14 @@ class RaftMachine(RuleBasedStateMachine):
             self.cluster.time_out(candidate)
             self.cluster.deliver(source=candidate)
             self.cluster.time_out(candidate)
-            self.cluster.elect(rival, voters=[voter])
+            self.elect(rival, voters=[voter])
             self.cluster.deliver(to=candidate)
 
     @rule(server=SERVERS)
     def reorder(self, server):
         """A leader sends twice, and its first messages arrive again after the second are acknowledged."""
         with suppress(NotPossible):
-            self.cluster.elect(server)
+            self.elect(server)
             self.cluster.send(server)
             self.cluster.request(server)
             self.cluster.send(server)

@@ -12,7 +12,6 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.raft.state import Server
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 def test_the_store_follows_raft(scenario):
     """A member is up with its server, applies only what a majority has, and agrees with the others."""

@@ -115,6 +115,7 @@ def three_of_five(values: Values) -> Spec:
     )
 
 
+@pytest.mark.quick
 def test_three_silent_nodes_of_five_keep_their_pods() -> None:
     case = scenario(
         "three-of-five", "Three are silent.", three_of_five, {"revisions": 13}, (pods.nothing_is_evicted,)

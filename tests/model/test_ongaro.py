@@ -120,7 +120,6 @@ def reachable(system: System) -> set[GlobalState]:
     return seen
 
 
-@pytest.mark.slow_except("(1, 2, 1, 1, 1, 1, 1)", "(2, 2, 1, 1, 1, 1, 0)", "(2, 2, 1, 2, 2, 2, 0)")
 @pytest.mark.parametrize(
     "bounds",
     [
@@ -133,14 +132,12 @@ def test_state_count_matches_tlc(bounds: Bounds) -> None:
     assert (result.verdict, result.states) == (Verdict.HOLDS, TLC_COUNTS[bounds])
 
 
-@pytest.mark.slow_except("(2, 2, 1, 1, 1, 1, 0)", "(2, 2, 1, 2, 2, 2, 0)")
 @pytest.mark.parametrize("bounds", TLC_COUNTS_WITH_SYMMETRY, ids=str)
 def test_state_count_matches_tlc_with_symmetry(bounds: Bounds) -> None:
     result = compiled.search(build_system(bounds), ONGARO.properties, symmetric=True)
     assert (result.verdict, result.states) == (Verdict.HOLDS, TLC_COUNTS_WITH_SYMMETRY[bounds])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bounds", SMALL_BOUNDS, ids=str)
 def test_reachable_states_match_the_transcription(bounds: Bounds) -> None:
     names = ("servers", "terms", "entries", "values", "in_flight", "copies", "restarts")

@@ -64,7 +64,6 @@ class Retired(Worker):
     finish = None
 
 
-@pytest.mark.slow_except("classes2-holds")
 @pytest.mark.parametrize(
     ("classes", "verdict"),
     [
@@ -89,7 +88,6 @@ def test_a_mutant_can_drop_fairness():
     assert 13 == check_on_both_engines(lone_worker, mutant=Lazy).exit_code
 
 
-@pytest.mark.slow_except("may-timeout-violated")
 @pytest.mark.parametrize(
     ("first", "second", "verdict"), [(may, timeout, "violated"), (timeout, may, "holds")]
 )
@@ -142,7 +140,6 @@ def positional(function):
     return lambda self, *args: function(self, *args)  # noqa: PLW0108  # the wrapper under test
 
 
-@pytest.mark.slow_except("1-opaque")
 @pytest.mark.parametrize("decorator", [opaque, transparent, positional])
 @pytest.mark.parametrize("order", [1, -1])
 def test_decorated_actions(decorator, order):
@@ -188,7 +185,6 @@ class Partial(Disk):
     write = partialmethod(Disk.write, 1, torn=True)
 
 
-@pytest.mark.slow_except("Disk-4")
 @pytest.mark.parametrize(
     ("cls", "values"), [(Disk, 4), (Forwarding, 4), (Unannotated, 2), (Wider, 3), (Partial, 1)]
 )
@@ -198,7 +194,6 @@ def test_signatures(cls, values):
     assert ("holds", 1 + values) == (report.verdict, report.result.states)
 
 
-@pytest.mark.slow_except("bool | None-3")
 @pytest.mark.parametrize(
     ("hint", "values"),
     [
@@ -273,7 +268,6 @@ def test_no_op_choice_satisfies_fairness(may_idle, code):
     assert code == check_on_both_engines(eventually_done(p=Trier, memory=Memory, flipper=Flipper)).exit_code
 
 
-@pytest.mark.slow_except("timeout-0")
 @pytest.mark.parametrize(("decorator", "code"), [(will, 0), (timeout, 0), (may, 13)])
 def test_fairness_of_an_inherited_thread(decorator, code):
     """The subclass's decorator applies to every step of the thread."""
@@ -316,7 +310,6 @@ def callers(fault=0):
     return System(callers=[Caller(), Caller()], **{FAULTS[fault]: 1})
 
 
-@pytest.mark.slow_except("crashes")
 @pytest.mark.parametrize("fault", FAULTS)
 def test_faults_are_not_progress(fault):
     """The deadlock is as short as without faults, and replays."""
@@ -338,7 +331,6 @@ def test_a_limit_is_not_a_deadlock():
     assert "holds" == check_on_both_engines(example, limits=Limits(deadlock=True)).verdict
 
 
-@pytest.mark.slow_except("Worker-0-crashes")
 @pytest.mark.parametrize("fault", ["crashes", "cuts", "partitions"])
 @pytest.mark.parametrize(("cls", "code"), [(Worker, 0), (Lazy, 13)])
 def test_exhausted_fault_budget_does_not_affect_liveness(fault, cls, code):
@@ -388,7 +380,6 @@ def model_with_asymmetric_property():
     return example
 
 
-@pytest.mark.slow_except("example0")
 @pytest.mark.parametrize(
     "example",
     [

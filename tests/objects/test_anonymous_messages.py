@@ -16,7 +16,7 @@ from seatrial.render.formats import render_in_format
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
-ENGINES = [Engine("reference"), pytest.param(Engine("compiled"), marks=pytest.mark.slow)]
+ENGINES = [Engine("reference"), Engine("compiled")]
 
 
 class Tally(Shared):
@@ -73,7 +73,6 @@ def plain_states(losses=0, duplicates=0, *, merge_messages=False):
     return seen
 
 
-@pytest.mark.slow_except("options0-False-engine0")
 @pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("reads_messages", [False, True])
 @pytest.mark.parametrize(
@@ -100,7 +99,6 @@ def conserved(box, tally, messages: list[InFlight]):
     return box.got + len(messages) == tally.sent
 
 
-@pytest.mark.slow
 def test_symmetry_counts_each_orbit_once():
     model = election()
     model.always(conserved)
@@ -142,7 +140,6 @@ def test_initial_messages_are_recorded(engine, voter, states):
     assert states in {None, result.states}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("engine", [Engine("reference"), Engine("compiled")])
 @pytest.mark.parametrize(("losses", "verdict"), [(0, Verdict.HOLDS), (1, Verdict.VIOLATED)])
 def test_deliveries_are_fair(engine, losses, verdict):

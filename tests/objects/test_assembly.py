@@ -30,7 +30,6 @@ def assert_keeps_positions(code):
     return rewritten
 
 
-@pytest.mark.slow_except("3-50")
 @pytest.mark.parametrize("padding", [0, 50, 100, 110, 111, 127, 128, 200, 238, 239, 255, 256, 5000])
 @pytest.mark.parametrize("gap", [1, 2, 3, 70])
 def test_every_column_and_line_distance_is_encoded(padding, gap):
@@ -52,12 +51,12 @@ def functions_in(code):
             yield from [constant] if constant.co_flags & inspect.CO_OPTIMIZED else functions_in(constant)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "module",
     [
         "contextlib",
-        *(pytest.param(name, marks=pytest.mark.slow) for name in ("asyncio.tasks", "dataclasses")),
+        "asyncio.tasks",
+        "dataclasses",
     ],
 )
 def test_the_standard_library_is_rewritten_validly(module):
@@ -74,7 +73,6 @@ def test_invalid_code_is_detected():
     assert "line table" in find_problem(code, positions[::-1])
 
 
-@pytest.mark.slow
 def test_code_without_columns():
     script = (
         "import contextlib, seatrial.objects.runtime.instrument as i\n"

@@ -41,9 +41,6 @@ def summary(code, report):
     return code, report["states"], report["transitions"], report["depth"], trace and trace["id"]
 
 
-@pytest.mark.slow_except(
-    "('systems.registers:answered',)-13", "('systems.registers:answered', '--losses', 0, '--link', 4)-0"
-)
 @pytest.mark.parametrize(
     ("model", "code"),
     [((REGISTER,), 0), ((ANSWERED,), 13), ((ANSWERED, "--losses", 0, "--link", 4), 0)]
@@ -56,14 +53,12 @@ def test_engines_and_workers_agree(report, model, code):
     assert expected == summary(*report("check", *model, "--workers", 2))
 
 
-@pytest.mark.slow
 def test_symmetry_stands_for_the_same_states(report):
     (_, full), (code, reduced) = (report("check", REGISTER, *TWO, *more) for more in ((), ("--symmetry",)))
     assert (0, full["states"]) == (code, reduced["stands_for"])
     assert reduced["states"] < 0.6 * full["states"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["Stale", "Forgetful"])
 def test_symmetry_finds_a_shortest_trace_that_replays(report, mutant):
     command = ("check", *mutated(mutant), *TWO)
@@ -71,7 +66,6 @@ def test_symmetry_finds_a_shortest_trace_that_replays(report, mutant):
     assert (MUTANTS[mutant], len(full["steps"])) == (reduced["property"], replay(reduced).seen_after)
 
 
-@pytest.mark.slow_except("('systems.registers:answered',)-('--max-memory', '1M')")
 @pytest.mark.parametrize(
     ("model", "memory"),
     [(mutated("Stale"), ()), ((ANSWERED,), TINY), ((REGISTER, *TWO, "--symmetry"), TINY)],
@@ -88,7 +82,6 @@ def test_a_checkpoint_resumes(report, tmp_path, monkeypatch, model, memory):
     assert bool(memory) == bool(spills)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", ["failures", "kinds", "uniform", "swarm"])
 def test_simulation(report, strategy):
     options = ("--strategy", strategy, "--runs", 60, "--steps", 20)
@@ -110,14 +103,12 @@ def test_simulation_with_recovery(report):
     assert [20, 13] == [report("simulate", ANSWERED, "--losses", n, *options)[0] for n in (0, 1)]
 
 
-@pytest.mark.slow
 class TestRegister(Fuzz):
     scenario = registers.register
     reaches = ("operation-returns",)
     settings = settings(max_examples=10, derandomize=True, database=None)
 
 
-@pytest.mark.slow_except("Eager")
 @each_mutant
 def test_fuzzing_saves_a_trace_that_replays(tmp_path, mutant):
     attributes = {
@@ -132,7 +123,6 @@ def test_fuzzing_saves_a_trace_that_replays(tmp_path, mutant):
     assert replay(path).finding is not None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "model", [pytest.param((ANSWERED,), marks=pytest.mark.deep), mutated("Stale")], ids=str
 )
@@ -155,7 +145,6 @@ def test_a_trace_file_replays_and_shows_in_every_format(run, tmp_path, model):
     assert any(name.startswith("test_") for name in generated)
 
 
-@pytest.mark.slow
 def test_a_trace_with_a_choice_that_is_gone_does_not_replay(report, run, tmp_path):
     """The correct server has no choice to make."""
     trace = report("check", *mutated("Stale"))[1]["trace"]

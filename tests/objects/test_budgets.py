@@ -32,7 +32,6 @@ def model(most=inf, **faults):
     return cluster
 
 
-@pytest.mark.slow_except("crashes0-6")
 @pytest.mark.parametrize(
     ("crashes", "states"),
     [
@@ -89,7 +88,6 @@ def test_processes_with_different_budgets_are_not_symmetric():
     assert () == make_case(model(crashes={"server2": 1}), {}).system.symmetries
 
 
-@pytest.mark.slow_except("crashes1")
 @pytest.mark.parametrize("crashes", [inf, {"server2": 4}, {"servers": inf}])
 def test_fuzzing_and_replay(crashes, tmp_path):
     members = {

@@ -35,7 +35,6 @@ def once(compute, mark=may):
     return lambda: System(picker=Picker())
 
 
-@pytest.mark.slow_except("<lambda>-3_0", "<lambda>-5", "<lambda>-2_2", "<lambda>-3_4", "<lambda>-3_5")
 @pytest.mark.parametrize(
     ("compute", "outcomes"),
     [
@@ -133,7 +132,6 @@ class Everywhere(Process):
         self.log.add("f", "g")
 
 
-@pytest.mark.slow
 def test_threads_handlers_restarts_and_shared_objects_choose():
     def build():
         return System(
@@ -151,7 +149,6 @@ def test_threads_handlers_restarts_and_shared_objects_choose():
     ] == steps(search(build, always=lambda log: log.entries != ("b", "e", "g")))
 
 
-@pytest.mark.slow_except("will-options0-holds")
 @pytest.mark.parametrize(("options", "verdict"), [([1, 2], "holds"), ([1, "unset"], "violated")])
 @pytest.mark.parametrize("mark", [will, will(strong=True), timeout])
 def test_an_option_without_effect_satisfies_fairness(mark, options, verdict):
@@ -186,7 +183,6 @@ def test_an_option_without_effect_is_not_a_step(mark):
     assert ("vacuous", (1, 0)) == (report.verdict, counts(report))
 
 
-@pytest.mark.slow
 def test_a_timeout_waits_for_a_handler_only_if_it_has_an_option():
     class Waiter(Process):
         has_sent = has_timed_out = False

@@ -71,10 +71,9 @@ def run(capsys: Capsys, command: str, arguments: str, *more: Any) -> Any:
 def marks_of(result: str) -> list[pytest.MarkDecorator]:
     """Return the tier of a search with this result. Python models are slower than built-in ones."""
     states = re.search(r"([\d,]+) states", result)
-    return marks_for(int(states[1].replace(",", "")), quick=400, slow=20_000) if states else []
+    return marks_for(int(states[1].replace(",", "")), slow=20_000) if states else []
 
 
-@pytest.mark.slow_except("two_phase.py")
 @pytest.mark.parametrize(
     "arguments",
     [pytest.param(name, marks=marks_of(result)) for name, result in (SMALL | SCALED_DOWN | LARGE).items()],
@@ -100,13 +99,11 @@ def test_table_shows_the_tested_results() -> None:
     assert models == {arguments.partition(".")[0] for arguments, _, _ in rows}
 
 
-@pytest.mark.slow
 def test_symmetry_stands_for_the_published_count() -> None:
     result = check(load("two_phase"), participants=5, symmetry=True).result
     assert (314, 8832) == (result.states, result.unreduced_states)
 
 
-@pytest.mark.slow
 def test_limit_on_links_leaves_only_liveness_undetermined() -> None:
     """The refinement holds although the limit prunes a retransmission."""
     with pytest.raises(CheckFailed) as excinfo:
@@ -115,7 +112,6 @@ def test_limit_on_links_leaves_only_liveness_undetermined() -> None:
     assert expected == excinfo.value.report.property_statuses()
 
 
-@pytest.mark.slow_except("two_phase-hasty-consistent")
 @pytest.mark.parametrize(
     ("name", "mutant", "violated"),
     [
@@ -138,7 +134,6 @@ def test_mutant_is_detected_and_replays(name: str, mutant: str, violated: str) -
     assert trace.finding == replay(trace).finding
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "arguments",
     [
@@ -161,13 +156,11 @@ def fuzz(name: str, **attributes: Any) -> None:
     test().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["paxos", "ewd840", "alternating_bit:over_links", "regular"])
 def test_fuzzing_passes(name: str) -> None:
     fuzz(name)
 
 
-@pytest.mark.slow
 def test_fuzzing_finds_a_stale_read() -> None:
     with pytest.raises(CheckFailed, match="no order of the operations explains their results"):
         fuzz("single_copy", parameters={"servers": 2})

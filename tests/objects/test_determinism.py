@@ -176,7 +176,6 @@ PURE = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_except("helper")
 @pytest.mark.parametrize(("setup", "step", "message"), IMPURE.values(), ids=IMPURE)
 def test_impure_steps_are_rejected_every_time(model, setup, step, message):
     scenario = model(setup, step)
@@ -185,7 +184,6 @@ def test_impure_steps_are_rejected_every_time(model, setup, step, message):
             check(scenario)
 
 
-@pytest.mark.slow_except("warning")
 @pytest.mark.filterwarnings("ignore:model")
 @pytest.mark.parametrize(("setup", "step"), PURE.values(), ids=PURE)
 def test_pure_steps_hold(model, setup, step):
@@ -253,7 +251,6 @@ def test_a_timeout_does_not_outlast_its_check(model, monkeypatch):
     assert check(scenario).result.states == 3
 
 
-@pytest.mark.slow
 def test_a_mutant_may_override_only_a_special_method(model):
     scenario = model()
     base = scenario.make.__globals__["P"]
@@ -270,6 +267,7 @@ def test_a_mutant_may_override_only_a_special_method(model):
         check(scenario, mutant=Same)
 
 
+@pytest.mark.quick
 def test_properties_are_guarded(model):
     with pytest.raises(WrongUsage, match=ORDER):
         check(model(invariant="list(p.names)[0] != 'b'"))

@@ -68,7 +68,6 @@ def containers_of(inner):
     )
 
 
-@pytest.mark.slow
 @seed(0)
 @settings(max_examples=60, deadline=None, database=None)
 @given(st.lists(st.recursive(HASHABLE, containers_of, max_leaves=4), min_size=2, max_size=5), st.booleans())
@@ -203,7 +202,6 @@ class Ledger(Process):
             box.x |= {self.rare[0]}
 
 
-@pytest.mark.slow
 def test_both_paths_give_the_same_counterexample(monkeypatch):
     def is_mixed(ledger):
         return (
@@ -219,7 +217,6 @@ def test_both_paths_give_the_same_counterexample(monkeypatch):
     assert direct == outcome()
 
 
-@pytest.mark.slow
 def test_results_survive_the_memory_bounds(monkeypatch):
     expected = counts(search(lambda: System(ledger=Ledger()), always=lambda ledger: len(ledger.boxes) < 3))
     for name in ("copying.cells.MAX_CELLS", "copying.copier.MAX_IMAGES", "steps.direct.MAX_RESULTS"):
@@ -244,7 +241,6 @@ def voters(record):
     return lambda: System(poll=Poll())
 
 
-@pytest.mark.slow_except("frozenset")
 @pytest.mark.parametrize("record", [sorted, frozenset, dict])
 def test_choose_in_a_loop_over_a_set(record):
     if record is sorted:

@@ -18,8 +18,6 @@ from seatrial.objects.runtime import watchdog
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.step import Stepper
 
-pytestmark = pytest.mark.slow
-
 
 class Switch(Process):
     is_on: bool = False

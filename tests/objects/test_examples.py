@@ -42,20 +42,18 @@ def test_every_example_is_listed() -> None:
 
 def marks_of(name: str) -> list[pytest.MarkDecorator]:
     """Return the tier of an example at its default size. Python models are slower than built-in ones."""
-    return marks_for(EXAMPLES[name][2], quick=500)
+    return marks_for(EXAMPLES[name][2])
 
 
-@pytest.mark.slow_except("peterson")
 @pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in EXAMPLES])
 def test_example_holds(name: str) -> None:
     """Every property holds and every witness is reached."""
     assert EXAMPLES[name][2] == check(load_scenario(name)).result.states
 
 
-@pytest.mark.slow_except("idempotent_consumer")
 @pytest.mark.parametrize(
     "name",
-    [pytest.param(name, marks=marks_for(counts[0], quick=300)) for name, (_, counts, _) in EXAMPLES.items()],
+    [pytest.param(name, marks=marks_for(counts[0])) for name, (_, counts, _) in EXAMPLES.items()],
 )
 def test_state_and_transition_counts(name: str) -> None:
     """Both engines find the pinned counts. tests/oracle independently confirms those that it can run."""
@@ -72,7 +70,6 @@ MUTANTS = [
 ]
 
 
-@pytest.mark.slow_except("peterson-Selfish")
 @pytest.mark.parametrize(("name", "mutant", "violated"), MUTANTS)
 def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) -> None:
     trace = check(load_scenario(name), mutant=mutant, violates=violated).trace
@@ -80,7 +77,6 @@ def test_mutant_violates_its_property(name: str, mutant: type, violated: Any) ->
     assert trace.property.startswith(violated.__name__.replace("_", "-"))
 
 
-@pytest.mark.slow
 def test_failure_names_the_mutant_and_lists_the_steps() -> None:
     mutant, violated = next(iter(import_module("seatrial.examples.work_queue").MUTANTS.items()))
     report = check(load_scenario("work_queue"), mutant=mutant, violates=violated)

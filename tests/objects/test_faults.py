@@ -25,7 +25,6 @@ def test_counts_without_faults() -> None:
     assert (1 + 4 + 3 + 4 + 4, 2 + 2 + 4 + 4 + 4 + 4) == (result.states, result.transitions)
 
 
-@pytest.mark.slow_except("{}-(16, 20)")
 @pytest.mark.parametrize(
     ("options", "counts"),
     [
@@ -73,7 +72,6 @@ def is_down(server1: Server) -> bool:
     return server1.is_stopped
 
 
-@pytest.mark.slow_except("lost_volatile_state-crashes")
 @pytest.mark.parametrize(
     ("predicate", "fault"),
     [(lost_volatile_state, "crashes"), (received_duplicate, "duplicates"), (is_down, "stops")],

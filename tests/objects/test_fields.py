@@ -43,7 +43,6 @@ def counter_scenario(counter: type[Process] = Counter) -> Scenario:
     return Scenario(lambda: System(counter=counter()))
 
 
-@pytest.mark.slow
 def test_memoization_tracks_every_field_read() -> None:
     """Cached steps and properties are keyed on all the fields they read, whatever their names."""
     scenario = counter_scenario()
@@ -134,7 +133,6 @@ class Voter(Process):
         self.votes[other] = 1
 
 
-@pytest.mark.slow
 def test_symmetry_with_processes_as_dict_keys() -> None:
     """Symmetry reduction applies even though dicts are ordered."""
     scenario = Scenario(lambda: System(voters=[Voter(), Voter(), Voter()], limits={"messages": 2}))

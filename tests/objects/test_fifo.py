@@ -39,7 +39,6 @@ def test_each_link_keeps_its_order_and_links_interleave():
     assert ("holds", (1 + 2 + 3 + 3, 8)) == (report.verdict, counts(report))
 
 
-@pytest.mark.slow_except("aab")
 @pytest.mark.parametrize("word", ["aab", "aba", "abab"])
 def test_any_message_can_be_lost(word):
     """A state is a subsequence of the word, split into the letters heard and those in flight."""
@@ -91,7 +90,6 @@ class Source(Process):
         choose(self.sinks).put(choose([0, 1]))
 
 
-@pytest.mark.slow_except("{'limits': {'link': 0}}-1")
 @pytest.mark.parametrize(
     ("options", "states"),
     [
@@ -127,7 +125,6 @@ class Repeater(Process):
         self.is_odd = not self.is_odd
 
 
-@pytest.mark.slow_except("False-False-1-violated")
 @pytest.mark.parametrize(
     ("ordered", "fair_loss", "letters", "verdict"),
     [
@@ -153,7 +150,6 @@ def test_fair_loss_does_not_save_a_message_that_is_sent_once():
     assert ["hear(a) from speaker1 to listener is lost"] == steps(report)
 
 
-@pytest.mark.slow_except("{'ordered': True, 'limits': {'links': 1}}-did you mean link")
 @pytest.mark.parametrize(
     ("options", "message"),
     [

@@ -58,7 +58,6 @@ def greeters(**options):
     return lambda: System(a=Greeter(), b=Greeter(), **options)
 
 
-@pytest.mark.slow_except("options1")
 @pytest.mark.parametrize("options", [(2,), (2, 2), (1, 2), (0, 1, 2)])
 def test_choosing_an_initial_state_is_not_counted(options):
     assert (3, 2) == counts(search(countdown(*options)))
@@ -68,7 +67,6 @@ def test_the_choices_of_processes_multiply():
     assert (9, 12) == counts(search(lambda: System(clocks=[Countdown(0, 1, 2), Countdown(0, 1, 2)])))
 
 
-@pytest.mark.slow
 def test_an_invariant_sees_each_initial_state_and_no_earlier_one():
     assert "holds" == search(countdown(1, -1), always=lambda clock: clock.n <= 1).verdict
     assert "vacuous" == search(countdown(-1, -2), always=lambda clock: clock.n != 0).verdict
@@ -89,7 +87,6 @@ def test_step_properties_do_not_see_the_start():
         assert "holds" == search(countdown(1, 2), each_step=function).verdict
 
 
-@pytest.mark.slow_except("eventually")
 @pytest.mark.parametrize("kind", ["eventually", "always_eventually", "eventually_always"])
 def test_liveness_holds_from_each_initial_state(kind):
     goal = {kind: lambda clock: clock.n == 0}
@@ -116,7 +113,6 @@ def test_a_crash_does_not_repeat_the_method():
     assert "holds" == search(countdown(1, 2, crashes=1), each_step=only_falls).verdict
 
 
-@pytest.mark.slow_except("False")
 @pytest.mark.parametrize("ordered", [False, True])
 def test_messages_are_in_flight_from_the_start(ordered):
     def conserved(messages: list[InFlight], a, b):

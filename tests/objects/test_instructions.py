@@ -14,7 +14,6 @@ from seatrial.objects.inspection.instructions import Op, facts_of, results_of
 LIMIT = 3
 
 
-@pytest.mark.slow
 def test_only_the_reader_and_the_rewriter_know_opcodes():
     names = {*dis.opmap, *(name for kind in Op for name in kind.value.split())}
     opcodes = "|".join(name for name in names if "_" in name)

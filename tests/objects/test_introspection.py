@@ -106,7 +106,6 @@ def search_node(module, **properties):
     return search(lambda: System(node=module.Node()), **properties)
 
 
-@pytest.mark.slow_except("return isinstance(self, HasB)", "return weakref.proxy(self).a")
 @pytest.mark.parametrize("body", READS + STEPS)
 def test_a_step_sees_plain_objects(load, body):
     expected = plain_results(body)

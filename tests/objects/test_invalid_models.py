@@ -140,7 +140,6 @@ THREADS = {
 MODELS = DECLARATIONS | PROPERTIES | STEPS | THREADS
 
 
-@pytest.mark.slow_except("is not an instance method", "node sets z, which Node does not declare")
 @pytest.mark.parametrize("message", MODELS)
 def test_an_invalid_model_is_refused(load, message):
     with pytest.raises(WrongUsage, match=re.escape(message)):

@@ -15,7 +15,6 @@ def single_process_scenario(cls):
     return scenario(lambda: System(p=cls()))
 
 
-@pytest.mark.slow_except("go")
 @pytest.mark.parametrize("name", ["go", "put"])
 def test_patch_applies_only_while_active(name):
     class Peer(Process):
@@ -93,7 +92,6 @@ def test_a_shared_field_is_reassigned_in_one_model_only():
     assert 3 == check(scenario(lambda: System(table=Table(), p=Keeper()))).result.states
 
 
-@pytest.mark.slow
 def test_a_subclass_inherits_the_special_methods_of_a_mutant():
     @dataclass
     class Node(Process):

@@ -179,20 +179,17 @@ def assert_like_plain_python(load, **parts):
     assert (None, (len(expected), transitions)) == (steps(report), counts(report))
 
 
-@pytest.mark.slow_except("self.b")
 @pytest.mark.parametrize("expression", READS)
 def test_a_step_reads_the_current_value(load, expression):
     assert_like_plain_python(load, probe=f"self.out = {expression}", members=READS[expression])
 
 
-@pytest.mark.slow_except("self.b = 0")
 @pytest.mark.parametrize("probe", WRITES)
 def test_a_write_takes_effect_in_every_state(load, probe):
     """That includes a write that changes nothing in the state in which it first runs."""
     assert_like_plain_python(load, probe=probe)
 
 
-@pytest.mark.slow_except("self.b-always")
 @pytest.mark.parametrize("kind", ["always", pytest.param("each_step", marks=pytest.mark.deep)])
 @pytest.mark.parametrize("expression", READS)
 def test_a_property_reads_the_current_value(load, expression, kind):
@@ -211,7 +208,6 @@ def test_a_property_reads_the_current_value(load, expression, kind):
     assert 2 == len(steps(search_once(lambda: System(node=cls()), **prop)) or ())
 
 
-@pytest.mark.slow
 def test_a_cached_property_keeps_its_first_value(load):
     """It is unset, 0 or 1 beside 16 other states, and `out` is None or the same."""
     members = "@functools.cached_property\ndef first(self):\n    return self.b"
@@ -259,7 +255,6 @@ class Noise(Process):
         self.memory.noise ^= 1
 
 
-@pytest.mark.slow
 def test_threads_see_shared_fields_through_their_variables():
     """An unrelated field doubles the states, and the lost update is still found."""
 
@@ -309,7 +304,6 @@ class Dial(Process):
 LIMIT = 9
 
 
-@pytest.mark.slow
 def test_a_comparison_with_a_global_uses_its_current_value(monkeypatch):
     def is_low(dial):
         return dial.value < LIMIT

@@ -67,7 +67,6 @@ STATEMENTS = [
 ]
 
 
-@pytest.mark.slow_except("s.d[i] = s.x[i][0]", "s.x[:1] = [[i]]")
 @pytest.mark.parametrize("statement", STATEMENTS)
 def test_counts_equal_those_of_plain_python(statement, monkeypatch):
     subscripts, read = [], Node.load
@@ -140,7 +139,6 @@ EXPRESSIONS = [
 ]
 
 
-@pytest.mark.slow_except("type(s.x) is list", "({} | s.d)[0][0]")
 @pytest.mark.parametrize("expression", EXPRESSIONS)
 def test_no_expression_tells_a_proxy_from_its_value(expression):
     namespace = {"__name__": __name__}
@@ -198,7 +196,6 @@ class Pods(Process):
         return [name for name, value in self.objects.items() if name != "a" and not value]
 
 
-@pytest.mark.slow
 def test_a_list_of_options_is_built_in_one_order(runs):
     class Evicts(Pods):
         @may
@@ -368,7 +365,6 @@ def test_a_generator_with_a_hidden_side_effect_is_refused(reduce, engine):
         search(lambda: System(turns=Reduces()), engines=[engine])
 
 
-@pytest.mark.slow_except("iter-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize("wrap", [iter, Wrapper])
 def test_a_generator_leaves_the_rest_of_the_models_iterator(wrap, engine):
@@ -397,7 +393,6 @@ def test_a_generator_without_side_effects_runs_in_one_order(runs):
     assert 1 <= runs.count("act") <= 2
 
 
-@pytest.mark.slow_except("Counting")
 @pytest.mark.parametrize(
     "cls", [Counting, Consuming, Capturing, Intersecting, Catching, Unpacking, CountingLikeAnEnum]
 )
@@ -472,7 +467,6 @@ class Writer(Process):
         self.memory.cells[choose(self.memory.cells)] = choose([0, 1, 2])
 
 
-@pytest.mark.slow_except("dict")
 @pytest.mark.parametrize("kind", [dict, UnorderedDict])
 def test_a_step_runs_once_for_each_value_of_the_item_that_it_uses(kind, monkeypatch):
     calls, run = [], ProvenRunner.run
@@ -505,7 +499,6 @@ def bits():
     return System(bits=[Bit() for _ in range(6)])
 
 
-@pytest.mark.slow
 def test_a_property_with_many_patterns_of_reads_misses_nothing():
     def is_quiet(bits):
         """It reads another set of fields for each combination of values."""

@@ -17,7 +17,6 @@ def test_every_fragmentation_of_a_request() -> None:
     assert (179, 358) == (report.result.states, report.result.transitions)
 
 
-@pytest.mark.slow
 def test_parser_rejects_reordered_fragments() -> None:
     with pytest.raises(
         AssertionError, match=rf"in data:\s+{h11.RemoteProtocolError.__name__}: illegal"
@@ -26,7 +25,6 @@ def test_parser_rejects_reordered_fragments() -> None:
     assert ", 5 steps:" in str(excinfo.value)
 
 
-@pytest.mark.slow
 def test_small_link_capacity_is_undetermined() -> None:
     """When the capacity blocks a send, liveness is reported as undetermined rather than as holding."""
     with pytest.raises(AssertionError, match="UNDETERMINED at the bound: answered"):

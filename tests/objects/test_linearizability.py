@@ -77,7 +77,6 @@ def is_linearizable(events, specification):
     return any(is_legal(order) for subset in subsets for order in permutations([*returned, *subset]))
 
 
-@pytest.mark.slow_except("Register")
 @pytest.mark.parametrize("specification", [Register, Queue])
 def test_random_histories_agree_with_brute_force(specification):
     random, verdicts = Random(0), Counter()  # noqa: S311  # not used for security
@@ -110,7 +109,6 @@ def played(events, specification=Register):
     )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("specification", [Register, Queue])
 def test_a_search_stops_at_the_first_prefix_that_is_not_linearizable(specification):
     random = Random(1)  # noqa: S311  # not used for security
@@ -121,7 +119,6 @@ def test_a_search_stops_at_the_first_prefix_that_is_not_linearizable(specificati
         assert next(lengths, None) == (violation and len(violation.actions)), events
 
 
-@pytest.mark.slow
 def test_the_timeline_shows_finished_pending_and_abandoned_operations():
     events = [
         ("call", "x", "write", 1),
@@ -139,13 +136,11 @@ def test_the_timeline_shows_finished_pending_and_abandoned_operations():
 """ in text_of(played(events))
 
 
-@pytest.mark.slow
 def test_the_message_names_the_operation_that_cannot_be_explained():
     message = played([("call", "x", "take"), ("returns", "x", 1)], Queue).result.violation.message
     assert message.endswith("x saw take() → 1, but at first it raises IndexError: pop from empty list")
 
 
-@pytest.mark.slow
 def test_a_specification_can_block_with_require():
     class Lock:
         is_held = False
@@ -169,7 +164,6 @@ def test_arguments_and_results_are_copied():
     assert linearizable(Register)(history) is True
 
 
-@pytest.mark.slow
 def test_the_order_of_concurrent_calls_adds_no_states():
     def build():
         return System(players=[Player(events=(("call", name, "read"),)) for name in "xyz"], history=History())
@@ -181,7 +175,6 @@ def test_a_history_without_returns_is_vacuous():
     assert "vacuous" == played([("call", "x", "read")]).verdict
 
 
-@pytest.mark.slow_except("before0")
 @pytest.mark.parametrize("before", [[], [("call", "x", "read"), ("returns", "x")]])
 def test_a_return_without_a_call_is_a_failure(before):
     violation = played([*before, ("returns", "x")]).result.violation
@@ -223,7 +216,6 @@ def pushing(*arguments):
     return lambda: seatrial.System(history=History(), pusher=Pusher())
 
 
-@pytest.mark.slow
 def test_a_list_in_the_class_body_is_copied():
     assert "holds" == search(pushing("a"), always=linearizable(Stack)).verdict
     assert [] == Stack.items

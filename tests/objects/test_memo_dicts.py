@@ -86,14 +86,12 @@ def model(setup, call="f(self.n)", more=""):
     return MODEL.format(setup=setup, call=call, more=more)
 
 
-@pytest.mark.slow_except("in", "get")
 @pytest.mark.parametrize("form", ACCEPTED)
 def test_memoization_is_accepted(load, form):
     report = check(load(model(ACCEPTED[form])).s)
     assert ("holds", 4) == (report.verdict, report.result.states)
 
 
-@pytest.mark.slow_except("equal keys differ")
 @pytest.mark.parametrize("reason", REFUSED)
 def test_any_other_dict_is_refused(load, reason):
     setup, parts = REFUSED[reason]

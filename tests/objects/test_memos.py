@@ -131,7 +131,7 @@ def late_field(before: System, after: System):
     return after.y.at != "b" or before.x.laps == after.x.laps
 
 
-@pytest.mark.slow_except("label_before-8", "late_field-8")
+@pytest.mark.quick
 @pytest.mark.parametrize("patterns", [1, footprints.MAX_PATTERNS])
 @pytest.mark.parametrize(
     "claim", [label_before, labels_after, two_tests, label_then_value, order_of_labels, substring, late_field]

@@ -82,7 +82,6 @@ DECLARATIONS = {
 }  # fmt: skip
 
 
-@pytest.mark.slow_except("mixin first")
 @pytest.mark.parametrize("head", DECLARATIONS.values(), ids=DECLARATIONS)
 def test_each_process_has_its_own_field(head):
     """However a field is declared, it is private state that properties see."""
@@ -91,9 +90,6 @@ def test_each_process_has_its_own_field(head):
     assert "[1]" in run(source + "def invariant(p): return not p.log", PAIR).trace.finding
 
 
-@pytest.mark.slow_except(
-    "set['P']-isinstance(x, set) and len(x) == 1", "Optional['P']-type(x) is P and x is not self"
-)
 @pytest.mark.parametrize(
     ("hint", "condition"),
     [
@@ -144,9 +140,6 @@ def test_comparison_by_constant_fields():
     assert states(source, "p=P(rank=2), q=P(rank=1)") == 4
 
 
-@pytest.mark.slow_except(
-    "def put(me, name, method)-self.q.put(method=2, name=1)", "def restart(me, name)-self.q.restart(1)"
-)
 @pytest.mark.parametrize(
     ("handler", "call"),
     [
@@ -210,7 +203,6 @@ def test_exceptions_are_violations(statement, error):
     assert "(cell" in violation
 
 
-@pytest.mark.slow_except("self.other.done-read by another")
 @pytest.mark.parametrize(
     ("statement", "reason"),
     [
@@ -234,7 +226,6 @@ def test_unsupported_statements_are_rejected(statement, reason):
         run(STATEMENT.format(statement), PAIR)
 
 
-@pytest.mark.slow_except("n: Durable = 0")
 @pytest.mark.parametrize(
     "declaration",
     [
@@ -302,7 +293,6 @@ def test_process_named_environment():
     assert states("class P(Once):\n def _run(self): pass", "environment=P(), crashes=1") == 4
 
 
-@pytest.mark.slow_except("reference")
 @pytest.mark.parametrize("engine", [REFERENCE, COMPILED])
 def test_ordered_links_merge(engine):
     """A repeated message merges, and the rest keep their order unless a fault intervenes."""

@@ -49,14 +49,12 @@ def verdict(kind, function, make=service, **options):
     return check(model).verdict
 
 
-@pytest.mark.slow_except("Counting")
 @pytest.mark.parametrize("hint", [Counting, Process, Client | Server, "Server | None", Annotated[Server, 1]])
 def test_annotation(hint):
     assert "holds" == verdict("always", annotate(lambda p: p.count <= 2, p=hint))
     assert "violated" == verdict("always", annotate(lambda p: p.count <= 1, p=hint))
 
 
-@pytest.mark.slow_except("list")
 @pytest.mark.parametrize(
     "hint", [list[Counting], Sequence["Counting"], tuple[Client | Server, ...], set[Process]]
 )
@@ -64,7 +62,6 @@ def test_collection(hint):
     assert "holds" == verdict("sometimes", annotate(lambda ps: sum(p.count for p in ps) == 4, ps=hint))
 
 
-@pytest.mark.slow_except("always-<lambda>-violated0", "always-<lambda>-holds2", "always-<lambda>-holds5")
 @pytest.mark.parametrize(
     ("kind", "function", "expected"),
     [
@@ -105,7 +102,6 @@ def test_trigger(goal, after, expected):
     assert expected == check(model).verdict
 
 
-@pytest.mark.slow_except("always-True-pass a function")
 @pytest.mark.parametrize(
     ("kind", "function", "message"),
     [

@@ -53,7 +53,6 @@ def passes_on_the_reason(history):
     return result if isinstance(result, str) else True
 
 
-@pytest.mark.slow_except("asserts-1-holds", "asserts-0-violated")
 @pytest.mark.parametrize(("result", "verdict"), [(1, "holds"), (0, "violated")])
 @pytest.mark.parametrize(
     "prop",
@@ -81,7 +80,6 @@ def test_a_check_that_is_not_called_is_refused():
         )
 
 
-@pytest.mark.slow_except("passes_on_the_reason")
 @pytest.mark.parametrize(
     "prop",
     [passes_on_the_reason, takes_it_as_a_message, lambda history: all(map(is_linearizable, [history]))],
@@ -152,7 +150,6 @@ def by_name(before: System, after: System):
     return conserved(lambda bank: getattr(bank, FIELDS[0]), before, after)
 
 
-@pytest.mark.slow_except("check-0-holds")
 @pytest.mark.parametrize(("losses", "verdict"), [(0, "holds"), (1, "violated")])
 @pytest.mark.parametrize(
     "prop",

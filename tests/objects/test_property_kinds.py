@@ -70,7 +70,6 @@ def lamp_scenario(lamp: type[Lamp], get_decorator: Callable[[Scenario], Any], pr
     return scenario
 
 
-@pytest.mark.slow_except("always")
 @pytest.mark.parametrize(
     ("get_decorator", "predicate", "expected"),
     [

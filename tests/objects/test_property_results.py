@@ -57,15 +57,6 @@ def verdict(kind, body, decorator=lambda function: function):
     return check(model).verdict
 
 
-@pytest.mark.slow_except(
-    "assert p.x <= N",
-    "assert 0 <= p.x <= N, f'{p.x}'",
-    "same(p.x <= N, True)",
-    "return same(p.x <= N, True)",
-    "case.assertLessEqual(p.x, N)",
-    "return vars(p)['x'] <= N",
-    "return object.__getattribute__(p, 'x') <= N",
-)
 @pytest.mark.parametrize(
     "body",
     [
@@ -92,15 +83,6 @@ def test_invariant(body):
     assert "violated" == verdict("always", body.replace("N", "1"))
 
 
-@pytest.mark.slow_except(
-    "assert p.x == N",
-    "same(p.x, N)",
-    "return p.x == N or f'{p.x} is wrong'",
-    "return p.x == N or 'x is {}'.format(p.x)",
-    "return True if p.x == N else 'not yet'",
-    "return expect(p.x == N)",
-    "return 'reached' if p.x == N else None",
-)
 @pytest.mark.parametrize(
     "body",
     [
@@ -128,7 +110,6 @@ def test_witness(body):
     assert "vacuous" == verdict("sometimes", body.replace("= N", "= 5").replace("N)", "5)"))
 
 
-@pytest.mark.slow_except("sometimes-p.x == 1-returned None")
 @pytest.mark.parametrize(
     ("kind", "body", "message"),
     [
@@ -171,7 +152,6 @@ def test_a_decorator_keeps_the_meaning_of_none():
         verdict("always", "p.x < 3", decorator)
 
 
-@pytest.mark.slow
 def test_assertions_removed_by_python_are_rejected(tmp_path):
     script = tmp_path / "optimized.py"
     script.write_text(

@@ -101,7 +101,6 @@ def test_a_prefix_is_not_a_name():
         check("raft", mutant="vote-twice", violates="one")
 
 
-@pytest.mark.slow
 def test_liveness_by_family_or_instance():
     model, _, lazy = local_model()
     assert "done-counter2" == check(model, mutant=lazy, violates="done").trace.property

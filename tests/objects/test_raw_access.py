@@ -112,7 +112,6 @@ def becomes_true(request, load):
     return run
 
 
-@pytest.mark.slow_except("reference-x.size is not x.size-step", "reference-x.size is not x.size-property")
 @pytest.mark.parametrize("place", ["step", "property"])
 @pytest.mark.parametrize(
     "expression",

@@ -279,7 +279,6 @@ def failure_message(monkeypatch: pytest.MonkeyPatch, changes: Changes, error=Ass
     return re.sub(r"(line|with at least) [\d,]*\d", r"\1 N", " ".join(str(excinfo.value).split()))
 
 
-@pytest.mark.slow_except("unknown message")
 @pytest.mark.parametrize(("changes", "steps", "expected"), EXCEPTIONS.values(), ids=EXCEPTIONS)
 def test_exception_in_a_method_is_a_violation(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, steps: int, expected: str
@@ -289,7 +288,6 @@ def test_exception_in_a_method_is_a_violation(
     assert re.search(rf"Trace ST-\w+, {steps} steps?: ", report)
 
 
-@pytest.mark.slow_except("clock")
 @pytest.mark.parametrize(("changes", "expected"), USAGE_ERRORS.values(), ids=USAGE_ERRORS)
 def test_unsupported_usage_is_rejected(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, expected: str
@@ -297,7 +295,6 @@ def test_unsupported_usage_is_rejected(
     assert expected == failure_message(monkeypatch, changes, WrongUsage)
 
 
-@pytest.mark.slow_except("action never enabled")
 @pytest.mark.parametrize(("changes", "expected"), INCONCLUSIVE.values(), ids=INCONCLUSIVE)
 def test_inconclusive_search_names_the_cause(
     monkeypatch: pytest.MonkeyPatch, changes: Changes, expected: str
@@ -305,7 +302,6 @@ def test_inconclusive_search_names_the_cause(
     assert expected in failure_message(monkeypatch, changes)
 
 
-@pytest.mark.slow_except("print")
 @pytest.mark.parametrize("changes", HARMLESS.values(), ids=HARMLESS)
 def test_harmless_change_is_accepted(monkeypatch: pytest.MonkeyPatch, changes: Changes) -> None:
     with pytest.raises(pytest.fail.Exception, match="DID NOT RAISE"):

@@ -291,7 +291,6 @@ REJECTED = {
 """The same for unsupported usage, with part of the error message."""
 
 
-@pytest.mark.slow_except("alias-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize(("make", "kind", "predicate", "expected"), SYSTEMS.values(), ids=SYSTEMS)
 def test_verdict(
@@ -304,7 +303,6 @@ def test_verdict(
     assert report.trace is None or expected in report.trace.finding
 
 
-@pytest.mark.slow_except("class-compiled")
 @pytest.mark.parametrize("engine", [COMPILED, REFERENCE])
 @pytest.mark.parametrize(("make", "kind", "predicate", "message"), REJECTED.values(), ids=REJECTED)
 def test_unsupported_usage_is_rejected(make, kind, predicate, message, engine):

@@ -69,7 +69,6 @@ def at_most_one(counter: Counter):
     return counter.value <= 1
 
 
-@pytest.mark.slow_except("Overshoots-False")
 @pytest.mark.parametrize("named", [False, True])
 @pytest.mark.parametrize("mutant", [Overshoots, Larger])
 def test_check_and_replay(mutant, named):
@@ -83,7 +82,6 @@ def test_cluster():
         Cluster(counting, mutant=Overshoots).take("work")
 
 
-@pytest.mark.slow
 def test_fuzz(tmp_path, monkeypatch):
     class Counting(Fuzz):
         scenario = counting
@@ -94,7 +92,6 @@ def test_fuzz(tmp_path, monkeypatch):
         Counting().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_command_line(tmp_path):
     (tmp_path / "counters.py").write_bytes(Path(__file__).read_bytes())
     for arguments in (

@@ -63,7 +63,6 @@ def satisfied(client: Client):
     return not client.wants
 
 
-@pytest.mark.slow
 def test_resource_allocator():
     """SimpleAllocator of the TLA+ examples has 400 states, and needs strong fairness."""
     assert 400 == check(allocator, {}).result.states
@@ -83,7 +82,6 @@ class Wind(Process):
         self.door.is_open = not self.door.is_open
 
 
-@pytest.mark.slow_except("False-plain")
 @pytest.mark.parametrize(("strong", "shape"), [*product((False, True), ("plain", "thread", "no effect"))])
 def test_an_action_that_is_enabled_intermittently(strong, shape):
     """A step without effect satisfies fairness, so it cannot force the step with one."""

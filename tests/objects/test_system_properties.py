@@ -40,7 +40,6 @@ def conserved_by_steps(before: System, after: System):
     return total(before.accounts, before.in_flight) == total(after.accounts, after.in_flight)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("ordered", [False, True])
 @pytest.mark.parametrize("prop", [{"always": conserved}, {"each_step": conserved_by_steps}], ids=list)
 def test_messages_are_seen_with_their_copies_and_add_no_states(prop, ordered):
@@ -61,7 +60,6 @@ def test_one_message_is_paired_with_each_process():
     assert "account1.coins is 0, in flight: receive(1) from account1 to account2" in text_of(report)
 
 
-@pytest.mark.slow
 def test_a_message_and_a_process_as_a_witness():
     def crossing(message: InFlight, account1):
         return message.destination == account1 and account1.coins == 1
@@ -92,7 +90,6 @@ def test_a_property_of_each_message_is_vacuous_without_messages():
     assert ["vacuous", "vacuous"] == verdicts
 
 
-@pytest.mark.slow
 def test_liveness_of_the_messages_in_flight():
     def is_quiet(messages: list[InFlight]):
         return not messages
@@ -179,7 +176,6 @@ def two_kinds(message: InFlight, messages: list[InFlight]):
     return message in messages
 
 
-@pytest.mark.slow_except("always-one_side-only each_step takes a System")
 @pytest.mark.parametrize(
     ("kind", "function", "message"),
     [
@@ -210,7 +206,6 @@ class Voter(Process):
         self.age = 1
 
 
-@pytest.mark.slow
 def test_references_compare_by_name_and_processes_by_fields():
     def build():
         return System(voters=[Voter(), Voter()])

@@ -114,7 +114,6 @@ def race(data, iterate, change):
     return final_logs(thread=Reader(), writer=Writer(), memory=Memory(data))
 
 
-@pytest.mark.slow_except("data0-<lambda>-<lambda>", "data4-<lambda>-<lambda>")
 @pytest.mark.parametrize(
     ("data", "iterate", "change"),
     [
@@ -162,7 +161,6 @@ def test_a_reference_to_a_reassigned_field_is_rejected():
         check(scenario(lambda: System(table=Table(), thread=Thread())))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_atomic", [True, False])
 def test_a_lock_made_of_helpers(is_atomic):
     class Lock(Shared):

@@ -19,7 +19,6 @@ from seatrial.objects.state.values import Unset
 from seatrial.objects.steps.actions import compile_system
 
 
-@pytest.mark.slow_except("threaded0-explicit0")
 @pytest.mark.parametrize(
     ("threaded", "explicit"), [(peterson.peterson, threads.flags), (ticket_lock.ticket_lock, threads.tickets)]
 )
@@ -31,7 +30,6 @@ def test_counts_match_a_hand_written_state_machine(threaded: Any, explicit: Any)
     assert counts == (expected.states, expected.transitions)
 
 
-@pytest.mark.slow
 def test_trace_describes_thread_steps() -> None:
     """A trace shows each step's first line, the label or number of the yield, and changed variables."""
     with pytest.raises(AssertionError) as excinfo:
@@ -177,7 +175,6 @@ for i in range(3):
     x = i"""
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("ignore::SyntaxWarning")
 @settings(max_examples=25)
 @given(blocks(depth=1))
@@ -291,7 +288,6 @@ def test_invalid_thread_declarations() -> None:
         make_class("@will\ndef run(self):\n    yield", "at = 3")
 
 
-@pytest.mark.slow_except("always")
 @pytest.mark.parametrize("kind", ["always", "each_step", "eventually"])
 def test_unknown_label_in_a_property_is_rejected(kind: str) -> None:
     """Otherwise a misspelled label would make the property hold trivially."""

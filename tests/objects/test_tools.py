@@ -28,14 +28,12 @@ from seatrial.objects.runtime import watchdog
 LOCK = "seatrial.examples.lease_lock:lease_lock"
 
 
-@pytest.mark.slow
 class TestLeaseLock(Fuzz):
     """A fuzz test as a user would write it."""
 
     scenario = lease_lock
 
 
-@pytest.mark.slow
 def test_fuzzing_kills_a_mutant(tmp_path: Path) -> None:
     """The counterexample is shrunk and saved."""
 
@@ -50,7 +48,6 @@ def test_fuzzing_kills_a_mutant(tmp_path: Path) -> None:
     assert 1 == len(list(tmp_path.iterdir()))
 
 
-@pytest.mark.slow
 def test_simulate(capsys: pytest.CaptureFixture[str]) -> None:
     """Random walks find no violation in the correct model, and find one in a mutant."""
     result = run_in_process(capsys, "simulate", LOCK, "--runs", 200)
@@ -59,7 +56,6 @@ def test_simulate(capsys: pytest.CaptureFixture[str]) -> None:
     assert (12, True) == (result.code, "store.writes is [2, 1]" in result.out)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "expected"),
     [
@@ -92,7 +88,6 @@ def test_check_rejects_misused_arguments(kwargs: Any, expected: str) -> None:
         check(lease_lock, **kwargs)
 
 
-@pytest.mark.slow
 def test_unqualified_names(
     capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
@@ -107,7 +102,6 @@ def test_unqualified_names(
     assert expected in " ".join(run_in_process(capsys, "check", LOCK, "--mutant", "Trusting").err.split())
 
 
-@pytest.mark.slow
 def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]) -> None:
     """They show that part of a protocol never ran. Methods that a class calls itself are not messages."""
     missed = ["Client.grant", "Lock.release", "Store.write"]
@@ -138,7 +132,6 @@ class Endless(Client):
             self.token = token
 
 
-@pytest.mark.slow
 def test_infinite_loop_is_a_violation(monkeypatch: pytest.MonkeyPatch) -> None:
     """It is reported with its line, because the search's time limit cannot interrupt a step."""
     monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 0.1)
@@ -170,13 +163,11 @@ def trace_path(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return path
 
 
-@pytest.mark.slow
 def test_replay(capsys: pytest.CaptureFixture[str], trace_path: Path) -> None:
     result = run_in_process(capsys, "replay", trace_path, "--import", "seatrial.examples.lease_lock")
     assert (12, True) == (result.code, "reproduced after 11 steps" in result.out)
 
 
-@pytest.mark.slow_except("pytest-def test_st_")
 @pytest.mark.parametrize(
     ("output_format", "expected"),
     [
@@ -200,7 +191,6 @@ def test_show(
     assert (0, True) == (result.code, expected in result.out)
 
 
-@pytest.mark.slow
 def test_engines_and_symmetry(capsys: pytest.CaptureFixture[str]) -> None:
     """The engines agree, and the states left by symmetry reduction represent the full count."""
     plain = run_in_process(capsys, "check", LOCK, "--format", "json").json
@@ -211,7 +201,6 @@ def test_engines_and_symmetry(capsys: pytest.CaptureFixture[str]) -> None:
     assert 1704 == symmetric["states"]
 
 
-@pytest.mark.slow_except("work queue")
 @pytest.mark.parametrize(
     ("scenario", "property_name", "parameters"),
     [
@@ -229,7 +218,6 @@ def test_list_members_are_symmetric(scenario: Any, property_name: str, parameter
     assert plain.verdict == symmetric.verdict
 
 
-@pytest.mark.slow
 def test_symmetry_preserves_counterexample_length() -> None:
     """The coordinator prepares (1), both participants vote and are counted (4), one commits (1), the
     coordinator restarts (1), and the other aborts (1).

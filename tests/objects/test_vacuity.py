@@ -68,6 +68,7 @@ def test_a_helper_is_not_a_handler(load, parts):
     assert search(load, **parts).verdict == "holds"
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "parts",
     [
@@ -122,7 +123,6 @@ def s():
 GO = "@may\ndef go(self, peer: 'Node'): self.n = 1\n"
 
 
-@pytest.mark.slow_except("--any-action")
 @pytest.mark.parametrize(
     ("members", "options", "missing"),
     [

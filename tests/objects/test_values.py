@@ -63,7 +63,6 @@ class Odd(Enum):
     B = b"b"
 
 
-@pytest.mark.slow_except("marker0", "marker3")
 @pytest.mark.parametrize("marker", [object(), Node("nil"), Id(0), [], (1, "x"), Odd.A, lambda: 0])
 def test_a_sentinel_keeps_its_identity(marker):
     class Peer(Process):
@@ -218,7 +217,6 @@ def test_library_values(value):
     assert value == round_trip(value) == round_trip(value, message=True)
 
 
-@pytest.mark.slow
 def test_pydantic_models():
     pydantic = pytest.importorskip("pydantic")
 
@@ -264,7 +262,6 @@ class Grower(Process):
         self.alias = self.box.value
 
 
-@pytest.mark.slow_except("0-inf-1-1-Grower.alias")
 @pytest.mark.parametrize("name", ["p.box.value", "Grower.alias"])
 @pytest.mark.parametrize(
     ("value", "increment", "limit", "count"),
@@ -279,7 +276,6 @@ def test_a_limit_measures_the_value(name, value, increment, limit, count):
     assert count == search(model).result.states
 
 
-@pytest.mark.slow_except("limits2-no field")
 @pytest.mark.parametrize(
     ("limits", "error"),
     [
@@ -352,7 +348,6 @@ def test_a_field_may_refer_to_a_list_that_system_filled_in():
     assert 4 == states(lambda: System(peers=[Peer(), Peer()]))
 
 
-@pytest.mark.slow_except("None")
 @pytest.mark.parametrize("match", [None, lambda a, b: a is b, lambda a, b: a == b, lambda a, b: {a: 1}[b]])
 def test_a_new_object_can_be_sent_but_not_recognized(match):
     class Echo(Process):

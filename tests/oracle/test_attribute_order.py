@@ -124,7 +124,6 @@ def reachable(initial):
     return list(found.values())
 
 
-@pytest.mark.slow_except("own")
 @pytest.mark.parametrize("case", CASES)
 def test_states_are_those_of_plain_python(load, case):
     expected = reachable(load(source(CASES[case], "object")).Node())
@@ -134,7 +133,6 @@ def test_states_are_those_of_plain_python(load, case):
     assert ("holds", len(expected)) == (report.verdict, report.result.states)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", ["vars", "deleted"])
 def test_order_survives_checkpoints_and_symmetry(load, capsys, tmp_path, case):
     size = len(reachable(load(source(CASES[case], "object")).Node()))
@@ -144,7 +142,6 @@ def test_order_survives_checkpoints_and_symmetry(load, capsys, tmp_path, case):
     assert size**2 == run_in_process(capsys, *command, "--resume", tmp_path / "saved").json["states"]
 
 
-@pytest.mark.slow_except("len(vars(self.box))")
 @pytest.mark.parametrize(
     "lookup",
     [
@@ -233,7 +230,6 @@ def test_messages_that_differ_only_in_order_are_refused(engine):
         search(lambda: System(node=Node()), engines=[engine])
 
 
-@pytest.mark.slow_except("DirectPath-always")
 @pytest.mark.parametrize("kind", ["always", "eventually"])
 @pytest.mark.parametrize("shortcut", [DirectPath, CachedViews])
 def test_only_the_compiled_engine_takes_the_direct_path(load, monkeypatch, shortcut, kind):

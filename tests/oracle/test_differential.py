@@ -46,6 +46,7 @@ def compare(strategy, number, random_seed):
     assert counts["incomplete"] < number * 0.6, counts  # link faults triple the state count
 
 
+@pytest.mark.quick
 def test_a_few_random_programs():
     """The verdict, the counts, the shortest length, the violated properties and the witnesses agree."""
     for program in sample(programs(), 8, 1):
@@ -69,7 +70,6 @@ def compare_with_long_lines():
         compare(programs().map(with_long_lines), 50, 0)
 
 
-@pytest.mark.slow
 def test_random_programs():
     """Python's debug allocator aborts if rewritten code makes the interpreter write beyond a buffer."""
     result = subprocess.run(
@@ -83,7 +83,6 @@ def test_random_programs():
     assert result.returncode == 0, result.stderr
 
 
-@pytest.mark.slow
 def test_random_programs_with_branches_and_queues():
     """The features that change the shape of the state graph get more programs than chance gives them."""
     features = ["choose", "initial states", "message properties", "system steps", "shared", "durable"]
@@ -91,13 +90,11 @@ def test_random_programs_with_branches_and_queues():
     compare(programs(features, [{}] * len(links) + links), 20, 0)
 
 
-@pytest.mark.slow
 def test_random_programs_with_instance_dictionaries():
     for program in sample(programs(["instance dictionaries"], [{}, {"crashes": 1}]), 15):
         assert_agreement(program)
 
 
-@pytest.mark.slow
 def test_random_programs_with_step_properties_of_threads():
     """These are memoized by the labels that they compare a thread's position with."""
     candidates = sample(programs(["threads", "system steps", "shared"], [{}]), 100)

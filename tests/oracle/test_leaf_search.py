@@ -69,7 +69,7 @@ def finished(monkeypatch):
 
 @pytest.mark.parametrize(
     "seeds",
-    [pytest.param(range(20), marks=pytest.mark.slow), pytest.param(range(20, 1000), marks=pytest.mark.deep)],
+    [range(20), pytest.param(range(20, 1000), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree(seeds, finished):
     for seed in seeds:
@@ -81,7 +81,7 @@ def test_random_programs_agree(seeds, finished):
 
 @pytest.mark.parametrize(
     "seeds",
-    [pytest.param(range(16), marks=pytest.mark.slow), pytest.param(range(16, 500), marks=pytest.mark.deep)],
+    [range(16), pytest.param(range(16, 500), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree_on_liveness(seeds, finished):
     statuses = set()
@@ -93,7 +93,6 @@ def test_random_programs_agree_on_liveness(seeds, finished):
     assert {"holds", "violated"} <= statuses
 
 
-@pytest.mark.slow
 def test_a_search_with_symmetry_stands_for_the_same_states():
     seeds = [seed for seed in range(16) if "Shared):" in nested_program(seed)]
     pairs = [(expected(seed), outcome(seed, Engine(symmetric=True))) for seed in seeds]
@@ -164,7 +163,6 @@ def forgets_a_nested_read_of_a_property(read):
     return wrong
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("owner", "name", "bug", "seed"),
     [
@@ -189,13 +187,11 @@ def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatc
 OPERATOR = str(Path(__file__).parents[2] / "benchmarks" / "ports" / "operator_model.py")
 
 
-@pytest.mark.slow
 def test_a_first_draft_of_an_operator_is_searched_by_leaves_and_has_the_states_that_tlc_counts(finished):
     assert check(OPERATOR, {"revisions": 7}).result.states == 44_113
     assert finished == ["holds"]
 
 
-@pytest.mark.slow
 def test_a_limit_ends_the_leaf_search(finished):
     result = check(OPERATOR, limits=Limits(states=15_000)).result
     assert (result.stopped_by, finished) == ("the limit of 15,000 states", ["incomplete"])

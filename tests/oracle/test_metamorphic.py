@@ -57,7 +57,6 @@ def add_log_lines(program):
     return replace(program, definitions=f"import logging\n{definitions}")
 
 
-@pytest.mark.slow_except("5-rename_processes")
 @pytest.mark.parametrize("change", [rename_processes, reorder_arguments, add_log_lines])
 def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
     for program, outcome in baseline:
@@ -65,7 +64,6 @@ def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
         assert outcome == run_seatrial(change(program), DEPTH), change(program)
 
 
-@pytest.mark.slow
 def test_the_hash_seed_keeps_the_outcome(number):
     drawn = sample(programs(["sets", "dataclasses", "references"], [{}]), number)
     script = """
@@ -84,7 +82,6 @@ pickle.dump([run_seatrial(program, 4) for program in pickle.load(sys.stdin.buffe
 
 
 @pytest.mark.parametrize("verdict", COUNTEREXAMPLES)
-@pytest.mark.slow
 def test_a_larger_fault_budget_hides_nothing(number, verdict):
     """The counterexample remains, unless the search ends at a safety violation that is no longer."""
     compared = 0
@@ -106,7 +103,6 @@ def test_a_larger_fault_budget_hides_nothing(number, verdict):
     pytest.fail(f"only {compared} programs have this verdict")
 
 
-@pytest.mark.slow
 def test_a_mutant_is_like_an_edit_of_its_base_class(baseline):
     override = "    def step(self):\n        require(self.active)\n        self.n = 2 - self.n\n"
     for program, _ in baseline:
@@ -116,7 +112,6 @@ def test_a_mutant_is_like_an_edit_of_its_base_class(baseline):
         assert expected == run_seatrial(mutated, DEPTH), mutated
 
 
-@pytest.mark.slow
 def test_symmetry_reduction_keeps_the_verdict(number):
     saved_states = 0
     invariant = "@s.always\ndef claim(a: Node, b: Node):\n    return a.n + b.n < 3"

@@ -21,7 +21,6 @@ SLOW = {
 }
 
 
-@pytest.mark.slow_except("peterson")
 @pytest.mark.parametrize("name", [*QUICK, *(pytest.param(name, marks=pytest.mark.deep) for name in SLOW)])
 def test_no_state_is_missed(name):
     module, parameters = import_module(f"seatrial.examples.{name}"), (QUICK | SLOW)[name]

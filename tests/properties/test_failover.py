@@ -17,9 +17,9 @@ class LeaseNeverExpires(Kubernetes):
 @pytest.mark.parametrize(
     ("parameters", "mutant", "dead"),
     [
-        pytest.param({"requests": 1}, None, ["cp1"], id="no-retry", marks=pytest.mark.slow),
-        pytest.param({}, LeaseNeverExpires, ["cp1"], id="no-scheduler", marks=pytest.mark.slow),
-        pytest.param({"deaths": 2}, None, ["cp1", "cp3"], id="no-quorum", marks=pytest.mark.slow),
+        pytest.param({"requests": 1}, None, ["cp1"], id="no-retry"),
+        pytest.param({}, LeaseNeverExpires, ["cp1"], id="no-scheduler"),
+        pytest.param({"deaths": 2}, None, ["cp1", "cp3"], id="no-quorum"),
         pytest.param({}, WriteOnOneDisk, ["cp1"], id="lost-write", marks=pytest.mark.deep),
     ],
 )
@@ -30,7 +30,6 @@ def test_pod_never_runs(parameters, mutant, dead):
     assert dead == sorted(deaths)
 
 
-@pytest.mark.slow
 def test_witness_needs_a_death():
     assert {"pod-runs"} == set(check(FAILOVER, {"deaths": 0}).result.witnesses)
 

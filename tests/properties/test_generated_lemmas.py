@@ -122,7 +122,7 @@ def verdicts(seeds, variable, width=WIDTH):
     ("seeds", "width"),
     [
         (range(3), WIDTH),
-        pytest.param(range(3, 100), WIDTH, marks=pytest.mark.slow),
+        (range(3, 100), WIDTH),
         pytest.param(range(100, 1000), WIDTH, marks=pytest.mark.deep),
         # This window has too many points for the samples to cover them all.
         pytest.param(range(1000, 1300), 25, marks=pytest.mark.deep),
@@ -140,7 +140,6 @@ def test_verdicts_agree_with_brute_force(seeds, width, variable):
     assert {ProofOutcome.PROVED, ProofOutcome.REFUTED} <= outcomes
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "conclusion",
     [
@@ -162,7 +161,6 @@ def test_a_claim_that_fails_only_where_two_conditions_meet_is_refuted(conclusion
     assert not is_true(source, {"a": 0, "b": 0, **proof.counterexample})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("formula", "outcome"),
     [

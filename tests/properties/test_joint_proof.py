@@ -45,7 +45,6 @@ def test_quorums_intersect_for_every_size() -> None:
     assert {ProofOutcome.PROVED} == lemma_outcomes()
 
 
-@pytest.mark.slow_except("only-new")
 @pytest.mark.parametrize(
     "counted",
     [lambda new, old: new | old, lambda new, _: new, lambda new, old: old or new],
@@ -70,13 +69,11 @@ def test_skipping_the_joint_phase_is_refuted(monkeypatch: pytest.MonkeyPatch) ->
     assert ProofOutcome.REFUTED in lemma_outcomes()
 
 
-@pytest.mark.slow
 def test_the_papers_variant_is_not_covered() -> None:
     deviation = first_deviation(JointConsensus, {"servers": 2, "terms": 1}, ChangeRequest)
     assert deviation == "the entry at {k} is of term {t}"
 
 
-@pytest.mark.slow
 def test_leaving_needs_a_commit_too() -> None:
     """A new leader may know that the joint configuration is committed before it commits anything itself."""
 
@@ -86,7 +83,6 @@ def test_leaving_needs_a_commit_too() -> None:
     assert first_deviation(LeavesAtOnce, {}, LeaveJoint) == "the entry at {k} is of term {t}"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "condition"),
     [
@@ -107,13 +103,11 @@ def test_proved_with_a_second_term_too() -> None:
     assert ((), 2) == (result.unproved, len(result.refinements))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("parameters", PROOF.refinements)
 def test_the_bounds_include_a_whole_change(parameters: Mapping[str, int]) -> None:
     assert {ChangeRequest, LeaveJoint} <= {type(reaction.event) for reaction in reactions(build(parameters))}
 
 
-@pytest.mark.slow
 def test_adding_and_replacing_a_voter_refines_the_proof() -> None:
     """The mapping starts with all servers as voters. From n1 alone, old and new voters can be disjoint."""
     assert PROOF.abstraction is not None

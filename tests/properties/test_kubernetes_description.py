@@ -55,7 +55,6 @@ def rendered_trace(mutant: str) -> str:
     return " ".join(render_trace(replayed.trace, replayed.scenario, narrate(replayed)).split())
 
 
-@pytest.mark.slow_except("write-on-one-disk")
 @pytest.mark.parametrize("mutant", MUTANTS)
 def test_trace_has_no_malformed_text(mutant: str) -> None:
     """The mutated rule's call is excluded, because it is deliberately shown in Python syntax."""

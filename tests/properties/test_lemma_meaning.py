@@ -9,6 +9,7 @@ from types import ModuleType
 import pytest
 import z3
 from prerequisites import required_module
+from tiers import quick_cases
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage, check_lemma, lemma, symbolic_int
 from seatrial.checker.proof.exposition import exposition_of
@@ -142,15 +143,13 @@ TRUE = {
 }
 
 
-@pytest.mark.slow_except("text")
-@pytest.mark.parametrize("name", FALSE)
+@pytest.mark.parametrize("name", quick_cases(FALSE, "set-of-numbers", "negative-modulus"))
 def test_a_false_claim_is_refuted_or_refused(name):
     case, reason = FALSE[name]
     with pytest.raises((CheckFailed, TypeError), match=reason.replace(" ", r"\s+")):
         check_lemma(lemma_of(case))
 
 
-@pytest.mark.slow_except("tilde", "pairs")
 @pytest.mark.parametrize("name", TRUE)
 def test_a_true_claim_passes_with_at_most_a_warning(name):
     case, warning = TRUE[name]
@@ -160,7 +159,6 @@ def test_a_true_claim_passes_with_at_most_a_warning(name):
     assert warning is None or warning in str(caught[0].message)
 
 
-@pytest.mark.slow
 def test_samples_leave_no_trace(capsys):
     module = load("""
         seen = []
@@ -247,7 +245,6 @@ LATE = {
 }
 
 
-@pytest.mark.slow_except("global")
 @pytest.mark.parametrize("name", LATE)
 def test_a_later_change_cannot_make_a_lemma_pass(name):
     before, extra, after = LATE[name]
@@ -256,6 +253,7 @@ def test_a_later_change_cannot_make_a_lemma_pass(name):
         check_lemma(module.claim)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("first", "is_true"), [(0, False), (2, True)])
 def test_each_lemma_of_a_loop_is_checked_with_its_own_value(first, is_true):
     n = symbolic_int("n")
@@ -272,7 +270,7 @@ FALSE_LEMMA = "@lemma()\ndef claim(): return n < 7\n"
 TRUE_LEMMA = "@lemma()\ndef claim(): return n < n + 1\n"
 
 
-@pytest.mark.slow_except("three-times")
+@pytest.mark.quick
 @pytest.mark.parametrize(
     "source",
     [
@@ -338,7 +336,6 @@ def lemma_with_names(name):
     return lemma()(lambda: z3.And(total + 1 > total, z3.Real(name) + number > z3.Real(name) + number - 1))
 
 
-@pytest.mark.slow_except("2f", "true")
 @pytest.mark.parametrize("name", NAMES)
 def test_z3_reads_the_query_whatever_the_names(name):
     solver = z3.Solver(ctx=z3.Context())

@@ -34,17 +34,6 @@ def evaluate(expression: object, **values: int) -> int:
 # Outcomes
 
 
-@pytest.mark.slow_except(
-    "majorities-intersect",
-    "halves-intersect",
-    "even-member-adds-nothing",
-    "even-group-survives-one-loss",
-    "even-member-lowers-availability",
-    "joint-majority-intersects-both",
-    "three-stacked-bear-a-death",
-    "as-many-of-each-cost-twice",
-    "zone-tolerance-is-exact",
-)
 @each_lemma
 def test_outcome(lemma: Lemma) -> None:
     """Every lemma is proved, except those that exist to show a counterexample."""
@@ -154,7 +143,6 @@ WRONG_MAJORITIES = (
 )
 
 
-@pytest.mark.slow_except("tolerated-is-exact")
 @each_lemma
 def test_some_wrong_majority_refutes(monkeypatch: pytest.MonkeyPatch, lemma: Lemma) -> None:
     """Every refutation prints. A lemma that is meant to be false stops being refuted instead."""
@@ -185,7 +173,6 @@ def test_five_hosts_do_not_survive_six_failures() -> None:
 # Assumptions of the encoding
 
 
-@pytest.mark.slow_except("1", "7", "13", "19", "26", "32", "38", "44")
 @pytest.mark.parametrize("members", range(1, 51))
 def test_symbolic_agrees_with_concrete(members: int) -> None:
     n, count = symbolic_int("N"), symbolic_int("count")
@@ -250,7 +237,6 @@ def test_unsupported_operators_raise(calculate: Callable[[SymbolicInt], object])
         calculate(symbolic_int("x"))
 
 
-@pytest.mark.slow
 def test_venn_counts_sets() -> None:
     """Region sizes give the right cardinalities for all pairs of subsets of up to four members."""
     sets = Venn(("A", "B"))

@@ -29,7 +29,7 @@ PLACEMENTS = [
 
 
 def tiered(*values, is_slow):
-    marks = pytest.mark.slow if is_slow else pytest.mark.deep
+    marks = () if is_slow else pytest.mark.deep
     return pytest.param(*values, marks=marks, id="-".join(map(str, values)).replace(" ", ""))
 
 
@@ -82,7 +82,6 @@ def test_zones(kind, sizes):
     assert (sizes in {(1, 1, 1), (2, 2, 1)}) == assert_zones_agree(kind, sizes)
 
 
-@pytest.mark.slow
 def test_wrong_formula_disagrees_with_search(monkeypatch):
     monkeypatch.setattr(quorum, "tolerated", lambda members: members // 2)
     with pytest.raises(AssertionError, match="the bound differs"):

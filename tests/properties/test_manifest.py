@@ -44,14 +44,12 @@ VIOLATED_ELSEWHERE = {
 }
 """Properties that no search in the manifest violates. Other tests have a mutant for each."""
 
-SLOW_FOR_THEIR_SIZE = {"raft-partial-prevote", "raft-partial-prevote partial-connectivity-livelock"}
-"""Searches of few states that take seconds, because their quotient needs the reference engine."""
 
 SEARCHES = [
     pytest.param(
         *key,
         id=name,
-        marks=pytest.mark.slow if name in SLOW_FOR_THEIR_SIZE else marks_for(OUTCOMES[name]["states"]),
+        marks=marks_for(OUTCOMES[name]["states"]),
     )
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
@@ -77,7 +75,6 @@ def controls() -> Controls:
     return Controls()
 
 
-@pytest.mark.slow_except("kubernetes-tainted-node", "kubernetes-balancer stick-to-last")
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
 def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: str | None) -> None:
     """A mutant's trace must also match the committed trace file."""
@@ -92,7 +89,6 @@ def test_search_matches_manifest(scenario: str, mutant: str | None, killed_by: s
         )
 
 
-@pytest.mark.slow_except("leader-grants-prevote")
 @pytest.mark.parametrize("entry", CONTROLS)
 def test_control_holds(entry: ZooEntry, controls: Controls) -> None:
     """The correct protocol holds with the parameters that kill the mutant.

@@ -23,7 +23,6 @@ from seatrial.registry.catalogue import find_scenario
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 
-@pytest.mark.slow
 def test_initiation_and_commit_before_change() -> None:
     """The invariant holds initially, and every step preserves `change-follows-commit`."""
     state = SymbolicState(PROOF)

@@ -27,8 +27,8 @@ def test_every_quorum_assumption_has_a_lemma(proof: Induction) -> None:
     assert all(proof.lemmas.values())
 
 
+@pytest.mark.quick
 @each_proof
-@pytest.mark.slow_except("raft")
 def test_half_as_a_majority_breaks_the_proof(proof: Induction, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2)
     result = prove_protocol(only_assumptions(proof))
@@ -39,7 +39,6 @@ def test_half_as_a_majority_breaks_the_proof(proof: Induction, monkeypatch: pyte
     assert "quorums-intersect" not in " ".join(report["every_size"])
 
 
-@pytest.mark.slow
 def test_report_separates_proof_from_bounded_checks_and_prose() -> None:
     result = prove_induction(only_assumptions(find_induction("raft-single-change")))
     report = induction_json(result)
@@ -51,7 +50,6 @@ def test_report_separates_proof_from_bounded_checks_and_prose() -> None:
     assert " ".join(["Argued in prose", *report["in_prose"]]) in text
 
 
-@pytest.mark.slow
 def test_facts_about_an_initial_state_must_survive_other_servers_steps() -> None:
     proof = find_induction("raft")
     scenario = find_scenario("raft")

@@ -47,7 +47,7 @@ def signals(monkeypatch):
 
 @pytest.mark.parametrize(
     "arguments",
-    [["raft"], [], pytest.param(["raft", "--mutant", "vote-twice"], marks=pytest.mark.slow)],
+    [["raft"], [], ["raft", "--mutant", "vote-twice"]],
     ids=["induction", "lemmas", "mutant"],
 )
 def test_prove_reports_the_interruption(arguments, signals, capsys):
@@ -61,7 +61,6 @@ def test_hints_are_not_computed_from_an_interrupted_query(signals):
         compute_hints(find_induction("raft"))
 
 
-@pytest.mark.slow
 def test_a_running_query_is_stopped_and_later_ones_work(signals):
     """Z3 would need years for this instance of the pigeonhole principle."""
     holes = [[z3.Bool(f"{pigeon} in {hole}") for pigeon in range(31)] for hole in range(30)]

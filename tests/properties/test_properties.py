@@ -113,16 +113,6 @@ def test_every_property_can_be_violated() -> None:
     assert {prop.name for prop in SAFETY_PROPERTIES} == {case.violates.name for case in CASES}
 
 
-@pytest.mark.slow_except(
-    "HalfVoteQuorum-election-safety",
-    "VotesTwice-election-safety",
-    "LosesLog-leader-completeness",
-    "CommitsOnHalf-committed-on-majority",
-    "VotesTwice-one-vote-per-term",
-    "CampaignsWithoutNewTerm-one-vote-per-term",
-    "LosesVote-one-vote-per-term",
-    "AdoptsAnyTerm-term-never-goes-back",
-)
 @each_case
 def test_mutant_violates_the_property(case: Case) -> None:
     result = search(raft_group(case.bounds, case.protocol), [case.violates])

@@ -88,7 +88,6 @@ def test_every_scenario_has_the_properties_of_its_features():
         assert {REPLACED_BY.get(prop, prop) for prop in missing} <= present, name
 
 
-@pytest.mark.slow_except("raft-joint")
 @pytest.mark.parametrize(
     "scenario", ["raft", "raft-joint", "raft-single-change", "raft-snapshots-joint", "raft-etcd-server"]
 )
@@ -161,7 +160,6 @@ def test_a_joint_configuration_needs_both_majorities():
         cluster.replicate(to=["n2"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["truncate-without-conflict", "ack-before-fsync"])
 def test_a_committed_entry_that_leaves_a_disk(mutant):
     check("raft-joint", mutant=mutant, violates="committed-on-majority", terms=1, requests=1)
@@ -192,7 +190,6 @@ def test_a_program_keeps_its_own_property_of_that_name():
     led_by_n1("raft-joint", properties=[safety.committed_on_majority])
 
 
-@pytest.mark.slow
 def test_a_learner_keeps_no_leader_in_office():
     cluster = led_by_n1("raft-etcd-server", mutant=LearnersCount)
     cluster.demote("n3")
@@ -213,7 +210,6 @@ def test_the_rules_do_not_judge_their_own_quorum_check():
         cluster.check_quorum()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("symmetry", [False, True])
 @pytest.mark.parametrize("prop", ["quorum-check-needs-majority", "leader-completeness"])
 def test_a_false_quorum_hides_no_other_violation(prop, symmetry):

@@ -22,7 +22,6 @@ def test_only_expected_bounds_are_reached(scenario: Scenario) -> None:
     assert reached <= allowed.get(scenario.name, set())
 
 
-@pytest.mark.slow_except("raft-progress-parameters1")
 @pytest.mark.parametrize(
     ("name", "parameters"),
     [("raft-followers", {"losses": 0}), ("raft-progress", {"down": 1}), ("raft-progress", {"servers": 2})],
@@ -39,6 +38,7 @@ def test_engines_agree(name: str, parameters: dict[str, int]) -> None:
     assert results[0] == results[1] == results[2]
 
 
+@pytest.mark.quick
 def test_split_votes_forever() -> None:
     """If all servers time out together, each votes for itself, in a loop that only increases the terms."""
     trace = check("raft-split-votes").trace
@@ -49,7 +49,6 @@ def test_split_votes_forever() -> None:
     assert trace.steps[0].sentence == "all servers time out at the same moment"
 
 
-@pytest.mark.slow
 def test_fairness_does_not_help() -> None:
     """Three servers can also split votes forever on a fair network. Only randomized timeouts prevent it."""
     report = check("raft-split-votes", {"servers": 3})
@@ -57,7 +56,6 @@ def test_fairness_does_not_help() -> None:
     assert report.result.bounds_reached == ()
 
 
-@pytest.mark.slow
 def test_partial_partition_deposes_leaders_forever() -> None:
     """n1 and n2 keep deposing each other through n3, and both are elected within the loop."""
     trace = check("raft-partial").trace
@@ -81,6 +79,7 @@ def test_empty_run_violates_liveness_without_fairness() -> None:
     assert (report.trace.property, report.trace.steps) == ("a-leader-is-elected", ())
 
 
+@pytest.mark.quick
 def test_term_bound_makes_liveness_undetermined() -> None:
     """After a lost message, the bound on terms blocks the next election."""
     report = check("raft-progress", {"losses": 1, "terms": 1, "servers": 2})
@@ -94,7 +93,6 @@ def test_term_bound_makes_liveness_undetermined() -> None:
     assert replay(report.trace).undetermined
 
 
-@pytest.mark.slow_except("parameters1")
 @pytest.mark.parametrize("parameters", [{"crashes": 1, "requests": 0}, {"down": 1}, {"servers": 2}])
 def test_remaining_servers_make_progress(parameters: dict[str, int]) -> None:
     """Liveness holds with two servers, and with one of three down or crashing."""
@@ -110,7 +108,6 @@ def test_lost_heartbeat_does_not_depose_leader_with_prevote() -> None:
     }
 
 
-@pytest.mark.slow
 def test_too_few_terms_to_depose() -> None:
     """With one term no leader can be deposed, so leader stability is undetermined."""
     report = check("raft-partial", {"terms": 1})
@@ -122,6 +119,7 @@ def test_too_few_terms_to_depose() -> None:
     )
 
 
+@pytest.mark.quick
 def test_incomplete_search_leaves_liveness_unchecked() -> None:
     report = check("raft-progress", limits=Limits(states=1000))
     assert report.result.exit_code == 20

@@ -57,7 +57,6 @@ def test_proved(seed: int) -> None:
 # Non-vacuity and minimality
 
 
-@pytest.mark.slow
 def test_each_step_is_enabled_in_some_invariant_state() -> None:
     finite_model = SmallStates(PROOF)
     changes = {step.name: symbolic_transition(step, finite_model.state) for step in PROOF.steps}
@@ -135,7 +134,6 @@ def check_refinement(
     return mismatches, taken
 
 
-@pytest.mark.slow
 def test_model_refines_the_proof() -> None:
     """Every transition of a small cluster maps to steps of the proof, and every step is used."""
     assert ([], set(STEPS)) == check_refinement(servers=2, terms=1, requests=1)
@@ -185,7 +183,6 @@ def test_etcd_rules_refine_the_proof() -> None:
 # Mutants
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "step", "condition", "broken_conjunct"),
     [
@@ -202,7 +199,6 @@ def test_mutant_trace_diverges_from_the_proof(
     assert broken_conjunct == (result.counterexample and result.counterexample.conjunct.name)
 
 
-@pytest.mark.slow
 def test_safe_mutant_refines_the_proof() -> None:
     """A mutant that does not affect safety takes only steps of the proof, within the bounds."""
     result = analyze_mutant(PROOF, "match-index-regress")

@@ -28,7 +28,6 @@ APPLIED = "{j} is not before the read index {i}"
 SMALLEST = {"servers": 2, "terms": 1, "entries": 1, "writes": 0, "retries": 0}
 
 
-@pytest.mark.slow
 def test_proved_and_refined_by_two_servers() -> None:
     result = prove_protocol(evolve(PROOF, refinements=(SMALLEST,), witnesses=()))
     assert result.unproved == ()
@@ -51,7 +50,6 @@ def small_states() -> SmallStates:
     return SmallStates(PROOF)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "omitted", "conjunct"),
     [
@@ -73,7 +71,6 @@ def test_each_rule_is_needed(step: AbstractStep, omitted: str, conjunct: Conjunc
     assert states.is_satisfiable([*conditions.values(), violated])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "condition"),
     [
@@ -110,7 +107,6 @@ def test_model_without_a_rule_fails_within_the_bounds_of_the_command(
     assert reason in str(checked[0].reason)
 
 
-@pytest.mark.slow
 def test_a_mutants_page_does_not_wait_for_the_proof(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.delattr(mutant, "Conformance")
     assert "local-read" in render_in_format(replay(SHIPPED / "zoo" / "local-read.json"), "html", "en")

@@ -54,7 +54,6 @@ def test_every_mutant_has_a_mutation_test() -> None:
     }
 
 
-@pytest.mark.slow
 def test_liveness_mutants_preserve_safety() -> None:
     for mutant in (votes.CandidateIgnoresSameTermAppend, commitment.StopCommitScanAtOldTerm):
         parameters = RAFT.complete({"terms": 2, "entries": 1, "requests": 2})
@@ -88,7 +87,6 @@ def test_commit_without_min_needs_a_heartbeat() -> None:
     assert search(RAFT.build(parameters, commitment.CommitWithoutMin), properties).verdict is Verdict.HOLDS
 
 
-@pytest.mark.slow_except("1-1")
 @pytest.mark.parametrize(("terms", "entries"), [(1, 1), (1, 2)])
 def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
     """Within one term a follower's log is a prefix of the leader's, so its length is a valid match index."""
@@ -96,10 +94,6 @@ def test_match_index_too_high_needs_two_terms(terms: int, entries: int) -> None:
     assert search(RAFT.build(parameters, logs.MatchIndexTooHigh), RAFT.properties).verdict is Verdict.HOLDS
 
 
-@pytest.mark.slow_except(
-    "kubernetes-intruder-no-authoriser-unauthorised-is-refused-3",
-    "kubernetes-intruder-store-open-to-all-no-unauthorized-deletion-4",
-)
 @pytest.mark.parametrize(
     ("scenario", "mutant", "property_name", "steps"),
     [

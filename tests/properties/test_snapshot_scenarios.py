@@ -18,7 +18,6 @@ from seatrial.scenarios.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_
 NO_FAULTS = {"crashes": 0, "duplicates": 0}
 
 
-@pytest.mark.slow
 def test_empty_append_is_safe_if_followers_follow_figure_2() -> None:
     """The follower commits only up to the last new entry, so it stays behind but applies nothing wrong."""
 
@@ -31,7 +30,6 @@ def test_empty_append_is_safe_if_followers_follow_figure_2() -> None:
     assert "snapshot-installed" not in result.witnesses
 
 
-@pytest.mark.slow
 def test_dropping_only_the_outgoing_voters_is_safe() -> None:
     """A joint configuration in a snapshot is committed, so the new voters may already decide alone."""
 
@@ -48,7 +46,6 @@ def test_dropping_only_the_outgoing_voters_is_safe() -> None:
     assert "configuration-installed" in result.witnesses
 
 
-@pytest.mark.slow
 def test_etcd_rules_for_snapshots_are_safe() -> None:
     parameters = SNAPSHOTS.complete({**NO_FAULTS, "entries": 2, "requests": 0})
     result = search(SNAPSHOTS.build(parameters, EtcdSnapshots), SNAPSHOTS.properties)
@@ -56,7 +53,6 @@ def test_etcd_rules_for_snapshots_are_safe() -> None:
     assert "snapshot-installed" in result.witnesses
 
 
-@pytest.mark.slow_except("raft-snapshots-parameters1")
 @pytest.mark.parametrize(
     ("scenario", "parameters"),
     [

@@ -40,7 +40,6 @@ SEARCHED = [
 """Small enough to search every failure set. For larger ones, the table searches one set per class."""
 
 
-@pytest.mark.slow_except("stacked, 1", "external, 1 + 1")
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_can_run_iff_topology_is_manageable(topology: Topology) -> None:
     for dead in failure_sets(topology):
@@ -60,7 +59,6 @@ def test_tolerated_is_the_worst_case(topology: Topology) -> None:
     assert not all(by_size[topology.tolerated + 1])
 
 
-@pytest.mark.slow_except("stacked, 1")
 @pytest.mark.parametrize("topology", SEARCHED)
 def test_pod_runs_in_every_fair_run_iff_topology_is_manageable(topology: Topology) -> None:
     for dead in failure_classes(topology):
@@ -81,13 +79,11 @@ def test_failure_classes_cover_all_failure_sets(topology: Topology) -> None:
     assert set(classes) == set(map(counts, failure_sets(topology)))
 
 
-@pytest.mark.slow_except("stacked-tolerates")
 @pytest.mark.parametrize("lemma", lemmas_in(topology_lemmas), ids=lambda lemma: lemma.name)
 def test_lemma_is_proved(lemma: object) -> None:
     assert prove(lemma).outcome is ProofOutcome.PROVED  # type: ignore[arg-type]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("count", [4, pytest.param(20, marks=pytest.mark.deep)])
 def test_table_is_confirmed(count: int) -> None:
     """Each row is confirmed by both proof and search."""
@@ -169,7 +165,6 @@ def test_unknown_or_repeated_dead_host_is_rejected(value: str, capsys: pytest.Ca
     )
 
 
-@pytest.mark.slow
 def test_dead_hosts_in_json(capsys: pytest.CaptureFixture[str], tmp_path: Path) -> None:
     """A report has the host names and its trace has a bit mask. Replay accepts both."""
     args = ("check", "kubernetes-topology", "--format", "json", "--dead")

@@ -41,7 +41,6 @@ def toy(tmp_path: Path) -> Callable[..., list[str]]:
     return write
 
 
-@pytest.mark.slow
 def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
     result = CliRunner().invoke(driver, ["check", shlex.join(toy())], standalone_mode=False)
     assert result.return_value == 0
@@ -54,7 +53,6 @@ def test_conforming_driver(toy: Callable[..., list[str]]) -> None:
     ]
 
 
-@pytest.mark.slow_except("changes0-No leader was ever elected.")
 @pytest.mark.parametrize(
     ("changes", "message"),
     [
@@ -98,7 +96,6 @@ def test_driver_without_initial_state(toy: Callable[..., list[str]]) -> None:
         check(f"raft@{shlex.join(command)}")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("before", "after", "message"),
     [
@@ -131,7 +128,6 @@ def test_malformed_response(toy: Callable[..., list[str]], before: str, after: s
         assert "; the request was {" in str(error.value)
 
 
-@pytest.mark.slow
 def test_nonconformity_exits_12(toy: Callable[..., list[str]]) -> None:
     command = shlex.join(toy(('node["vote"] != sender', "True")))
     assert CliRunner().invoke(driver, ["check", command], standalone_mode=False).return_value == 12

@@ -89,29 +89,25 @@ def assert_conforms(report: Report) -> None:
     assert {"leader-elected", "split-vote"} <= set(report.result.witnesses)
 
 
-@pytest.mark.slow_except("tally-None")
-@pytest.mark.parametrize("mutant", [None, pytest.param(Patient, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("mutant", [None, Patient])
 @pytest.mark.parametrize("name", DRIVERS)
 def test_a_rejected_candidate_may_wait(load, serve, name, mutant):
     serve(load(name))
     assert_conforms(check(SCENARIO, ONE_TERM, mutant=mutant))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", DRIVERS)
 def test_figure_2_holds(load, serve, name):
     serve(load(name))
     assert "holds" == check(SCENARIO, TWO_TERMS, never=("entry-overwritten",)).verdict
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", DRIVERS)
 def test_figure_2_with_faults(load, serve, name):
     serve(load(name))
     assert_conforms(check(SCENARIO, {**ONE_TERM, "crashes": 1, "duplicates": 1}))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", DRIVERS)
 def test_figure_2_in_random_runs_of_three_servers(load, serve, name):
     serve(load(name))
@@ -154,7 +150,6 @@ BUGS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "bug"), BUGS)
 def test_a_bug_differs_from_the_model(load, serve, name, bug):
     serve(load(name, BUGS[name, bug]))
@@ -170,7 +165,6 @@ ACKNOWLEDGED = {
 }
 
 
-@pytest.mark.slow_except("rpc")
 @pytest.mark.parametrize("name", ACKNOWLEDGED)
 def test_an_unreported_index_is_compared(load, serve, name):
     old, _, index = ACKNOWLEDGED[name].strip().removesuffix(")").partition(", ")
@@ -179,7 +173,6 @@ def test_an_unreported_index_is_compared(load, serve, name):
         assert "match indices is" in check(SCENARIO, TWO_ENTRIES, property="matches-model").trace.finding
 
 
-@pytest.mark.slow
 def test_a_trace_replays_with_or_without_the_match_index_of_the_model(load, serve):
     serve(load("rpc", ('response["call"]["index"])', "0)")))
     trace = check(SCENARIO, ONE_TERM, property="matches-model").trace
@@ -205,7 +198,6 @@ def test_responses_without_an_index_keep_their_released_trace(load, serve, param
 STEPWISE = ("self.commit = index\n", "self.commit = index\n                break\n")
 
 
-@pytest.mark.slow
 def test_a_leader_may_commit_one_entry_with_each_heartbeat(load, serve):
     serve(load("rpc", STEPWISE))
     assert_conforms(check(SCENARIO, TWO_ENTRIES))
@@ -217,7 +209,6 @@ def test_a_leader_must_complete_a_partial_commit(load, serve, indexes):
     assert "commit index is" in check(SCENARIO, TWO_ENTRIES, property="matches-model").trace.finding
 
 
-@pytest.mark.slow
 def test_a_partial_commit_must_end_in_the_current_term(load, serve):
     """The leader steps through an older entry once a majority has one of its own term."""
     last = 'min(self.match[1:]) >= index and self.log[min(self.match[1:])]["term"] == self.term'
@@ -226,7 +217,6 @@ def test_a_partial_commit_must_end_in_the_current_term(load, serve):
     assert "commit index is 1, the model's 2" in trace.finding
 
 
-@pytest.mark.slow
 def test_unreported_votes_are_counted_by_the_model(load, serve):
     """A candidate that counts each voter twice wins with two votes of four."""
     serve(load("rpc", ("sorted({*self.voters, sender})", "[*self.voters, sender, sender]")))
@@ -234,7 +224,6 @@ def test_unreported_votes_are_counted_by_the_model(load, serve):
     assert "role is leader, the model's candidate" in trace.finding
 
 
-@pytest.mark.slow
 def test_reported_refusals_are_compared(load, serve):
     """A candidate that records refusals must give up, unless `Patient` says that it waits."""
     recording = 'node["votes"][str(message["from"])] = False\n        case "MsgAppResp", "leader"'
@@ -244,7 +233,6 @@ def test_reported_refusals_are_compared(load, serve):
     assert_conforms(check(SCENARIO, ONE_TERM, mutant=Patient))
 
 
-@pytest.mark.slow
 def test_the_rules_of_etcd_leave_nothing_open(load, serve):
     serve(load("terse"))
     assert "votes is {}, the model's {n1}" in check(ETCD, ONE_TERM).trace.finding
@@ -253,7 +241,6 @@ def test_the_rules_of_etcd_leave_nothing_open(load, serve):
     assert "role is candidate, the model's follower" in trace.finding
 
 
-@pytest.mark.slow
 def test_a_no_op_is_compared(load, serve):
     """Figure 2 defines the log, so the no-op of §8 needs its rule."""
     anchor = '    node.update(role="leader"'
@@ -326,9 +313,7 @@ def corrupted(respond: Respond, place: str, field: str, value: Any) -> Respond:
 @pytest.mark.parametrize(
     "cases",
     [
-        pytest.param(
-            [case for case in corruptions() if case[2] == -1], id="negative", marks=pytest.mark.slow
-        ),
+        pytest.param([case for case in corruptions() if case[2] == -1], id="negative"),
         pytest.param(list(corruptions()), id="all", marks=pytest.mark.deep),
     ],
 )
@@ -360,7 +345,6 @@ def test_a_panic_without_a_message_is_a_panic(load, serve):
     assert "n1 gave up: no message" == check(SCENARIO, ONE_TERM).trace.finding
 
 
-@pytest.mark.slow
 def test_driver_check_ends_with_a_warning_about_panics(load, serve):
     serve(panicking(load("tally"), "crash"))
     result = CliRunner().invoke(driver, ["check", "in-process"], standalone_mode=False)

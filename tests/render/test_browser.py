@@ -61,8 +61,8 @@ def directory(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="module")
-def gallery(directory: Path) -> None:
-    """Write the gallery to the `site` subdirectory."""
+def gallery(browser: Any, directory: Path) -> None:
+    """Write the gallery to the `site` subdirectory, unless there is no browser to show it."""
     (directory / "site").mkdir()
     for name, page in site().items():
         (directory / "site" / name).write_text(page, encoding="utf-8")
@@ -139,6 +139,14 @@ def tab(browser: Any, directory: Path) -> Iterator[Tab]:
     yield tab
     assert tab.errors == []
     tab.context.close()
+
+
+@pytest.fixture(autouse=True)
+def _close_tabs(browser: Any) -> Iterator[None]:
+    """Keep the pages of earlier tests from slowing the browser down."""
+    yield
+    for context in browser.contexts:
+        context.close()
 
 
 # Navigation
@@ -471,22 +479,25 @@ def test_no_horizontal_overflow(browser: Any, directory: Path, name: str, width:
     tab = Tab(browser, directory, viewport={"width": width, "height": 844})
     page = tab.open(name)
     page.get_by_role("checkbox", name="show fields that never change").check()
-    for _ in range(int(page.locator("#slider").get_attribute("max") or 0) + 1):
-        assert width >= page.evaluate("document.documentElement.scrollWidth")
-        page.keyboard.press("ArrowRight")
+    widths = page.evaluate("""() => Array.from({length: +document.getElementById("slider").max + 1}, () => {
+        const width = document.documentElement.scrollWidth;
+        document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight", bubbles: true}));
+        return width;
+    })""")
+    assert len(widths) - 1 == tab.step
+    assert width >= max(widths)
     assert tab.errors == []
 
 
-@pytest.mark.parametrize("width", [390, 1280])
-def test_long_trace_has_no_horizontal_overflow(browser: Any, directory: Path, width: int) -> None:
+def test_long_trace_has_no_horizontal_overflow(tab: Tab, directory: Path) -> None:
     (directory / "long.html").write_text(trace_html(long_narrative(200)), encoding="utf-8")
-    tab = Tab(browser, directory, viewport={"width": width, "height": 844})
     page = tab.open("long", "#step-150")
     assert 150 == tab.step
     page.keyboard.press("End")
     assert 200 == tab.step
-    assert width >= page.evaluate("document.documentElement.scrollWidth")
-    assert tab.errors == []
+    for width in (1280, 390):
+        page.set_viewport_size({"width": width, "height": 844})
+        assert width >= page.evaluate("document.documentElement.scrollWidth")
 
 
 def test_controls_stay_visible_and_tappable_on_phone(browser: Any, directory: Path) -> None:
@@ -686,6 +697,7 @@ def test_user_model_shows_lost_message(tab: Tab) -> None:
 # The gallery
 
 
+@pytest.mark.xdist_group("gallery")
 @pytest.mark.usefixtures("gallery")
 def test_gallery_navigation(tab: Tab) -> None:
     page = tab.open("site/index")
@@ -703,6 +715,7 @@ def test_gallery_navigation(tab: Tab) -> None:
     assert "zh-Hant" == page.locator("html").get_attribute("lang"), "the language persists across pages"
 
 
+@pytest.mark.xdist_group("gallery")
 @pytest.mark.usefixtures("gallery")
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("width", [390, 1280])
@@ -725,6 +738,7 @@ def test_gallery_layout_and_contrast(
     assert tab.errors == []
 
 
+@pytest.mark.xdist_group("gallery")
 @pytest.mark.usefixtures("gallery")
 def test_gallery_filters(tab: Tab) -> None:
     """Only traces that match every filter remain, and empty sections are hidden."""
@@ -738,6 +752,7 @@ def test_gallery_filters(tab: Tab) -> None:
     assert page.locator(".pieces h3:visible").count() > 1
 
 
+@pytest.mark.xdist_group("gallery")
 @pytest.mark.usefixtures("gallery")
 def test_lesson_question_gives_feedback(tab: Tab) -> None:
     page = tab.open("site/lesson-election")

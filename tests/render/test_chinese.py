@@ -43,7 +43,6 @@ def tool():
 # The catalogue
 
 
-@pytest.mark.slow
 def test_catalogue_is_current() -> None:
     catalogue = tool().load()
     tool().update(catalogue, tool().package_strings())
@@ -289,7 +288,6 @@ def page_values(narrative: Narrative) -> Iterator[str]:
             yield from (call.mutated, call.correct, *(value for _, value in call.arguments))
 
 
-@pytest.mark.slow
 @shares_narratives
 def test_bundled_traces_are_translated() -> None:
     narratives = [stored_narrative(name) for name in STORED]
@@ -322,16 +320,6 @@ def random_walk_messages(scenario: Scenario, steps: int) -> Iterator[str]:
         state = successor
 
 
-@pytest.mark.slow_except(
-    "kubernetes",
-    "kubernetes-deposed-leader",
-    "kubernetes-on-raft",
-    "kubernetes-restore",
-    "kubernetes-stateful-set",
-    "raft",
-    "raft-faults",
-    "raft-progress",
-)
 @pytest.mark.parametrize("name", sorted(scenario.name for scenario in scenarios()))
 def test_random_walks_are_translated(name: str) -> None:
     """Cover actions that occur in no bundled trace."""
@@ -346,7 +334,6 @@ def test_scenarios_are_translated() -> None:
         assert {} == untranslated((scenario.summary, *descriptions, *names))
 
 
-@pytest.mark.slow
 def test_proof_steps_are_translated() -> None:
     """A mutant's page names the step at which the correct protocol's proof stops applying."""
     arguments = {name: index for index, name in enumerate("nmotuvwijkc")}

@@ -62,7 +62,6 @@ def test_scripts_and_emoji_are_unchanged():
     assert text == printable(text)
 
 
-@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", ["text", "json", *TRACE_FORMATS])
 def test_every_format(form, trace_file, tmp_path, capsys):
     arguments = ["show", trace_file, "--import", MODULE, "--format", form]
@@ -84,7 +83,6 @@ def test_a_saved_trace_is_unchanged(failure, trace_file):
     assert ("ST-KPSYFG52BR", f"the box has {CONTROLS}") == (load(trace_file).id, load(trace_file).finding)
 
 
-@pytest.mark.slow_except("command3")
 @pytest.mark.parametrize(
     "command",
     [
@@ -127,7 +125,6 @@ def test_what_pytest_prints(failure, tmp_path):
         assert not raw_controls(text)
 
 
-@pytest.mark.slow_except("text")
 @pytest.mark.parametrize("form", ["text", "json", "html"])
 def test_audit(form, tmp_path, capsys):
     dump, output = tmp_path / "cluster.json", tmp_path / "out"

@@ -61,7 +61,6 @@ def words(svg):
     return "".join("".join(text.text or "" for text in texts).split())
 
 
-@pytest.mark.slow_except("worker-dies", "backup-and-restore")
 @pytest.mark.parametrize("name", SCRIPTS["STORIES"])
 def test_story_gives_its_bundled_trace(name, tmp_path):
     """After an intended change, run examples/kubernetes_course.py."""
@@ -96,7 +95,6 @@ def test_last_lesson_lists_exactly_the_false_claims():
     assert len(false) == 7, "the lesson's title and text give the number"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson])
 def test_lesson_has_panels_figures_links_and_one_answer(name):
     lesson, files = LESSONS[name], site(name)
@@ -117,7 +115,6 @@ def test_lesson_has_panels_figures_links_and_one_answer(name):
             assert "".join(picture.text.chinese.split()) in chinese
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if not lesson.task.events])
 def test_exercise_can_be_solved(name, capsys):
     task = LESSONS[name].task
@@ -136,7 +133,6 @@ FEWEST_FAILURES = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if lesson.task.events])
 def test_exercise_starts_healthy_and_not_every_failure_solves_it(name):
     (packed,) = re.findall(r'id="packed">([^<]+)', exercise_html(LESSONS[name]))
@@ -147,7 +143,6 @@ def test_exercise_starts_healthy_and_not_every_failure_solves_it(name):
     assert page["fewest"] == FEWEST_FAILURES[name]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "identifier",
     [
@@ -165,14 +160,12 @@ def test_trace_of_an_earlier_lesson_can_still_be_cited(identifier, capsys):
     assert f"Trace {identifier}" in " ".join(run_in_process(capsys, "cite", identifier).out.split())
 
 
-@pytest.mark.slow
 def test_trace_stored_without_its_steps_is_cited_with_their_number(capsys):
     trace = load(TRACES / "course" / "balancer-without-checks.json")
     assert not trace.steps
     assert f"{len(trace.actions)} steps" in run_in_process(capsys, "cite", trace.id).out
 
 
-@pytest.mark.slow
 def test_gallery_counts_its_pages(tmp_path, capsys, monkeypatch):
     monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0)
     copy_lessons(tmp_path, "election")
@@ -197,7 +190,6 @@ def test_invalid_failure_exercise_is_rejected(tmp_path, old, new, message):
         load_courses(tmp_path)
 
 
-@pytest.mark.slow
 def test_panels_show_the_state_at_the_end_of_their_phase():
     page = site("stacked-or-external")["lesson-stacked-or-external.html"]
     panels = re.findall(r'<div class="en">(<svg.*?</svg>)', page, re.DOTALL)
@@ -217,7 +209,6 @@ def test_panels_show_the_state_at_the_end_of_their_phase():
         assert all(words(panel).count(name) >= 3 for panel in panels), name
 
 
-@pytest.mark.slow
 def test_index_names_both_courses_and_numbers_each_from_one():
     files = site("election", "load-balancer")
     headings = re.findall(r'<h2 class="title course">(\w+)', files["index.html"])
@@ -225,7 +216,6 @@ def test_index_names_both_courses_and_numbers_each_from_one():
     assert "Kubernetes · Lesson 1 of 1" in ParsedPage(files["lesson-load-balancer.html"]).text
 
 
-@pytest.mark.slow
 def test_figure_8_exports_the_papers_labels():
     files = site("figure-8", "election")
     assert '<tr class="down">' in files["lesson-figure-8.html"]
@@ -235,7 +225,6 @@ def test_figure_8_exports_the_papers_labels():
     assert "(a)" not in second
 
 
-@pytest.mark.slow
 def test_raft_lesson_draws_its_links_only_if_one_is_cut():
     files = site("pre-vote", "election")
     assert files["lesson-pre-vote.html"].count('<div class="ring">') == 4
@@ -257,7 +246,6 @@ NAME = 'name = "load-balancer"'
 PROOF = NAME + '\nproofs = [{{ lemma = "{}", text.english = "It holds." }}]'
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [
@@ -286,7 +274,6 @@ def test_two_lessons_cannot_share_a_page(tmp_path):
         load_courses(tmp_path)
 
 
-@pytest.mark.slow
 def test_a_walkthrough_without_pictures_has_no_figure(tmp_path):
     copy_lessons(tmp_path, "election")
     text = (tmp_path / "course.toml").read_text(encoding="utf-8")
@@ -333,7 +320,6 @@ def test_a_course_is_found_by_its_file_name_or_title(tmp_path):
         find_course(tmp_path, "raft")
 
 
-@pytest.mark.slow
 def test_one_course_is_built_alone_with_its_recording_and_no_dead_link(tmp_path, capsys):
     copy_lessons(tmp_path, "election", "load-balancer")
     output = tmp_path / "site"
@@ -348,7 +334,6 @@ def test_one_course_is_built_alone_with_its_recording_and_no_dead_link(tmp_path,
         assert (output / url.partition("#")[0]).exists(), url
 
 
-@pytest.mark.slow
 def test_lessons_are_written_before_other_traces_are_read(tmp_path, capsys):
     copy_lessons(tmp_path, "split-vote")
     (tmp_path / "a-damaged-trace.json").write_text("{", encoding="utf-8")
@@ -363,7 +348,6 @@ def test_a_long_run_gives_five_distinct_choices_with_the_answer():
     assert "n1 votes for n3 in term 2" in texts
 
 
-@pytest.mark.slow_except("worker-dies-ClusterPicture")
 @pytest.mark.parametrize(
     ("name", "kind"), [("worker-dies", ClusterPicture), ("three-members", WholeClusterPicture)]
 )

@@ -265,7 +265,6 @@ def assert_actors_marked(run: DiagramRun, drawing: Drawing) -> None:
 # Single runs
 
 
-@pytest.mark.slow_except("vote-twice", "remove-without-kubelet")
 @pytest.mark.parametrize(
     "name", ["vote-twice", "ack-before-fsync", "remove-without-kubelet", "duplicate-votes-counted"]
 )
@@ -306,7 +305,6 @@ def test_coordinates_of_delivered_and_lost_messages() -> None:
     assert ((4, second.end),) == drawing.crosses
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, int]) -> None:
     """Also covers diagrams that start in the middle of a run."""
@@ -325,7 +323,6 @@ def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, 
     draw()
 
 
-@pytest.mark.slow
 @settings(max_examples=60, deadline=None)
 @given(st.data())
 def test_messages_of_random_systems_are_drawn(data: st.DataObject) -> None:
@@ -411,7 +408,6 @@ def test_layout_of_loop_and_downtime() -> None:
 # Mutated and correct runs side by side
 
 
-@pytest.mark.slow_except("duplicate-votes-counted", "restore-keeps-later-writes")
 @pytest.mark.parametrize("name", [name for name in COMPLEX_TRACES if not name.startswith("reconfig")])
 def test_side_by_side_diagrams_are_aligned(name: str) -> None:
     """Both diagrams start at the same row and have the same lanes, for the involved processes only."""

@@ -71,7 +71,6 @@ def write_trace(directory: Path, trace: Trace) -> Path:
     return path
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "format_name",
     ["text", *(format_name for format_name in TRACE_FORMATS if format_name not in {"itf", "html", "svg"})],
@@ -271,7 +270,6 @@ def test_dot_escapes_special_characters() -> None:
     assert r'"a\lb\l"' == dot.quoted("a\nb", "\\l")
 
 
-@pytest.mark.slow_except("write-on-one-disk")
 @pytest.mark.filterwarnings("ignore:.* deprecated - use:DeprecationWarning")  # pydot's use of pyparsing
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
 def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
@@ -338,7 +336,6 @@ def test_markdown_for_every_mutant(name: str) -> None:
     assert document.count(narrative.command) == 1
 
 
-@pytest.mark.slow
 @settings(max_examples=200, deadline=None)
 @given(st.text(st.characters(codec="utf-8", categories=["L", "N", "P", "S", "Zs"]), min_size=1, max_size=40))
 def test_markdown_escaping_round_trips(text: str) -> None:
@@ -350,7 +347,6 @@ def test_markdown_escaping_round_trips(text: str) -> None:
         assert [f"x {plain}".strip()] == inline_texts(tokens)
 
 
-@pytest.mark.slow
 @given(st.text(st.sampled_from("`ab -"), max_size=12))
 def test_markdown_code_span_preserves_backticks(text: str) -> None:
     if text.strip():
@@ -439,7 +435,6 @@ def test_itf_round_trips_through_itf_py(name: str) -> None:
 # Generated regression tests
 
 
-@pytest.mark.slow
 def test_generated_regression_tests(tmp_path: Path) -> None:
     """Generated tests pass for any model, and fail if the expectation or the trace is edited."""
     votes = trace_pytest(zoo_replay("vote-twice"))
@@ -559,7 +554,6 @@ def single_notification(a: Client, b: Client):
 """The same lock using `Process` objects. Messages are method calls or sent values."""
 
 
-@pytest.mark.slow
 def test_generated_regression_test_tracks_a_fix(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -603,7 +597,6 @@ def test_generated_regression_test_tracks_a_fix(
 # Random runs
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "parameters"),
     [("raft-faults", {}), ("ongaro", {"copies": 2, "in-flight": 3}), ("kubernetes-writes", {})],
@@ -627,7 +620,6 @@ def test_random_runs_are_well_formed_in_each_format(scenario: str, parameters: d
 # CLI
 
 
-@pytest.mark.slow_except("markdown")
 @pytest.mark.parametrize("format_name", TRACE_FORMATS)
 def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> None:
     assert run("show", file, "--format", format_name) == CliResult(
@@ -635,7 +627,6 @@ def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> 
     )
 
 
-@pytest.mark.slow_except("zoo vote-twice-0")
 @pytest.mark.parametrize(
     ("args", "code"),
     [
@@ -649,7 +640,6 @@ def test_format_option_prints_only_the_trace(run: Run, args: str, code: int) -> 
     assert (code, f"{render_in_format(zoo_replay('vote-twice'), 'mermaid')}\n") == (result.code, result.out)
 
 
-@pytest.mark.slow
 def test_format_option_with_output_file(run: Run, tmp_path: Path) -> None:
     """The requested format goes to the file, and the text report to stdout."""
     args = ["check", "raft", "--mutant", "quorum-half", "--property", "election-safety"]
@@ -678,7 +668,6 @@ def test_output_file_is_not_written_without_a_trace(run: Run, tmp_path: Path) ->
     assert not file.exists()
 
 
-@pytest.mark.slow_except("check raft --max-states 100-20-incomplete")
 @pytest.mark.parametrize(
     ("args", "code", "verdict"),
     [
@@ -747,7 +736,6 @@ STALE_TRACES = {
 """For each case: a function that returns a trace, the length to truncate it to, and the resulting outcome."""
 
 
-@pytest.mark.slow_except("violation-dot")
 @pytest.mark.parametrize("format_name", ["text", *TRACE_FORMATS])
 @pytest.mark.parametrize("name", STALE_TRACES)
 def test_stale_trace_is_not_presented_as_a_violation(
@@ -785,7 +773,6 @@ def strip_participants(diagram: str) -> str:
 # Witnesses, nested state and partitions
 
 
-@pytest.mark.slow
 def test_witness_is_not_presented_as_a_violation(run: Run, tmp_path: Path) -> None:
     file = write_trace(tmp_path, trace_of("raft", property_name="leader-elected"))
     for format_name in ("text", *TRACE_FORMATS):

@@ -103,7 +103,6 @@ def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) 
     assert "index.html" in [link["href"] for link in ParsedPage(written["vote-twice.html"]).all("a")]
 
 
-@pytest.mark.slow
 def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> None:
     """The link must work even if the file name needs URL escaping."""
     (tmp_path / "traces").mkdir()
@@ -171,7 +170,6 @@ def test_claim_page_shows_only_the_checked_property() -> None:
     assert '<body class="claim">' not in pages.site()["vote-twice.html"]
 
 
-@pytest.mark.slow
 def test_missing_and_malformed_captions(tmp_path: Path) -> None:
     """A trace without a caption shows no verdict, and a malformed captions file is rejected."""
     (tmp_path / "claims").mkdir()
@@ -196,7 +194,6 @@ def test_other_traces_are_grouped_by_directory_after_mutants(tmp_path: Path) -> 
     assert 'href="heartbeats.html"' in last
 
 
-@pytest.mark.slow_except("mutants")
 @pytest.mark.parametrize(
     ("traces", "title", "introduction"),
     [
@@ -261,7 +258,6 @@ def test_the_answer_is_where_the_correct_protocol_diverges(name: str, step: int)
     assert re.findall(r'(?s)class="right">.*?#step-(\d+)', page) == [str(step)]
 
 
-@pytest.mark.slow_except("figure-7")
 @pytest.mark.parametrize("name", PAPER_LOGS)
 def test_labelled_steps_match_raft_paper_figures(name: str) -> None:
     (lesson,) = (lesson for lesson in COURSE if lesson.name == name)
@@ -290,7 +286,6 @@ def test_lesson_exercise() -> None:
         exercise_html(evolve(lesson, task=evolve(lesson.task, goal="entry-committed")))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("old", "new", "message"),
     [

@@ -59,7 +59,6 @@ def embedded_data(page: str) -> dict[str, object]:
     return content
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_small(name: str) -> None:
     """A cluster's page has a picture in two languages for each step that moves a request."""
@@ -67,12 +66,10 @@ def test_page_is_small(name: str) -> None:
     assert len(page.encode()) < (400_000 if '"hosts":true' in page else 300_000)
 
 
-@pytest.mark.slow
 def test_seven_server_page_is_under_300_kb() -> None:
     assert len(trace_html(long_narrative(30)).encode()) < 300_000
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_well_formed(name: str) -> None:
     """Elements are closed, ids are unique, and links and ARIA references resolve."""
@@ -86,7 +83,6 @@ def test_page_is_well_formed(name: str) -> None:
             assert target[1:] in parsed.ids
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", NAMES)
 def test_page_is_self_contained(name: str) -> None:
     """The page references no other file, and its CSP allows only its own inline script and style."""
@@ -104,7 +100,6 @@ def test_page_is_self_contained(name: str) -> None:
         assert f"'sha256-{b64encode(sha256(text.encode()).digest()).decode()}'" in policy
 
 
-@pytest.mark.slow_except("vote-twice", "candidate-ignores-same-term-append")
 @pytest.mark.parametrize("name", NAMES)
 def test_steps_are_readable_without_javascript(name: str) -> None:
     """The static HTML has each step's description, changed values and sent messages."""
@@ -230,7 +225,6 @@ def test_lasso_marks_start_and_end_of_loop() -> None:
     assert re.search(r"↻ \d+ The state is the same as after step \d+ but for every current term \+ 2", text)
 
 
-@pytest.mark.slow
 def test_static_panel_shows_final_status() -> None:
     """Without JavaScript the panel describes the last step, where a lasso violates its liveness property."""
     assert "after step 6" in ParsedPage(page_of("vote-twice")).text
@@ -325,7 +319,6 @@ def digest() -> str:
     return sha256(html.encode()).hexdigest()
 
 
-@pytest.mark.slow
 def test_page_is_independent_of_hash_seed() -> None:
     output = subprocess.run(
         [sys.executable, "-c", "from test_html import digest; print(digest())"],

@@ -134,7 +134,6 @@ def model_holding(case, name="holder", **options):
     return model
 
 
-@pytest.mark.slow_except("bool", "empty dict")
 @pytest.mark.parametrize("case", VALUES)
 def test_value_in_a_field_and_in_a_message(case):
     """A value is exported as the model sees it, without the engine's wrappers and internal fields."""

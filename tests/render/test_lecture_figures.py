@@ -121,7 +121,6 @@ def test_lecture_view_of_a_crowded_play_page(tab):
         assert_fits_a_projector(page, 20)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "ends"),
     [
@@ -135,7 +134,6 @@ def test_summaries_have_only_the_papers_letters(name, ends):
     assert ends == {phase.label: phase.numbers[-1] for phase in summarize(replay(name)).phases if phase.label}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["show", "replay", "cite"])
 def test_a_name_opens_like_an_id_unless_it_is_a_file(run, tmp_path, command):
     assert "ST-EKHU7BTMZV" in run(command, "figure-7").out

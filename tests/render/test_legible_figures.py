@@ -95,7 +95,6 @@ def actors(panel):
     return [name_at(panel, mark, 2, 2) for mark in elements(panel, "actor")]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-8", "figure-8-mistake", "leader-dies", "two-members"])
 def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
     points, pixels = smallest_text(figure(name))
@@ -103,7 +102,6 @@ def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
     assert pixels >= 11
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-7", "figure-8-e", "three-members"])
 def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(capsys, name, tmp_path):
     for suffix in ("pdf", "svg"):
@@ -141,7 +139,6 @@ def test_a_reduced_picture_keeps_changes_failures_and_requests():
     assert (fact,) == only_changes(after, evolve(before, facts=(fact, Fact("no longer true")))).facts
 
 
-@pytest.mark.slow
 def test_only_a_figure_that_would_be_too_small_omits_anything():
     assert "omit what" not in figure("three-members")
     svg = figure("kubectl-apply")
@@ -162,7 +159,6 @@ def test_no_lesson_repeats_a_panel():
             assert len(looks) == len(set(looks)), walkthrough.trace
 
 
-@pytest.mark.slow
 def test_figure_8_keeps_the_mark_of_its_first_entry():
     svg = figure("figure-8")
     assert words(elements(svg, "heading")[0]).startswith("n2 overwrites")
@@ -170,7 +166,6 @@ def test_figure_8_keeps_the_mark_of_its_first_entry():
         assert ["1:v1"] * 5 == [words(cell) for cell in elements(panel, "cell") if elements(cell, "final")]
 
 
-@pytest.mark.slow
 def test_an_uncommitted_write_tells_panels_apart():
     report = check("kubernetes-topology", control_planes=4, dead="cp1,cp2", violates="the-pod-runs")
     svg = figure(report.trace)
@@ -195,7 +190,6 @@ def test_a_return_to_an_earlier_state_refers_to_its_panel():
     assert "as in (a)" in words(elements(svg, "panel")[-1])
 
 
-@pytest.mark.slow
 def test_the_path_of_one_kubectl_apply():
     panels = elements(figure("kubectl-apply"), "panel")
     write = {("cp1 apiserver", "cp1 etcd"), ("cp1 etcd", "cp2 etcd"), ("cp1 etcd", "cp3 etcd")}
@@ -209,13 +203,11 @@ def test_the_path_of_one_kubectl_apply():
     assert sum(len(arrows(panel)) for panel in panels) + 1 == svg.count("stroke-linejoin")  # and the legend
 
 
-@pytest.mark.slow
 def test_a_stale_read_does_not_reach_etcd():
     panel = elements(figure(str(TRACES / "zoo" / "trust-cache-after-restart.json")), "panel")[-1]
     assert {("w1 kubelet", "cp2 apiserver")} == arrows(panel)
 
 
-@pytest.mark.slow
 def test_requests_of_a_whole_cluster_avoid_a_dead_host():
     cluster = Cluster("kubernetes-stacked", workers=1, replicas=1)
     cluster.phase("healthy")
@@ -230,7 +222,6 @@ def test_requests_of_a_whole_cluster_avoid_a_dead_host():
     assert not any("cp1" in end for hop in hops for end in hop)
 
 
-@pytest.mark.slow
 def test_a_trace_page_keeps_its_scale():
     pictures = step_pictures(narrate(replay("kubectl-apply")))
     assert 1 == len({re.search('viewBox=".*?"', picture.english)[0] for picture in pictures})
@@ -250,7 +241,6 @@ def test_the_play_page_keeps_its_scale_and_counts_etcd_once(browser, tmp_path):
     assert 1 == len(scales)
 
 
-@pytest.mark.slow
 def test_the_membership_lesson_has_two_disjoint_majorities(tmp_path):
     script = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "two_majorities.py"))
     cluster = script["story"]()
@@ -259,7 +249,6 @@ def test_the_membership_lesson_has_two_disjoint_majorities(tmp_path):
     assert ["n1", "n1", "n4", "n4", "n4"] == [server.vote for server in cluster.servers]
 
 
-@pytest.mark.slow
 def test_every_route_of_a_random_walk_is_between_components_of_the_picture():
     drawn = 0
     for scenario in (item for item in scenarios() if re.match("kubernetes(?!-on-raft)", item.name)):

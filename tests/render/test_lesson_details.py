@@ -36,7 +36,6 @@ def test_course_error_names_the_place_and_the_remedy(tmp_path, pattern, new, mes
         load_courses(tmp_path)
 
 
-@pytest.mark.slow
 def test_row_labels_and_entries_are_translated():
     files = site("retried-writes", "membership")
     assert "clients" in words(files["lesson-retried-writes-1.en.svg"])
@@ -47,14 +46,12 @@ def test_row_labels_and_entries_are_translated():
     assert "用戶端</span></th>" in files["lesson-retried-writes.html"]
 
 
-@pytest.mark.slow
 def test_pictures_of_four_hosts_get_a_whole_row():
     files = site("network-partition", "worker-dies")
     assert '"pictures drawn wide"' in files["lesson-network-partition.html"]
     assert '"pictures drawn"' in files["lesson-worker-dies.html"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "has_hint"),
     [("figure-8", True), ("figure-8 --summary", False), ("figure-8 --steps 1-3", False), ("election", False)],
@@ -70,7 +67,6 @@ def test_picture_made_of_lists_is_drawn():
     assert picture_svg(with_tuples) == picture_svg(with_lists)
 
 
-@pytest.mark.slow
 def test_released_drawing_functions():
     state = narrate(replay("figure-7")).moments[0].states[0]
     row = states.draw_boxes(state.figure, 1000)

@@ -66,7 +66,6 @@ def partitioned() -> Replay:
     return replay(cluster.trace)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("members", "dead", "etcd_hosts", "health"),
     [
@@ -93,7 +92,6 @@ def test_a_pod_is_drawn_where_it_runs_and_with_its_record() -> None:
     assert "…" not in svg
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "expected"),
     [
@@ -115,7 +113,6 @@ def test_the_last_picture_shows_the_failure(name: str, expected: str) -> None:
     assert expected in words(last_panel(name))
 
 
-@pytest.mark.slow
 def test_every_bundled_state_has_its_hosts_and_faults() -> None:
     """Compare with the process ids and the fault injector's own record."""
     assert len(KUBERNETES_ZOO) > 30
@@ -132,7 +129,6 @@ def test_every_bundled_state_has_its_hosts_and_faults() -> None:
             assert all(drawn[client.partition("-")[2]].is_cut_off for client in faults.cut), name
 
 
-@pytest.mark.slow
 def test_every_scenario_is_drawn_along_a_random_walk() -> None:
     clusters = [item for item in scenarios() if re.match("kubernetes(?!-on-raft)", item.name)]
     assert len(clusters) > 25
@@ -147,7 +143,6 @@ def test_every_scenario_is_drawn_along_a_random_walk() -> None:
         assert re.search(r"\d of \d (up|members)", svg), scenario.name
 
 
-@pytest.mark.slow
 def test_a_script_has_a_panel_for_each_phase_and_marks_the_changes() -> None:
     cluster = Cluster("kubernetes-stacked")
     cluster.phase("w1 is cut off")
@@ -166,7 +161,6 @@ def test_a_script_has_a_panel_for_each_phase_and_marks_the_changes() -> None:
     assert facts(panels[1])[1].startswith("etcd: 2 of 3 up, quorum 2")
 
 
-@pytest.mark.slow
 def test_eight_panels_of_a_whole_cluster_fit_a_slide() -> None:
     """On a slide of 1920 by 1080 pixels, the smallest text keeps at least 12 of its 13 pixels."""
     (picture, *_) = pictures_of(replay(Cluster("kubernetes-external").trace))
@@ -200,7 +194,6 @@ def test_a_page_has_one_picture_for_each_step() -> None:
     assert ['data-steps="14">'] == re.findall('data-steps="[^"]*">', trace_html(narrative))  # not hidden
 
 
-@pytest.mark.slow
 def test_panels_draw_partitions_and_crashes() -> None:
     panels = elements(render_summary(partitioned(), ["svg"])[0], "panel")
     assert [0, 6, 0] == [len(elements(panel, "severed")) for panel in panels]
@@ -214,7 +207,6 @@ def test_links_are_drawn_only_if_one_is_cut() -> None:
     assert [] == list(step_pictures(zoo_narrative("vote-twice")))
 
 
-@pytest.mark.slow
 def test_chosen_moments() -> None:
     for narrative, expected in (
         (narrate(partitioned()), "down, term 1"),

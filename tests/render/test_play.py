@@ -247,7 +247,6 @@ def test_server_validates_path_host_and_body() -> None:
         server.shutdown()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("args", "fragment"),
     [

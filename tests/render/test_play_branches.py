@@ -50,7 +50,6 @@ def test_served_page():
         assert_walk_matches_model(variant, walk, (own, model, texts, table.bounds), values)
 
 
-@pytest.mark.slow
 def test_a_link_keeps_the_choices():
     trace = check(REGISTER, mutant=MUTANTS[0], violates="linearizable").trace
     case = make_case(REGISTER, {}, MUTANTS[0])

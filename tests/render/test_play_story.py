@@ -53,7 +53,6 @@ def test_events_option_is_not_ignored(tmp_path, capsys):
     assert "--events applies only" in capsys.readouterr().err
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 def test_second_click_repairs_each_part_of_the_picture(scenario):
     page = LiveStory(make_case(scenario, {"zones": 3, "workers": 2}))
@@ -70,7 +69,6 @@ def without_containers(state):
     return [control for control in state["controls"] if not control["move"].startswith("fail_container")]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 def test_each_host_has_one_card(scenario):
     names = [name for name, _ in LivePage(make_case(scenario, {})).data()["models"][0]["cards"]]
@@ -78,7 +76,6 @@ def test_each_host_has_one_card(scenario):
     assert len(names) == len(set(names))
 
 
-@pytest.mark.slow
 def test_offline_moves_convert_to_traces():
     case = make_case("kubernetes-stacked", {"control-planes": 4, "zones": 2, "workers": 1})
     page = story_html(case, depth=1)
@@ -91,7 +88,6 @@ def test_offline_moves_convert_to_traces():
         assert len(trace_from_link(f"#story/{move}", case).actions) > len(start.actions)
 
 
-@pytest.mark.slow
 def test_unreachable_goal_is_refused():
     with pytest.raises(WrongUsage, match="no outage within a depth of 1"):
         story_html(

@@ -138,7 +138,6 @@ def test_clocks_for_every_mutant(name: str) -> None:
         )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_clocks_for_random_runs(scenario: str, parameters: dict[str, int]) -> None:
     """The runs include losses, duplicates, crashes, partitions and multi-process steps."""

@@ -22,7 +22,6 @@ def run(tmp_path, capsys):
     return run_on_story
 
 
-@pytest.mark.slow_except("cite", "show --summary --format svg")
 @pytest.mark.parametrize(
     "command", ["cite", "show --summary --format svg", *(f"show --format {name}" for name in TRACE_FORMATS)]
 )

@@ -115,7 +115,6 @@ def panels_of(name: str, language: str = "en") -> str:
     return summary_svg(summarize(zoo_replay(name)), zoo_narrative(name), language)
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("name", SAMPLES)
 def test_figure_has_every_step_and_the_trace_id(name: str) -> None:
     narrative = zoo_narrative(name)
@@ -128,7 +127,6 @@ def test_figure_has_every_step_and_the_trace_id(name: str) -> None:
     }
 
 
-@pytest.mark.slow
 def test_figures_use_only_portable_features() -> None:
     for svg in (trace_svg(zoo_narrative(LASSO)), trace_svg(awkward_narrative()), panels_of(FIGURE_8)):
         tags = {item.tagName for item in elements(svg)}
@@ -145,7 +143,6 @@ def test_violation_and_logs_are_legible_without_colour() -> None:
     assert ["2.6", "0.8", "0.8"] == [box.getAttribute("stroke-width") for box in elements(last, "box")]
 
 
-@pytest.mark.slow
 def test_state_without_a_figure_shows_its_changed_fields() -> None:
     svg = trace_svg(narrate_trace(trace_of("lease-lock", mutant="trusting")))
     assert words(elements(svg, "step")[-1]).endswith("store writes = [2, 1]")
@@ -194,7 +191,6 @@ def test_text_stays_text() -> None:
     assert 60 == heading.count("W")
 
 
-@pytest.mark.slow
 @settings(max_examples=100, deadline=None)
 @given(st.text() | st.text("ab W，。「（）」字か\u3000"))
 def test_wrapping_fits_and_loses_nothing(text: str) -> None:
@@ -242,7 +238,6 @@ def test_figure_converts_to_pdf() -> None:
     assert (b"%PDF", b"") == (result.stdout[:4], result.stderr)
 
 
-@pytest.mark.slow
 def test_notebooks_display_the_figure() -> None:
     report, replayed = (
         check("lease-lock", mutant="trusting", violates="no-stale-write"),
@@ -253,7 +248,6 @@ def test_notebooks_display_the_figure() -> None:
     assert evolve(report, trace=None)._repr_svg_() is None
 
 
-@pytest.mark.slow
 def test_report_displays_the_model_that_was_checked(monkeypatch: pytest.MonkeyPatch) -> None:
     """A notebook user fixes the model in a later cell, and displays the old report again."""
     notebook = ModuleType("notebook_cells")
@@ -286,7 +280,6 @@ def test_a_panel_names_the_cause(name: str, title: str) -> None:
 # The command line
 
 
-@pytest.mark.slow
 def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     (old := tmp_path / "old.svg").write_text("earlier")
     assert "old.svg keeps its earlier content" in run("check", "lease-lock", "-o", old).err
@@ -301,7 +294,6 @@ def test_suffix_selects_the_format_of_a_summary(run: Run, tmp_path: Path) -> Non
     assert_usage_error(run("show", VOTE_TWICE, "--summary", "-o", tmp_path / "a.json"), "as json")
 
 
-@pytest.mark.slow
 def test_file_name_implies_the_format(run: Run, tmp_path: Path) -> None:
     path = tmp_path / "figure.SVG"
     assert 0 == run("check", "lease-lock", "-o", path).code

@@ -23,7 +23,6 @@ def test_topology(capsys):
     assert re.findall(r"\d[\d.]*", english) == re.findall(r"\d[\d.]*", chinese)
 
 
-@pytest.mark.slow
 def test_tables():
     for table in tables():
         rows = [Confirmation(row, None, row.searches, ()) for row in table.rows]

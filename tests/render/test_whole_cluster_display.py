@@ -3,8 +3,6 @@
 from itertools import combinations, product
 from random import Random
 
-import pytest
-
 from seatrial import Cluster, replay
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.runs import states_of
@@ -34,7 +32,6 @@ def test_groups_stand_for_exactly_the_cut_links():
         assert sorted(map(sorted, links)) == sorted(map(sorted, told))
 
 
-@pytest.mark.slow
 def test_a_split_is_told_once_and_before_its_effect():
     cluster = Cluster("kubernetes-stacked", control_planes=4, workers=1)
     cluster.phase("split")
@@ -74,7 +71,6 @@ def test_control_planes_and_spares_are_not_counted_as_workers():
     assert "down from the start" not in modelled
 
 
-@pytest.mark.slow
 def test_timeouts_and_operations_have_headlines():
     cluster = Cluster("kubernetes-stacked", workers=1)
     cluster.settle()

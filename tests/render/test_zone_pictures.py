@@ -23,7 +23,6 @@ def console_after(given, *calls):
     return WholeClusterConsole(story.view, story.run.locals)
 
 
-@pytest.mark.slow
 def test_each_host_lies_in_the_column_of_its_zone():
     given = {"control-plane-zones": "x,<b>,x,1,台北", "worker-zones": "1,x,1"}
     picture = console_after(given, Call("crash_zone", ("<b>",))).picture()
@@ -55,7 +54,6 @@ def test_a_dead_balancer_is_a_host_in_the_zone_of_cp1():
     assert "the load balancer is down" in [fact.text for fact in picture.facts]
 
 
-@pytest.mark.slow_except("vip-virtual IP-held by cp1")
 @pytest.mark.parametrize(
     ("endpoint", "name", "note"),
     [

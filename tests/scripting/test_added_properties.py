@@ -43,7 +43,6 @@ def shortest(is_bad):
     return depth
 
 
-@pytest.mark.slow_except("no_new_leader-leads-reference")
 @pytest.mark.parametrize(
     "engine",
     [Engine("reference"), Engine("compiled"), Engine("compiled", symmetric=True)],
@@ -62,19 +61,18 @@ def test_the_counterexample_is_the_shortest(prop, is_bad, engine):
     assert replay(report.trace).finding == report.trace.finding
 
 
+@pytest.mark.quick
 def test_symmetry_does_not_hide_a_property_of_one_server():
     with pytest.raises((CheckFailed, WrongUsage)):
         check("raft", properties=[lambda cluster: not cluster["n3"].is_leader], symmetry=True, **SMALL)
 
 
-@pytest.mark.slow
 def test_a_property_that_holds_changes_no_count():
     report = check("raft", properties=[commits_are_in_the_log], **SMALL)
     assert "holds" == report.property_statuses()["commits-are-in-the-log"]
     assert check("raft", **SMALL).result.states == report.result.states
 
 
-@pytest.mark.slow
 def test_the_failure_has_the_explanation_of_pytest():
     with pytest.raises(CheckFailed, match=r"failed: assert server\.commit_index == 0") as failed:
         check("raft", properties=[nothing_commits])
@@ -82,7 +80,6 @@ def test_the_failure_has_the_explanation_of_pytest():
     assert check("raft", properties=[nothing_commits], violates=nothing_commits).verdict == "violated"
 
 
-@pytest.mark.slow
 def test_other_forms_of_a_property():
     @always(Shape.ONE, Server, cites="")
     def low_level(server):
@@ -148,7 +145,6 @@ def mine(tmp_path, monkeypatch):
     sys.modules.pop("mine", None)
 
 
-@pytest.mark.slow_except("check")
 @pytest.mark.parametrize("command", ["check", "simulate"])
 def test_the_command_line(mine, command, capsys):
     result = run_in_process(capsys, command, "raft", "--add-property", "mine.py:leaderless", "-o", "t.json")
@@ -168,7 +164,6 @@ def test_the_command_line(mine, command, capsys):
     assert 0 == run_in_process(capsys, "replay", "t.json", "--import", "mine.py").code
 
 
-@pytest.mark.slow_except("os:abort")
 @pytest.mark.parametrize(
     "source", ["os:abort", "shutil:rmtree", "pathlib:Path.unlink", f"{__name__}:Process", "os", ":"]
 )
@@ -208,7 +203,6 @@ def test_a_generated_test_names_the_property(mine, capsys):
     assert "replay(TRACE, properties=['mine:leaderless'])" in result.out
 
 
-@pytest.mark.slow
 def test_selecting_a_property_keeps_the_added_ones():
     report = search("raft", property="election-safety", properties=[nothing_commits])
     assert report.trace.property == "nothing-commits"

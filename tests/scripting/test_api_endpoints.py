@@ -7,8 +7,6 @@ from hypothesis import settings
 
 from seatrial import CheckFailed, Cluster, Fuzz, NotPossible, WrongUsage, check, replay
 
-pytestmark = pytest.mark.slow
-
 
 def settled(endpoint, **parameters):
     cluster = Cluster("kubernetes-stacked", api_endpoint=endpoint, **parameters)

@@ -4,8 +4,6 @@ import pytest
 
 from seatrial import Cluster, NotPossible, replay
 
-pytestmark = pytest.mark.slow
-
 
 def settled(scenario="kubernetes-stacked", **parameters):
     cluster = Cluster(scenario, **parameters)

@@ -95,7 +95,6 @@ def test_every_fault_of_the_model_alone_is_an_incident(everything):
     assert dead == {local.dead for state in states for local in state.locals if isinstance(local, Network)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS, ids=lambda fault: f"{fault.failure.name}-{fault.targets.__name__}")
 def test_a_fault_has_an_effect_a_control_and_a_repair(everything, fault):
     cluster = everything.copy()
@@ -120,7 +119,6 @@ def test_a_fault_has_an_effect_a_control_and_a_repair(everything, fault):
     assert 2 == len(cluster.running)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "endpoint", "health_check"),
     [
@@ -146,7 +144,6 @@ def test_the_outage_agrees_with_the_writes_after_any_incident(scenario, endpoint
         assert_outage_agrees(cluster)
 
 
-@pytest.mark.slow
 def test_an_empty_pool_is_an_outage_until_the_next_health_check():
     cluster = settled("kubernetes-external")
     cluster.isolate("db3")

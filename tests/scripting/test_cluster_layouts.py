@@ -11,7 +11,6 @@ STACKED, EXTERNAL = FULL_CLUSTERS
 NAMED = {"control_plane_zones": "dc1,dc2,witness", "worker_zones": "dc1,dc2,dc1"}
 
 
-@pytest.mark.slow_except("compact")
 @pytest.mark.parametrize(
     "layout",
     [{"workers": 0}, NAMED, {"control_plane_zones": "a,a,b,b,c", "worker_zones": "a,b"}],
@@ -50,7 +49,6 @@ def test_other_hosts_fill_the_named_zones():
     assert ["west", "east", "west"] == [host.zone for host in cluster.workers]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("planned", "zone"), [({}, "witness"), ({"spare_zones": "witness"}, None)], ids=["verb", "parameter"]
 )

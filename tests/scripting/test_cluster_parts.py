@@ -7,8 +7,6 @@ from seatrial.core.console import Call
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
 
-pytestmark = pytest.mark.slow
-
 
 def settled(**parameters):
     cluster = Cluster("kubernetes-stacked", **parameters)

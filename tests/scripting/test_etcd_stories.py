@@ -265,7 +265,6 @@ def test_lagging_commit():
     assert 3 == cluster["n3"].commit_index
 
 
-@pytest.mark.slow
 def test_probe_and_replicate():
     """In part: a leader repairs logs like those of the paper's Figure 7, but without etcd's hints."""
     cluster = led(servers=7)

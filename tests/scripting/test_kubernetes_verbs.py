@@ -32,7 +32,6 @@ def phases(cluster):
 # The examples
 
 
-@pytest.mark.slow
 def test_the_stories_of_two_lost_hosts():
     STORIES["test_stacked_etcd_does_not_survive_two_lost_control_planes"]()
     STORIES["test_external_etcd_survives_two_lost_control_planes"]()
@@ -45,7 +44,6 @@ def test_the_story_of_the_only_control_plane_replays(tmp_path):
     assert 1 == replayed.trace.parameters["control-planes"]
 
 
-@pytest.mark.slow
 def test_the_machine_finds_nothing_in_the_correct_cluster():
     machine = runpy.run_path(str(EXAMPLES / "test_cluster_machine.py"))["ClusterMachine"]
     run_state_machine_as_test(machine, settings=settings(machine.TestCase.settings, derandomize=True))
@@ -58,7 +56,6 @@ class CountTerminatingPods(Kubernetes):
         return self.replicas - len(pods) - expected
 
 
-@pytest.mark.slow
 def test_the_machine_finds_and_shrinks_a_bug_that_no_built_in_property_sees():
     """A built-in property would raise CheckFailed from a verb. Most seeds need fewer than 200 examples."""
 
@@ -84,7 +81,6 @@ def test_a_planted_bug_shows_only_in_the_view():
     assert ("p2",) == cluster.running
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes"])
 def test_a_story_is_shown_in_every_format(scenario, tmp_path, capsys):
     cluster, path = Cluster(scenario), tmp_path / "story.json"
@@ -105,7 +101,6 @@ def test_a_story_is_shown_in_every_format(scenario, tmp_path, capsys):
 # Time
 
 
-@pytest.mark.slow
 def test_a_dead_workers_pods_are_replaced_except_for_a_users():
     cluster = Cluster("kubernetes-stacked")
     assert ("app1", "app2") == (cluster.create_pod(), cluster.create_pod())
@@ -133,7 +128,6 @@ def test_an_isolated_worker_runs_a_pod_that_the_api_has_replaced():
     assert (("p2",), True) == (cluster.running, cluster["w1"].node.is_ready)
 
 
-@pytest.mark.slow
 def test_an_isolated_etcd_leader_is_replaced():
     cluster = Cluster("kubernetes-stacked")
     cluster.settle()
@@ -218,7 +212,6 @@ def no_live_node_is_suspected(before, after):
         assert new.node.is_ready or not old.node.is_ready or not new.is_up or new.is_cut_off
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "sizes"),
     [
@@ -265,7 +258,6 @@ def assert_repaired(cluster):
         }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", [item.name for item in SCENARIOS if item.name != "kubernetes-on-raft"])
 def test_every_scenario_settles_from_a_random_state(name):
     choose, cluster = Random(0).choice, Cluster(name)
@@ -324,7 +316,6 @@ def test_optional_parameters_are_stored_only_if_they_differ_from_the_default(cap
     assert "--control-planes N" in run_in_process(capsys, "simulate", scenario.name, "--help").out
 
 
-@pytest.mark.slow
 def test_the_number_of_user_pods_grows_with_the_script():
     cluster = Cluster("kubernetes-stacked", control_planes=1)
     names = [cluster.create_pod() for _ in range(10)]

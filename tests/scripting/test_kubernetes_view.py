@@ -105,7 +105,6 @@ def read_view(view):
     }
 
 
-@pytest.mark.slow_except("kubernetes-partition", "kubernetes-dead-worker", "kubernetes-proxy")
 @pytest.mark.parametrize("name", [item.name for item in SCENARIOS if item.name != "kubernetes-on-raft"])
 def test_the_view_agrees_with_the_local_states(name):
     system, choose = make_case(name, {}).system, Random(0).choice
@@ -148,7 +147,6 @@ def test_repr_and_lookup():
         cluster["w1"].is_up = True
 
 
-@pytest.mark.slow
 def test_a_search_checks_a_property_of_the_view():
     def the_api_is_available(cluster):
         return cluster.outage or True

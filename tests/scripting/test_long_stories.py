@@ -30,14 +30,12 @@ def cost(requests):
     return sum(entry.callcount for entry in profile.getstats()), len(serialize(cluster.trace))
 
 
-@pytest.mark.slow
 def test_calls_and_bytes_grow_linearly():
     story(1)  # imports the model
     for short, long in zip(cost(25), cost(100), strict=True):
         assert long < 5 * short
 
 
-@pytest.mark.slow
 def test_abridged_and_full_files_are_cited_alike(tmp_path):
     file = tmp_path / "story.json"
     trace = story(20).save(file)

@@ -9,8 +9,6 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from seatrial import CheckFailed, Cluster
 
-pytestmark = pytest.mark.slow
-
 
 def machine_with(mutant):
     module = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / "test_raft_machine.py"))

@@ -113,7 +113,6 @@ def shortest_violation(prop):
     return None
 
 
-@pytest.mark.slow_except("no_heartbeat_is_sent")
 @pytest.mark.parametrize("prop", HOLDING + VIOLATED)
 def test_a_search_agrees_with_brute_force(prop):
     report = check("raft", BOUNDS, properties=[prop])
@@ -123,7 +122,6 @@ def test_a_search_agrees_with_brute_force(prop):
     assert violation is None or replay(report.trace).finding
 
 
-@pytest.mark.slow_except("sending_changes_a_server")
 @pytest.mark.parametrize("prop", HOLDING + VIOLATED)
 def test_random_runs_find_the_same_violations(prop):
     case = make_case("raft", BOUNDS, properties=[prop])
@@ -131,7 +129,6 @@ def test_random_runs_find_the_same_violations(prop):
     assert (simulation.violation is None) == (prop in HOLDING)
 
 
-@pytest.mark.slow_except("nothing_matches")
 @pytest.mark.parametrize("prop", VIOLATED)
 def test_a_story_finds_them_too(prop):
     def story():
@@ -145,14 +142,12 @@ def test_a_story_finds_them_too(prop):
         story()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("prop", VIOLATED)
 def test_the_term_search_never_passes_them(prop):
     case = make_case("raft", {"terms": 1, "requests": 1}, properties=[prop])
     assert search_reduced(CONTESTED, case, Limits(), ignore_progress).verdict is not Verdict.HOLDS
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)])
 def test_options_of_the_compiled_engine_are_refused_for_messages(engine):
     with pytest.raises(WrongUsage, match="no-heartbeat-is-sent reads in_flight"):
@@ -188,7 +183,6 @@ def only_steps_of_the_network_read_it(before, after):
 INDIRECT = [reads_by_a_computed_name, swallows_the_error, reads_only_late, only_steps_of_the_network_read_it]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("prop", INDIRECT)
 def test_messages_are_supplied_however_and_whenever_they_are_read(prop):
     report = check("raft", BOUNDS, properties=[prop])
@@ -254,7 +248,6 @@ def in_a_weak_dict():
     return lambda server: memo.setdefault(server, _matches(server))
 
 
-@pytest.mark.slow_except("False-CachedCall", "True-CachedCall")
 @pytest.mark.parametrize(
     "make_helper", [lambda: lru_cache(_matches), CachedCall, in_a_box, in_two_caches, in_a_weak_dict]
 )
@@ -391,7 +384,6 @@ def test_users_own_attributes_may_have_the_names_of_the_fields():
     assert cluster.view == before
 
 
-@pytest.mark.slow
 def test_they_do_not_rule_out_the_compiled_engine():
     story = Cluster("raft")
     story.elect("n1")

@@ -50,7 +50,6 @@ def test_a_saved_story_replays(deaf_leader, tmp_path):
     assert "messages from n2 to n1 are blocked" in steps
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("blocked", [*permutations(("n1", "n2", "n3"), 2)])
 def test_only_one_direction_is_blocked(blocked):
     cluster = Cluster("raft")
@@ -61,7 +60,6 @@ def test_only_one_direction_is_blocked(blocked):
     assert {(message.source, message.destination) for message in cluster.in_flight} == {blocked}
 
 
-@pytest.mark.slow
 def test_check_quorum_deposes_a_leader_that_cannot_receive():
     cluster = Cluster("raft+check-quorum")
     cluster.elect("n1")

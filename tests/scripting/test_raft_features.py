@@ -80,7 +80,6 @@ def test_a_leader_without_a_quorum_steps_down():
     assert cluster.leader is None
 
 
-@pytest.mark.slow
 def test_a_session_survives_in_a_snapshot():
     cluster = led("raft+sessions+snapshots")
     first = cluster.request()
@@ -110,7 +109,6 @@ def test_settle_sends_a_snapshot():
     assert (1, 1) == (cluster["n3"].snapshot_index, cluster["n3"].commit_index)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["raft-clients", "raft-reads", "raft-reads-lease"])
 def test_settle_announces_the_commit_index(scenario):
     cluster = Cluster(scenario)
@@ -143,7 +141,6 @@ def test_settle_completes_a_transfer_unless_the_target_is_down():
     assert "n2" == cluster.leader.name
 
 
-@pytest.mark.slow_except("raft+read-index")
 @pytest.mark.parametrize("scenario", ["raft-reads", "raft-reads-lease", "raft-clients", "raft+read-index"])
 def test_only_a_leader_with_a_quorum_serves_a_read(scenario):
     cluster = led(scenario)
@@ -156,7 +153,6 @@ def test_only_a_leader_with_a_quorum_serves_a_read(scenario):
     assert "" == read.result
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["raft-reads", "raft-etcd-server"])
 def test_a_story_outgrows_the_workload_and_replays(scenario, tmp_path):
     cluster = led(scenario)
@@ -170,7 +166,6 @@ def test_a_story_outgrows_the_workload_and_replays(scenario, tmp_path):
     assert cluster.save(tmp_path / "story.json").id == replay(tmp_path / "story.json").trace.id
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["raft-reads", "raft+read-index"])
 def test_a_stale_read_is_reported(scenario):
     cluster = led(scenario, mutant="local-read")
@@ -214,7 +209,6 @@ class LearnerStands(SingleChange):
         return role is not Role.LEADER and server in {*self.servers, *self.current.learners}
 
 
-@pytest.mark.slow_except("raft-single-change")
 @pytest.mark.parametrize("scenario", ["raft-single-change", "raft+joint+learners", "raft-etcd-server"])
 def test_a_learner_that_campaigns_is_reported(scenario):
     cluster = led(scenario, mutant=LearnerStands)
@@ -272,7 +266,6 @@ def test_a_missing_feature_is_not_taken_for_the_protocols_refusal(verb):
     assert not isinstance(error.value, NotPossible)
 
 
-@pytest.mark.slow_except("raft-reads-forwarding-0-read", "raft+snapshots-compactions-0-compact")
 @pytest.mark.parametrize(
     ("scenario", "name", "value", "verb"),
     [
@@ -321,7 +314,6 @@ class ObeysLease(Transfer):
         return False
 
 
-@pytest.mark.slow_except("raft+pre-vote-Quits")
 @pytest.mark.parametrize(
     ("scenario", "mutant"),
     [("raft+pre-vote", Quits), ("raft+etcd+pre-vote", KeepsLeader), ("raft+transfer", ObeysLease)],

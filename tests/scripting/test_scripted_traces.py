@@ -40,7 +40,6 @@ def test_a_title_and_captions_are_stored_but_not_part_of_the_id(story, saved):
     assert 3 == json.loads(serialize(replay("ST-2PAWDJDPDQ").trace))["format_version"]
 
 
-@pytest.mark.slow_except("-en", "--format svg-zh-TW")
 @pytest.mark.parametrize("language", ["en", "zh-TW"])
 @pytest.mark.parametrize(
     "options",
@@ -55,7 +54,6 @@ def test_the_users_text_is_shown_as_text(saved, options, language, capsys):
     assert not any(word in text for word in ("Counterexample", "Reached", "scripted-run"))
 
 
-@pytest.mark.slow_except("dot")
 @pytest.mark.parametrize("form", sorted({*TRACE_FORMATS} - {"html", "svg", "markdown"}))
 def test_the_other_formats(saved, form, capsys):
     result = run_in_process(capsys, "show", saved, "--format", form)
@@ -74,7 +72,6 @@ def test_replay_and_cite(story, saved, capsys):
     assert f"seatrial replay {saved.name}" in cited.out
 
 
-@pytest.mark.slow
 def test_jupyter_shows_a_panel_for_each_phase_that_changes_the_state(story):
     assert 2 == story._repr_svg_().count('class="panel"')
     story.crash("n2")
@@ -114,7 +111,6 @@ def count_states(replayed):
     return len(seen)
 
 
-@pytest.mark.slow
 def test_a_search_visits_the_states_after_the_run(story, saved):
     report = check("raft", start_from=story)
     assert (
@@ -169,7 +165,6 @@ def test_a_run_that_does_not_fit_is_refused(story, arguments, message):
         check(**{"scenario": "raft", "start_from": story, **arguments})
 
 
-@pytest.mark.slow
 def test_the_command_line(saved, tmp_path, capsys):
     start, checkpoint = ("raft", "--start-from", saved), tmp_path / "run"
     assert 20 == run_in_process(capsys, "simulate", *start, "--runs", "5").code

@@ -26,7 +26,6 @@ def test_a_follower_has_the_entry_but_not_the_commit():
     assert (len(cluster["n3"].log), cluster["n3"].commit_index, cluster["n2"].commit_index) == (1, 0, 1)
 
 
-@pytest.mark.slow_except("raft")
 @pytest.mark.parametrize(
     "scenario", ["raft", "raft-joint", "raft-reads", "raft-clients", "raft-transfer", "raft-etcd-server"]
 )
@@ -74,7 +73,6 @@ def test_refusals_take_no_step():
         cluster.duplicate()
 
 
-@pytest.mark.slow
 def test_a_scenario_without_duplicates():
     with pytest.raises(WrongUsage, match="this scenario has no such step"):
         Cluster("kubernetes-on-raft").duplicate()

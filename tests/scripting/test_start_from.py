@@ -78,7 +78,6 @@ def never_ticks(cluster):
     return cluster.worker.n == 0
 
 
-@pytest.mark.slow
 def test_a_goal_that_the_run_has_triggered_is_still_owed():
     report = check(job, start_from=after("ask", "forget"), violates=answered)
     assert ("answered", report.trace.finding) == (report.trace.property, replay(report.trace).finding)
@@ -93,7 +92,6 @@ def fuzz(tmp_path, **members):
     type("TestJob", (Fuzz,), shared | members)().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_the_added_properties_of_a_run_are_inherited(tmp_path):
     cluster = after("ask", "serve", properties=[never_ticks])
     trace = check(job, start_from=cluster, violates="never-ticks").trace
@@ -118,6 +116,7 @@ class Counter(Process):
         self.n += 1
 
 
+@pytest.mark.quick
 def test_a_violation_beyond_a_bound_is_not_dropped():
     model = scenario(lambda: System(counter=Counter(), limits={"counter.n": 1}))
     model.always(lambda counter: counter.n < 2)
@@ -169,7 +168,6 @@ def test_an_invariant_that_cannot_fail_is_refused(tmp_path, method):
         fuzz(tmp_path, mine=method)
 
 
-@pytest.mark.slow
 def test_a_script_records_the_module_of_an_imported_model(tmp_path):
     (tmp_path / "model.py").write_text(
         "from seatrial import *\nclass P(Process):\n    n = 0\nm = scenario(lambda: System(p=P()))\n"

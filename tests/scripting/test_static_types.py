@@ -27,13 +27,11 @@ def assert_reports_marked_lines(*command):
     assert marked == reported, result.stdout + result.stderr
 
 
-@pytest.mark.slow
 def test_mypy():
     required_module("mypy", "pip install mypy")
     assert_reports_marked_lines(sys.executable, "-m", "mypy")
 
 
-@pytest.mark.slow
 def test_the_mypy_plugin_knows_any_combination(tmp_path):
     required_module("mypy", "pip install mypy")
     config = tmp_path / "mypy.ini"

@@ -38,7 +38,6 @@ def test_the_example_stories(tmp_path):
     assert replay(tmp_path / "minority.json").finding == "A leader without a majority"
 
 
-@pytest.mark.slow
 def test_figure_8_finds_its_mutant(monkeypatch):
     """A leader that counts replicas of an old entry commits v1 in (c)."""
     story = STORIES["test_figure_8"]
@@ -54,7 +53,6 @@ def led(name="raft", **parameters):
     return cluster
 
 
-@pytest.mark.slow_except("2", "3", "4")
 @pytest.mark.parametrize("servers", range(1, 7))
 def test_a_value_commits_exactly_if_the_leader_reaches_a_majority(servers):
     for reached in range(1, servers + 1):
@@ -114,7 +112,6 @@ def test_a_partition_replaces_the_previous_one_and_delays_messages():
     assert cluster.cut_links == ()
 
 
-@pytest.mark.slow_except("raft-check-quorum")
 @pytest.mark.parametrize(
     "name", ["raft-prevote", "raft-check-quorum", "raft-etcd", "raft-joint", "raft-snapshots"]
 )
@@ -129,7 +126,6 @@ def test_the_variants_have_the_same_verbs(name):
     assert replay(cluster.trace).finding
 
 
-@pytest.mark.slow
 def test_bounds_grow_with_the_script():
     cluster = Cluster("raft", terms=1, requests=0)
     for turn in range(20):
@@ -247,7 +243,6 @@ def pipe(crashes=0):
     return System(sinks=[Sink()], source=Source(), limits={"messages": 1, "sinks.got": 1}, **faults)
 
 
-@pytest.mark.slow
 def test_a_python_model(tmp_path):
     cluster = Cluster(pipe)
     with pytest.raises(WrongUsage, match="several initial states"):
@@ -269,7 +264,6 @@ def test_a_python_model(tmp_path):
     assert cluster.steps == [*map(str, replay(tmp_path / "pipe.json").run)]
 
 
-@pytest.mark.slow_except("raft")
 @pytest.mark.parametrize("name", [scenario.name for scenario in scenarios()])
 def test_any_enabled_steps_make_a_trace(name):
     """The trace replays on the scenario itself, and ends in a state with the same view."""

@@ -268,7 +268,6 @@ def test_a_server_among_a_set_of_names_warns(raft, compare):
             assert not compare(view)
 
 
-@pytest.mark.slow
 def test_a_property_may_put_servers_and_names_in_a_set():
     def are_distinct(cluster):
         return len({*cluster.servers, "n1", "n2", "n3"}) == 6
@@ -294,7 +293,6 @@ def test_a_set_holds_a_pod_its_sandbox_and_its_name(kubernetes):
         assert 3 == len({sandbox, view[sandbox.pod], sandbox.pod})
 
 
-@pytest.mark.slow
 def test_a_host_equals_its_member_and_its_node():
     cluster = Cluster("kubernetes-stacked")
     cluster.settle()
@@ -334,7 +332,6 @@ def test_a_lookup_among_another_kind_warns(kubernetes, matches):
             assert not matches(view)
 
 
-@pytest.mark.slow
 def test_a_search_does_not_change_comparisons(recwarn):
     def is_named(cluster):
         return cluster.etcd.members[0].is_up or cluster.etcd.members[0] == "db1"

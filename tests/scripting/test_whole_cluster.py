@@ -37,7 +37,6 @@ def members(cluster):
     return [member.name for member in cluster.etcd.members]
 
 
-@pytest.mark.slow_except("test_a_restore_leaves_a_phantom_pod")
 @pytest.mark.parametrize("name", [name for name in INCIDENTS if name.startswith("test_")])
 def test_an_incident(name):
     INCIDENTS[name]()
@@ -77,7 +76,6 @@ def test_a_write_that_timed_out_exists_only_if_its_log_returns(returning, object
     assert not any("request 1 acknowledged" in step for step in cluster.steps)
 
 
-@pytest.mark.slow_except("stacked-False-objects0", "stacked-True-objects1")
 @pytest.mark.parametrize(
     ("topology", "is_admitted", "objects"),
     [("stacked", False, ()), ("stacked", True, ()), ("external", False, ()), ("external", True, ("a",))],
@@ -95,7 +93,6 @@ def test_a_restarted_api_server_knows_no_earlier_request(topology, is_admitted, 
     assert not any("request 1 acknowledged" in step for step in cluster.steps)
 
 
-@pytest.mark.slow
 def test_a_property_catches_a_write_that_crosses_a_cut():
     cluster = settled(mutant=ForwardAcrossCut)
     cluster.isolate("cp3")
@@ -103,7 +100,6 @@ def test_a_property_catches_a_write_that_crosses_a_cut():
         cluster.write(via="cp3")
 
 
-@pytest.mark.slow_except("stacked")
 @TOPOLOGIES
 def test_a_property_catches_a_request_that_outlives_its_host(topology):
     cluster = settled(topology, mutant=RequestsOutliveHost)
@@ -119,7 +115,6 @@ def test_a_property_catches_an_acknowledgement_without_a_write(monkeypatch):
         Cluster("kubernetes-stacked").write()
 
 
-@pytest.mark.slow
 def test_a_scheduler_binds_again_after_a_lost_request():
     cluster = settled("external")
     pod = cluster.create_pod()
@@ -161,7 +156,6 @@ def test_a_cached_read_is_stale_at_first_and_then_refused():
     assert "refused" == cluster.read("cp3", cached=True)
 
 
-@pytest.mark.slow_except("readyz-0")
 @pytest.mark.parametrize(("check", "failures"), [("readyz", 0), ("tcp", 2)])
 def test_only_a_tcp_check_keeps_an_isolated_api_server_in_the_pool(check, failures):
     cluster = settled(health_check=check)
@@ -186,7 +180,6 @@ def test_an_isolated_external_member_makes_some_requests_time_out(member):
     assert ((), {"acknowledged"}) == (cluster.degraded, cluster.outcomes("write"))
 
 
-@pytest.mark.slow_except("readyz-nodes0")
 @pytest.mark.parametrize(("check", "nodes"), [("readyz", ["w1", "w2", "w3"]), ("tcp", [])])
 def test_degraded_api_servers_can_all_leave_the_pool(check, nodes):
     cluster = settled("external", health_check=check)
@@ -211,7 +204,6 @@ def test_a_write_may_time_out_until_the_next_election():
     assert {"acknowledged", "timeout"} == cluster.outcomes("write", via="cp2")
 
 
-@pytest.mark.slow
 def test_one_client_of_an_isolated_worker_can_reconnect():
     cluster = settled()
     cluster.isolate("w1")
@@ -236,7 +228,6 @@ def test_a_returning_member_does_not_depose_the_leader():
 # Partitions and zones
 
 
-@pytest.mark.slow
 def test_two_against_two_has_no_quorum():
     cluster = settled(control_planes=4)
     cluster.partition(["cp1", "cp2"])
@@ -250,7 +241,6 @@ def test_two_against_two_has_no_quorum():
     assert "acknowledged" == cluster.write()
 
 
-@pytest.mark.slow
 def test_only_the_member_that_reaches_both_others_can_lead():
     cluster = settled(control_planes=5)
     for first, second in [(1, 2), (1, 3), (1, 4), (2, 3), (2, 4), (3, 4)]:
@@ -277,7 +267,6 @@ def test_a_kubelet_needs_every_hop(fault, nodes):
     assert nodes == not_ready(cluster)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("workers", "phases"), [(3, ["Pending"] * 2 + ["Terminating"] * 2), (4, ["Running"] * 2)]
 )
@@ -288,7 +277,6 @@ def test_control_planes_count_towards_the_health_of_a_zone(workers, phases):
     assert phases == sorted(str(pod.phase) for pod in cluster.pods)
 
 
-@pytest.mark.slow_except("2-unreachable-crash_zone-stacked", "3-acknowledged-isolate_zone-stacked")
 @TOPOLOGIES
 @pytest.mark.parametrize("verb", ["crash_zone", "isolate_zone"])
 @pytest.mark.parametrize(("zones", "result"), [(2, "unreachable"), (3, "acknowledged")])
@@ -310,7 +298,6 @@ def test_hosts_are_placed_as_given():
 # Workloads
 
 
-@pytest.mark.slow
 def test_a_deployment_is_scaled_and_a_deleted_pod_is_replaced():
     cluster = settled()
     for replicas in (5, 1):
@@ -324,7 +311,6 @@ def test_a_deployment_is_scaled_and_a_deleted_pod_is_replaced():
     assert (1, False) == (len(cluster.running), pod in cluster)
 
 
-@pytest.mark.slow
 def test_a_stateful_set_waits_for_its_unreachable_pod():
     cluster = settled(replicas=0, stateful_replicas=2)
     cluster.crash("w1")
@@ -340,7 +326,6 @@ def test_a_stateful_set_waits_for_its_unreachable_pod():
     assert ("db-0",) == cluster.running
 
 
-@pytest.mark.slow
 def test_force_runs_a_stateful_pod_twice():
     cluster = settled(replicas=0, stateful_replicas=2)
     cluster.isolate("w1")
@@ -353,7 +338,6 @@ def test_force_runs_a_stateful_pod_twice():
 # etcd's members
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("topology", "old", "new"),
     [("stacked", "cp1", "cp1"), ("stacked", "cp1", "cp4"), ("external", "db1", "db4")],
@@ -372,7 +356,6 @@ def test_a_replaced_member_restores_the_tolerance(topology, old, new):
     assert len(cluster.steps) == len(replay(cluster.trace).run)
 
 
-@pytest.mark.slow
 def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
     cluster = settled(zones=3)
     cluster.crash_zone("a")
@@ -384,7 +367,6 @@ def test_a_new_host_joins_a_working_zone_and_bridges_no_cut():
     assert ("b", ["cp1", "w1", "w2"]) == (cluster["cp4"].zone, not_ready(cluster))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("bump", "count"), [(False, 0), (True, 2)])
 def test_nodes_notice_a_restore_only_by_a_higher_revision(bump, count):
     cluster = settled(control_planes=1)
@@ -396,7 +378,6 @@ def test_nodes_notice_a_restore_only_by_a_higher_revision(bump, count):
     assert (2, count, count) == (len(cluster.pods), len(cluster.running), len(cluster["w3"].routes))
 
 
-@pytest.mark.slow
 def test_a_removed_leader_exits():
     cluster = settled()
     cluster.remove_member("cp1")
@@ -408,7 +389,6 @@ def test_a_removed_leader_exits():
     )
 
 
-@pytest.mark.slow
 def test_a_second_member_stops_writes_until_it_starts():
     cluster = settled("external", members=1)
     cluster.add_member("db2", start=False)
@@ -417,7 +397,6 @@ def test_a_second_member_stops_writes_until_it_starts():
     assert "acknowledged" == cluster.write(via="cp1")
 
 
-@pytest.mark.slow
 def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
     cluster = settled()
     cluster.write()

@@ -76,7 +76,6 @@ def run(capsys, monkeypatch, tmp_path_factory):
     return result_of
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.parametrize("backend", ["python", pytest.param("numba", marks=pytest.mark.deep)])
 def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
@@ -92,7 +91,6 @@ def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch
     assert backend == dispatch.backends().remaining[0]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "expand_macro_steps")]
 )
@@ -108,7 +106,6 @@ def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart,
     assert (expected, 1) == (actual, len(warnings))
 
 
-@pytest.mark.slow
 def test_llvm_cannot_be_imported(tmp_path, run):
     (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
     args = [*COMMANDS["violated"].split(), "--format", "json"]
@@ -117,7 +114,6 @@ def test_llvm_cannot_be_imported(tmp_path, run):
     assert result.err.count("seatrial: ") == result.err.count("cannot load the shared library") == 1
 
 
-@pytest.mark.slow
 def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
     restart()
     monkeypatch.setattr(platform, "WINDOWS", True)

@@ -96,9 +96,6 @@ COMMANDS = ("check", "check --engine reference", "simulate")
 REASONS = {hang: " seconds", hang_and_swallow: " seconds", leak: "6,144 MiB", exhaust: "available memory"}
 
 
-@pytest.mark.slow_except(
-    "check-loading-hang", "check-liveness-exhaust", "check --engine reference-liveness-exhaust"
-)
 @pytest.mark.parametrize("misbehave", REASONS)
 @pytest.mark.parametrize(
     ("command", "phase"), [(command, phase) for command in COMMANDS for phase in PHASES][:-1]
@@ -115,7 +112,6 @@ def test_runaway_code_is_incomplete(capsys, monkeypatch, command, phase, misbeha
     assert before == (sys.getprofile(), gc.isenabled())
 
 
-@pytest.mark.slow_except("loading", "method")
 @pytest.mark.parametrize("phase", PHASES)
 def test_assertion_api(phase):
     """`seatrial.check` fails with the incomplete report."""
@@ -131,6 +127,7 @@ class Idle(Process):
         self.n = n
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("engine", ["compiled", "reference"])
 def test_violation_survives_an_interrupted_level(engine):
     """A violation found just before the interruption is reported with its trace."""
@@ -194,6 +191,7 @@ def test_prove_reports_the_limit(name):
     assert "No difference" not in text
 
 
+@pytest.mark.quick
 def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     """The determinism check after a search is limited too, and HOLDS requires it."""
     confirm = RuleMonitor.check_determinism
@@ -208,14 +206,12 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     assert "holds" not in report.property_statuses().values()
 
 
-@pytest.mark.slow
 def test_table_is_incomplete_at_the_memory_limit(capsys):
     """A row whose search ran out of memory is not refuted."""
     MACHINE["resident"] = 7 * GIB
     assert run_in_process(capsys, "table", "tolerance").code == 20
 
 
-@pytest.mark.slow_except("True")
 @pytest.mark.parametrize("enabled", [True, False])
 def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     """Whatever a method does after catching the watchdog's exception, it has failed."""
@@ -239,7 +235,6 @@ def test_endless_method_cannot_swallow_its_failure(monkeypatch, enabled):
     assert "it does not end" in trace.finding
 
 
-@pytest.mark.slow
 def test_simulation_uses_its_whole_time_limit():
     """Random runs resume after the macro-step searches, and the report names the original limit."""
 

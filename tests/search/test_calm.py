@@ -37,7 +37,6 @@ def _sorted(messages: Any) -> Any:
     return tuple(sorted(messages, key=repr))
 
 
-@pytest.mark.slow_except("raft-parameters0-0")
 @pytest.mark.parametrize(
     ("scenario", "parameters", "late"),
     [
@@ -75,7 +74,6 @@ def test_abstraction_merges_equivalent_states() -> None:
     assert constant.states == constant.depth
 
 
-@pytest.mark.slow_except("no-log-check-in-vote-0")
 @pytest.mark.parametrize(("mutant", "late"), [("no-log-check-in-vote", 0), ("stale-term-vote-counted", 1)])
 def test_finds_mutants_without_random_runs(mutant: str, late: int) -> None:
     """Counting a stale vote is a bug that needs one delayed message."""

@@ -13,7 +13,6 @@ from engine_oracles import build_from_catalogue, comparable
 from in_process_cluster import InProcessCluster
 from systems.hearsay import hearsay
 from test_engines_agree import SEARCHES, SMALL
-from tiers import slow
 
 from seatrial import Cluster
 from seatrial.checker.case import build_by_name, make_case
@@ -60,7 +59,6 @@ def distributed_search(
     ).run()
 
 
-@pytest.mark.slow
 def test_faults_do_not_mask_a_deadlock() -> None:
     case, limits = make_case(hearsay(crashes=1, losses=1), {}), Limits(deadlock=True)
     result = distributed_search(Problem(case.system, case.checked, symmetric=False), limits)
@@ -68,7 +66,7 @@ def test_faults_do_not_mask_a_deadlock() -> None:
     assert Engine().search(case.system, case.checked, limits).violation == result.violation
 
 
-@pytest.mark.parametrize("case", [slow(SMALL[4]), SMALL[8], slow(SMALL[12]), slow(SMALL[16])])
+@pytest.mark.parametrize("case", [SMALL[4], SMALL[8], SMALL[12], SMALL[16]])
 def test_matches_single_process_after_two_node_failures(
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
@@ -78,7 +76,6 @@ def test_matches_single_process_after_two_node_failures(
     assert expected == comparable(distributed_search(Problem(system, properties), losses=[40, 90]))
 
 
-@pytest.mark.slow
 def test_matches_single_process_with_several_initial_states() -> None:
     case = make_case("systems.registers:register", {"clients": 1}, "systems.registers:Stale")
     expected = compiled.search(case.system, case.checked)
@@ -86,14 +83,12 @@ def test_matches_single_process_with_several_initial_states() -> None:
     assert comparable(expected) == comparable(distributed_search(Problem(case.system, case.checked)))
 
 
-@pytest.mark.slow
 def test_matches_single_process_with_symmetry() -> None:
     system, properties = build_from_catalogue("raft", "vote-twice")
     expected = comparable(compiled.search(system, properties, symmetric=True))
     assert expected == comparable(distributed_search(Problem(system, properties, symmetric=True)))
 
 
-@pytest.mark.slow
 def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
     """Counts and trace are unchanged after repeated failures of the head and of nodes."""
     system, properties = build_from_catalogue("raft", "vote-twice")
@@ -123,7 +118,6 @@ def test_resumes_after_the_head_is_killed(tmp_path: Path) -> None:
     assert attempt == 5
 
 
-@pytest.mark.slow
 def test_checkpoint_survives_upgrades(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """Nodes rebuild a released checkpoint, handle a renamed class, and recheck a changed property."""
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
@@ -160,7 +154,6 @@ def test_node_with_a_different_model_is_rejected() -> None:
         ).run()
 
 
-@pytest.mark.slow
 def test_stops_soon_after_the_state_limit() -> None:
     system, properties = build_from_catalogue("raft")
     result = distributed_search(Problem(system, properties), Limits(states=5_000))
@@ -208,7 +201,6 @@ def test_agrees_with_the_manifest(
     assert expected == manifest.outcome_of(report)
 
 
-@pytest.mark.slow
 def test_a_cluster_takes_parameters_but_no_starting_run(monkeypatch):
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
     on_cluster = partial(check, "raft", {"terms": 1}, engine=Engine(cluster="here"))

@@ -14,7 +14,6 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.replay import replay
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("index", range(12))
 def test_a_story_passes_with_the_correct_rules_and_fails_with_its_bug(index, monkeypatch):
     monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks")
@@ -26,7 +25,6 @@ def test_a_story_passes_with_the_correct_rules_and_fails_with_its_bug(index, mon
         stories[bug](Cluster("kubernetes-stacked", mutant=bug))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "troubles", "prop"),
     [
@@ -46,14 +44,12 @@ def test_two_troubles_reveal_a_bug_and_neither_can_be_removed(name, troubles, pr
     assert replay(check.trace_of(failure)).finding
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("given", [{}, {"api-endpoint": "keepalived", "zones": 3, "stateful-replicas": 1}])
 def test_all_troubles_together_raise_no_false_alarm(given):
     check = recovery_check(make_case("kubernetes-stacked", given), 200_000, ())
     assert check.provoke(tuple(check.procedure.troubles), 0) is None
 
 
-@pytest.mark.slow
 def test_the_table_with_its_relay_takes_the_steps_of_the_system():
     system = make_case("kubernetes-stacked", {"workers": 1, "replicas": 1}).system
     execution = Execution(Table(system, ()))

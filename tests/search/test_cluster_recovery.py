@@ -77,7 +77,6 @@ FAILURES = {
 }
 
 
-@pytest.mark.slow_except("new-pod-runs")
 @pytest.mark.parametrize("goal", [goal.name for goal in GOALS])
 def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
     bug, verbs, message = FAILURES[goal]
@@ -89,7 +88,6 @@ def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
     assert message in replay(check.trace_of(failure)).finding
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("verbs", "parameters", "writes", "new_pod", "workloads"),
     [
@@ -118,14 +116,12 @@ def test_a_correct_cluster_owes_only_what_its_faults_allow(verbs, parameters, wr
     )
 
 
-@pytest.mark.slow
 def test_a_stuck_stateful_set_does_not_excuse_the_deployment(bugs):
     cluster = story("crash w1 w3", stateful_replicas=1, mutant=bugs["replicas_missing:never"])
     check = check_after(cluster, never=["pods-converge"])
     assert "web has 1 of its 2" in replay(check.trace_of(check.repeat((), 0))).finding
 
 
-@pytest.mark.slow
 def test_default_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_path):
     with pytest.raises(CheckFailed, match="cp1 stays Ready") as caught:
         fuzz(tmp_path, examples=5, rules=50, mutant=NoFailover)
@@ -135,7 +131,6 @@ def test_default_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_p
     assert replay(next(tmp_path.iterdir())).finding.startswith("cp1 stays Ready")
 
 
-@pytest.mark.slow
 def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
     command = ("simulate", STACKED, "--mutant", f"{__name__}:NoFailover", "--runs", "200", "--format", "json")
     found = run_in_process(capsys, *command)
@@ -143,7 +138,6 @@ def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
     assert 20 == run_in_process(capsys, *command, "--recovery-steps", "0").code
 
 
-@pytest.mark.slow
 def test_settling_goes_on_after_a_leader_has_lost_and_regained_its_lease(bugs):
     cluster = story("")
     import_module("cluster_harm").take_over(cluster, "replicaset-cp2")
@@ -162,7 +156,6 @@ class WaitsForTerminatingPods(WholeCluster):
         return min(missing, 0) if sum(pod.deleting for pod in pods) >= 2 else missing
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("budget", "is_found"), [(1, False), (2, True)])
 def test_a_recovery_loses_busy_workers_only_within_the_fault_budgets(budget, is_found):
     check = check_after(story("", mutant=WaitsForTerminatingPods, deaths=budget, cuts=0))
@@ -189,14 +182,12 @@ def no_bare_pods(cluster):
     return not any(pod.is_bare for pod in cluster.pods)
 
 
-@pytest.mark.slow
 def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
     with pytest.raises(CheckFailed, match="no-host-returns") as caught:
         fuzz(tmp_path, examples=3, rules=30, properties=[no_host_returns], weights={"return": 0, "die": 10})
     assert replay(caught.value.trace).finding
 
 
-@pytest.mark.slow
 def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_path):
     text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
     assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
@@ -205,33 +196,28 @@ def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_pa
     assert f"off: {budgets}, {conditions}, intrusions, fail (weight 0)" in text
 
 
-@pytest.mark.slow
 def test_a_goal_that_is_never_owed_is_reported():
     report = simulate(STACKED, {"workers": 1}, Plan(runs=1, late=None), default_recovery=True)
     assert "never checked: new-pod-runs" in render_simulation(report)
 
 
-@pytest.mark.slow
 def test_too_few_steps_are_a_usage_error(tmp_path):
     with pytest.raises(WrongUsage, match="more than 5 recovery steps"):
         fuzz(tmp_path, recovery_steps=5)
     assert "0 inconclusive" in fuzz(tmp_path, recovery_steps=500, parameters={"operations": 2})
 
 
-@pytest.mark.slow
 def test_a_recovery_takes_no_fault_with_weight_zero():
     case = make_case(STACKED, {}, properties=[lambda cluster: cluster["cp1"].member.term <= 1])
     assert recovery_check(case, RECOVERY_STEPS, ()).repeat((), 0) is not None
     assert recovery_check(case, RECOVERY_STEPS, (), ["early-time-out"]).repeat((), 0) is None
 
 
-@pytest.mark.slow
 def test_a_cluster_that_never_rests_fails_without_any_goal(bugs):
     check = recovery_check(make_case(STACKED, {}, bugs["replicas_missing:always"]), RECOVERY_STEPS, FAILURES)
     assert "never comes to rest" in check.repeat((), 0).violation.message
 
 
-@pytest.mark.slow
 def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
     command = ("simulate", STACKED, "--runs", "1", "--property", "new-pod-runs", "--format", "json")
     for option in ("--checkpoint", "--resume"):
@@ -239,7 +225,6 @@ def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
         assert ["new-pod-runs"] == report["recovery_goals"]["met"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "bug", ["may_bind:always", "name_is_free:always", "can_serve_linearizable_read:always"]
 )
@@ -250,7 +235,6 @@ def test_the_races_violate_safety_properties(bugs, bug):
     assert replay(check.trace_of(failure)).finding
 
 
-@pytest.mark.slow
 def test_the_benchmark_tells_harmful_bugs_from_harmless_ones(bugs):
     harm = import_module("cluster_harm").harm
     assert "control_plane_dies" == harm(bugs["can_acquire_lease:stale"]).__name__
@@ -264,13 +248,11 @@ class NeverHealthy(WholeCluster):
         return False
 
 
-@pytest.mark.slow
 def test_some_host_must_take_a_virtual_ip(tmp_path):
     with pytest.raises(CheckFailed, match="no host takes the virtual IP"):
         fuzz(tmp_path, mutant=NeverHealthy, parameters={"api_endpoint": "vip"})
 
 
-@pytest.mark.slow
 def test_simulate_takes_several_goals(capsys):
     goals = ("--property", "writes-succeed", "--property", "new-pod-runs")
     command = ("simulate", STACKED, "--mutant", f"{__name__}:NoFailover", "--runs", "200", "--format", "json")

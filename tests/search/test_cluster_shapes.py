@@ -15,8 +15,6 @@ from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_p
 from seatrial.scenarios.kubernetes.whole.goals import replicas_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 
-pytestmark = pytest.mark.slow
-
 STACKED = "kubernetes-stacked"
 SMALL = {"workers": 2, "replicas": 1}
 

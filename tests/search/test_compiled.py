@@ -66,7 +66,6 @@ def test_interrupt_returns_partial_counts() -> None:
     assert 0 < result.states < 28_048
 
 
-@pytest.mark.slow_except("compiled")
 @pytest.mark.parametrize("search", [reference.search, compiled.search], ids=["reference", "compiled"])
 def test_interrupted_counts_match_the_progress_report(search: Any) -> None:
     system, properties = build_from_catalogue("raft-election")
@@ -86,7 +85,6 @@ def test_interrupted_counts_match_the_progress_report(search: Any) -> None:
         assert expected.depth == result.depth
 
 
-@pytest.mark.slow_except("1")
 @pytest.mark.usefixtures("ctrl_c")
 @pytest.mark.parametrize("interrupt_at", [1, 10, 20])
 def test_interrupt_during_a_batch_leaves_consistent_counts(interrupt_at: int) -> None:
@@ -123,7 +121,6 @@ def test_step_that_exceeds_several_bounds_reports_all() -> None:
         assert search(system, ()).bounds_reached == ("copies", "in-flight", "small")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("capacity", [1, 3])
 def test_cache_miss_buffer_overflow(capacity: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """Misses that do not fit in the buffer are evaluated in the next round."""
@@ -159,7 +156,6 @@ def test_many_steps_to_the_same_states(monkeypatch: pytest.MonkeyPatch) -> None:
     assert worker.found < many * many
 
 
-@pytest.mark.slow_except("sizes0")
 @pytest.mark.parametrize("sizes", [(1, 62, 1), (63, 2, 64), (64, 64, 1), (3, 130, 5)])
 def test_action_order_across_word_boundaries(sizes: tuple[int, ...]) -> None:
     """Static actions are stored in 64-bit masks; kinds on messages may fall anywhere between them."""
@@ -190,7 +186,6 @@ def test_action_order_across_word_boundaries(sizes: tuple[int, ...]) -> None:
     assert expected == comparable(compiled.search(system, [below(sum(sizes))]))
 
 
-@pytest.mark.slow
 def test_slow_worker_gets_a_smaller_share(monkeypatch: pytest.MonkeyPatch) -> None:
     """Shares follow the workers' speed and do not affect the result."""
     system, properties = build_from_catalogue("raft")
@@ -258,7 +253,6 @@ def test_static_action_cannot_have_a_message() -> None:
         System((process,), (0,), lambda *_: None, (kind,))
 
 
-@pytest.mark.slow
 def test_stops_before_the_visited_set_exceeds_the_memory_limit(monkeypatch: pytest.MonkeyPatch) -> None:
     """The next table would need 32 MiB. Batches also shrink when memory is low."""
     monkeypatch.setattr("seatrial.checker.search.budget.resident_bytes", lambda: 70 << 20)
@@ -273,7 +267,6 @@ def test_stops_before_the_visited_set_exceeds_the_memory_limit(monkeypatch: pyte
     assert max(b.transitions - a.transitions for a, b in pairwise(reports)) < 60_000
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("workers", [1, 3])
 def test_widening_rows_in_a_level_of_many_blocks(workers: int, monkeypatch: pytest.MonkeyPatch) -> None:
     """When the rows widen, some blocks are already freed, some are full, and the last is partly filled."""
@@ -305,7 +298,6 @@ def test_calls_cause_no_page_faults_at_any_stack_depth() -> None:
     assert max(map(with_large_stack(faults_at), range(600))) < 250
 
 
-@pytest.mark.slow
 def test_states_wider_than_the_initial_row() -> None:
     """A state with more messages than a row initially holds is stored completely."""
     system, properties = build_from_catalogue(
@@ -318,7 +310,6 @@ def test_states_wider_than_the_initial_row() -> None:
     assert reference_result == result
 
 
-@pytest.mark.slow
 def test_growing_buffers_preserves_queued_keys() -> None:
     """The result is the same as with buffers so large that they never grow."""
     system, properties = build_from_catalogue(
@@ -359,7 +350,6 @@ def many_at_once(processes: int) -> System:
     return System(ids, tuple(State(0) for _ in ids), react, kinds)
 
 
-@pytest.mark.slow_except("7")
 @pytest.mark.parametrize("processes", [7, 40, 64])
 def test_one_action_may_change_every_process(processes: int) -> None:
     """A joint action of all processes queues a key for every pair, and all of them must fit."""
@@ -375,7 +365,6 @@ def test_one_action_may_change_every_process(processes: int) -> None:
     assert expected["states"] == 6
 
 
-@pytest.mark.slow
 def test_too_many_candidate_actions_are_rejected() -> None:
     process = ProcessId("p")
     static = tuple(Action("poke", ((process, Poke(number)),), description="") for number in range(70_000))

@@ -21,14 +21,12 @@ def assert_agrees_with_scipy(size, edges):
     assert count == len(set(zip(expected, actual, strict=True))), edges
 
 
-@pytest.mark.slow
 def test_every_graph_of_four_states():
     edges = [(source, target) for source in range(4) for target in range(4) if source != target]
     for chosen in product((False, True), repeat=len(edges)):
         assert_agrees_with_scipy(4, list(compress(edges, chosen)))
 
 
-@pytest.mark.slow_except("7")
 @pytest.mark.parametrize("size", [1, 7, 40, 1000])
 def test_random_graphs(size):
     """The edges are unsorted, and include self-loops and duplicates."""

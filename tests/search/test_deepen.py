@@ -130,7 +130,6 @@ def test_reaches_the_maximum_bounds_without_a_violation() -> None:
     assert 3 * 5 == len(calls), "each set of bounds once"
 
 
-@pytest.mark.slow
 def test_starts_from_the_given_parameters() -> None:
     """A parameter that is not a bound stays fixed, and a bound never drops below its given value."""
     calls: Calls = []
@@ -181,7 +180,6 @@ def run(
     return partial(run_in_process, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
 
 
-@pytest.mark.slow
 def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> None:
     """The default bounds are too small to expose this bug."""
     result = run()
@@ -192,7 +190,6 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> No
     assert "500 random runs looked further ahead" in result.out
 
 
-@pytest.mark.slow_except("args0")
 @pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1", "--in-flight", "2")])
 def test_explicit_bounds_or_no_deepen_disable_deepening(
     run: Callable[..., CliResult], args: tuple[str, ...]

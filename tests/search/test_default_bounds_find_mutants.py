@@ -64,7 +64,7 @@ def safety_mutants():
             if name in seen or any(prop in scenario.liveness for prop in scenario.named(test.killed_by)):
                 continue
             seen.add(name)
-            marks = [pytest.mark.deep if name in HARD | OFTEN_MISSED else pytest.mark.slow]
+            marks = [pytest.mark.deep] if name in HARD | OFTEN_MISSED else []
             if name in OFTEN_MISSED:
                 marks.append(pytest.mark.xfail(reason="needs a longer test", strict=False))
             yield pytest.param(scenario, test, id=name, marks=marks)

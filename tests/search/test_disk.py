@@ -57,7 +57,6 @@ def search_on_disk(
     raise AssertionError("the last attempt must run to completion")
 
 
-@pytest.mark.slow_except("1099511627776-case0")
 @pytest.mark.parametrize(
     ("memory", "case"),
     [((AMPLE_MEMORY, MINIMAL_MEMORY)[index % 2], case) for index, case in enumerate(SMALL[1:20:2])],

@@ -181,7 +181,6 @@ def test_every_future_of_every_method_is_fetched(tmp_path):
     assert [] == [future.method for future in cluster.futures if not future.was_fetched]
 
 
-@pytest.mark.slow_except("object-lost-before")
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_in_the_delivery_of_successors(fault):
     def deliveries(methods):
@@ -190,19 +189,16 @@ def test_a_fault_in_the_delivery_of_successors(fault):
     sweep(problem_of(counters), fault, deliveries)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_in_each_kind_of_call(fault):
     sweep(problem_of(counters, total=5), fault, some_calls)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["node-dies-after", "exception-before"])
 def test_a_fault_in_each_kind_of_call_with_checkpoints(fault, tmp_path):
     sweep(problem_of(counters), fault, some_calls, tmp_path)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["call-skipped", "call-repeated", "arguments-dropped"])
 def test_a_fault_in_the_initial_states_is_not_saved(fault, tmp_path):
     sweep(problem_of(counters, total=5), fault, lambda methods: [methods.index("begin")], tmp_path)
@@ -216,7 +212,6 @@ def test_a_fault_in_every_call(fault, total, has_checkpoints, tmp_path):
     sweep(problem_of(counters, total=total), fault, every_call, tmp_path if has_checkpoints else None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("fault", ["node-dies-before", "object-lost-after"])
 def test_a_fault_in_each_kind_of_call_after_resuming(fault, tmp_path):
     problem, names = problem_of(counters, total=5), count()
@@ -241,7 +236,6 @@ def test_an_error_of_the_model_ends_the_search():
         search(problem, FaultyCluster(problem))
 
 
-@pytest.mark.slow
 def test_batches_that_always_go_missing_end_the_search(caplog):
     class Lossy(InProcessCluster):
         def deliver(self, actor, method, function):
@@ -253,6 +247,7 @@ def test_batches_that_always_go_missing_end_the_search(caplog):
     assert "the received states of level 1 do not add up" in caplog.text
 
 
+@pytest.mark.quick
 def test_a_level_that_a_limit_cut_short_does_not_hold_when_it_is_repeated(monkeypatch):
     """Restarting the nodes frees memory, so the limit is no longer reached."""
     problem, reasons = problem_of(counters), ["the memory limit"]

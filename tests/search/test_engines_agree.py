@@ -17,7 +17,8 @@ from seatrial.core.system import Action, ActionKind, System
 from seatrial.registry.catalogue import find_scenario
 
 OUTCOMES = manifest.read()
-QUICK_STATES, SLOW_STATES, DEEP_STATES = 300, 3_000, 200_000
+SLOW_STATES = 3_000
+DEEP_STATES = 200_000
 """The largest state space that the reference engine searches in each tier."""
 
 SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
@@ -48,7 +49,6 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
 """Nontrivial cases that the reference engine finishes quickly."""
 
 
-@pytest.mark.slow_except("raft-None-parameters0")
 @pytest.mark.parametrize(("name", "mutant", "parameters"), SMALL)
 def test_agree_at_small_bounds(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
     system, properties = build_from_catalogue(name, mutant, **parameters)
@@ -97,16 +97,13 @@ def has_no_quotient(name: str) -> bool:
 
 
 SEARCHES = [
-    pytest.param(
-        *key, id=name, marks=marks_for(OUTCOMES[name]["states"], quick=QUICK_STATES, slow=SLOW_STATES)
-    )
+    pytest.param(*key, id=name, marks=marks_for(OUTCOMES[name]["states"], slow=SLOW_STATES))
     for key in manifest.searches()
     for name in [manifest.key_of(*key[:2])]
     if OUTCOMES[name]["states"] <= DEEP_STATES and has_no_quotient(key[0])
 ]
 
 
-@pytest.mark.slow_except("kubernetes-all-silent", "kubernetes-topology first-endpoint-only")
 @pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
 def test_reference_search_agrees_with_the_manifest(
     scenario: str, mutant: str | None, killed_by: str | None

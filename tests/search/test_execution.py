@@ -20,7 +20,6 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.support.collector import collecting_rarely
 
 
-@pytest.mark.slow_except("0", "9", "20", "31", "41", "50", "60", "70")
 @pytest.mark.parametrize("seed", range(80))
 def test_execution_agrees_with_the_system(seed):
     """Both enable the same actions, and report the same witnesses and violations."""
@@ -72,7 +71,6 @@ def assert_minimal(system, properties, violation):
     return len(actions)
 
 
-@pytest.mark.slow
 def test_no_step_can_be_removed_from_a_shrunk_run():
     shrunk = 0
     for seed in range(150):
@@ -84,7 +82,6 @@ def test_no_step_can_be_removed_from_a_shrunk_run():
     assert shrunk >= 5
 
 
-@pytest.mark.slow_except("0", "1")
 @pytest.mark.parametrize("seed", range(8))
 def test_shrinking_is_dependable(seed):
     case = make_case("raft", large_bounds(3), "vote-twice")
@@ -110,7 +107,6 @@ def runs_of(execution, seed, max_steps):
     return runs, execution.taken, random.random()
 
 
-@pytest.mark.slow_except("0", "9", "20", "raft")
 @pytest.mark.parametrize("source", [*range(80), "raft", "kubernetes-stacked"])
 def test_skipping_obstructed_moves_changes_no_run(source):
     if isinstance(source, int):

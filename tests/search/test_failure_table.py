@@ -51,7 +51,6 @@ def lopsided():
     return report_of(**LOPSIDED)
 
 
-@pytest.mark.slow
 def test_losing_all_replicas_is_not_called_no_outage(lopsided):
     cluster = Cluster(STACKED, **LOPSIDED)
     cluster.settle()
@@ -63,7 +62,6 @@ def test_losing_all_replicas_is_not_called_no_outage(lopsided):
     assert "keeps-serving" not in lopsided.property_statuses()
 
 
-@pytest.mark.slow
 def test_each_row_has_the_worst_of_all_first_placements(lopsided):
     assert statuses(lopsided, "cp2 dies") == ["pause", "pause", "ok"]
     assert statuses(lopsided, "the zone a is lost") == ["pause", "pause", "down"]
@@ -73,7 +71,6 @@ def test_each_row_has_the_worst_of_all_first_placements(lopsided):
     assert row_of(lopsided, "w3 dies").failure == "w1, w2 or w3 dies"
 
 
-@pytest.mark.slow
 def test_the_json_has_ranges_in_seconds(lopsided):
     table = json.loads(json.dumps(lopsided.as_json()))["survival"]["table"]
     effects = {event: row["effects"] for row in table for event in row["events"]}
@@ -84,7 +81,6 @@ def test_the_json_has_ranges_in_seconds(lopsided):
     assert effects["the zone b is lost"]["web"]["seconds"] == [329, 461]
 
 
-@pytest.mark.slow
 def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):
     for row in lopsided.survival.table:
         replayed = replay(json.loads(serialize(row.trace)))
@@ -92,21 +88,18 @@ def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):
         assert (row["web"].status == "down") == (replayed.finding == "no replica of web serves")
 
 
-@pytest.mark.slow
 def test_the_balancer_and_its_check_are_named_as_assumptions(lopsided):
     text = " ".join(str(lopsided).split())
     assert "the load balancer never fails (--api-endpoint balancer lets it)" in text
     assert "/readyz" in text
 
 
-@pytest.mark.slow
 def test_a_balancer_that_can_fail_has_a_row_instead():
     report = report_of(api_endpoint="balancer", **TINY)
     assert statuses(report, "the load balancer dies") == ["fails", "fails", "ok"]
     assert "never fails" not in str(report)
 
 
-@pytest.mark.slow
 def test_an_interruption_decides_the_verdict_if_it_is_selected():
     report = check(STACKED, events=1, violates="keeps-serving", replicas=1, **TINY)
     assert (report.exit_code, report.survival.outage) == (12, ("w1 dies",))
@@ -114,7 +107,6 @@ def test_an_interruption_decides_the_verdict_if_it_is_selected():
     assert replay(report.trace).finding == "no replica of web serves"
 
 
-@pytest.mark.slow
 def test_the_toleration_changes_only_durations():
     usual = report_of(**TINY)
     short = report_of(toleration=20, **TINY)
@@ -127,13 +119,11 @@ def test_a_replacement_waits_for_the_grace_period_and_the_toleration():
     assert (wait.low, wait.high) == (329, 380)
 
 
-@pytest.mark.slow
 def test_exact_spare_capacity_restores_the_replicas():
     report = report_of(capacity=2, **TINY)
     assert row_of(report, "w1 dies")["new_pods"].text == "replicas restored, no room for another pod"
 
 
-@pytest.mark.slow
 def test_a_failed_goal_leaves_the_answers_of_the_others():
     report = report_of(workers=2, replicas=0, stateful_replicas=2, cuts=0)
     survival = report.survival
@@ -146,7 +136,6 @@ def test_a_failed_goal_leaves_the_answers_of_the_others():
     assert row_of(report, "w1 dies")["db"].text == "1 of 2 until repair"
 
 
-@pytest.mark.slow
 def test_the_remaining_goals_get_an_answer():
     sentence = report_of(zones=3, stateful_replicas=3, never=["replicas-restored"]).survival.sentence
     assert sentence.startswith(
@@ -159,7 +148,6 @@ def all_workers_are_up(cluster):
     return all(host.is_up for host in cluster.workers)
 
 
-@pytest.mark.slow
 def test_the_event_that_breaks_an_own_property_is_named():
     survival = report_of(workers=2, properties=[all_workers_are_up]).survival
     assert "all-workers-are-up is violated after: w1 dies" in survival.sentence
@@ -167,7 +155,6 @@ def test_the_event_that_breaks_an_own_property_is_named():
     assert survival.table
 
 
-@pytest.mark.slow
 def test_the_outage_says_from_whom_the_member_is_cut_off():
     cluster = Cluster(EXTERNAL, workers=2)
     cluster.partition(["db1"])
@@ -176,18 +163,15 @@ def test_the_outage_says_from_whom_the_member_is_cut_off():
     assert report_of(EXTERNAL, workers=2).survival.outage == ("db1 is cut off from the other etcd members",)
 
 
-@pytest.mark.slow
 def test_four_members_bear_one_isolated_host():
     assert "any 1 isolated host" in report_of(control_planes=4, workers=2).survival.sentence
 
 
-@pytest.mark.slow
 def test_an_unfinished_first_event_has_no_table():
     report = check_sequences(STACKED, {"control-planes": 1}, events=1, limits=Limits(states=1))
     assert report.survival.table == ()
 
 
-@pytest.mark.slow
 def test_given_first_nodes_are_the_only_start():
     report = report_of(first_nodes="w2,w2", **TINY)
     assert row_of(report, "w1 dies")["web"].status == "ok"
@@ -200,7 +184,6 @@ def test_invalid_first_nodes_are_refused(nodes):
         Cluster(STACKED, first_nodes=nodes)
 
 
-@pytest.mark.slow
 def test_control_planes_that_run_the_pods_and_zones_with_any_names():
     report = report_of(workers=0, control_plane_zones="1,w1,eu-west", cuts=0)
     assert statuses(report, "cp3 dies") == ["pause", "pause", "reduced"]
@@ -222,26 +205,22 @@ def test_the_answer_covers_every_first_placement():
     assert report.survival.tolerated["host"] == 2
 
 
-@pytest.mark.slow
 def test_resume_is_named(tmp_path):
     command = [sys.executable, "-m", "seatrial", "check", STACKED, "--events=1", "--resume", str(tmp_path)]
     assert "--resume" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
 
 
-@pytest.mark.slow
 def test_the_pods_of_one_workload_may_start_together():
     given = {"control-planes": 1, "workers": 2, "cuts": 0, "replicas": 2, "stateful-replicas": 2}
     report = check_sequences(STACKED, given, events=1, property="keeps-serving")
     assert ("violated", 0) == (report.verdict, row_of(report, "w1 dies")["web"].serving)
 
 
-@pytest.mark.slow
 def test_a_zone_that_is_cut_off_from_the_balancer_does_not_serve():
     layout = {"control_plane_zones": "a,b,c", "worker_zones": "b,b", "api_endpoint": "balancer"}
     assert "down" == row_of(report_of(**layout, deaths=0), "the zone b is cut off")["web"].status
 
 
-@pytest.mark.slow
 def test_a_dead_host_joins_no_sides():
     """With a load balancer on one host, users reach only one side."""
     cluster = Cluster(STACKED, control_plane_zones="a,b,c", worker_zones="a,b", api_endpoint="balancer")
@@ -250,14 +229,12 @@ def test_a_dead_host_joins_no_sides():
     assert 1 == row_of(report_of(start_from=cluster), "the zones a and b lose their link")["web"].serving
 
 
-@pytest.mark.slow
 def test_writes_pause_when_the_balancer_loses_a_working_backend():
     layout = {"control_plane_zones": "a,b", "member_zones": "c", "worker_zones": "c", "replicas": 1}
     report = report_of(EXTERNAL, **layout, api_endpoint="balancer", deaths=0)
     assert "pause" == row_of(report, "the zones a and b lose their link")["writes"].status
 
 
-@pytest.mark.slow
 def test_evicted_replicas_are_not_said_to_serve_as_usual():
     row = row_of(report_of(api_endpoint="balancer", **TINY), "the load balancer dies")
     assert "serves, on stale routes" == row["web"].text
@@ -289,7 +266,6 @@ def p1_is_not_on_w2(cluster):
     return all(pod.node != "w2" for pod in cluster.pods if pod.name == "p1")
 
 
-@pytest.mark.slow
 def test_a_property_that_reads_names_sees_each_pod_on_each_node():
     report = check(STACKED, events=1, properties=[p1_is_not_on_w2], violates=p1_is_not_on_w2, **TINY)
     assert () == report.survival.violation.events
@@ -306,6 +282,7 @@ def test_a_toleration_is_refused_where_nothing_reads_it():
         check(STACKED, toleration=60)
 
 
+@pytest.mark.quick
 def test_states_with_different_stale_routes_are_not_merged():
     states = graph_of(make_case(STACKED, {}), 0).states[0].run.locals
     store = next(local for local in states if isinstance(local, ReplicatedStore))
@@ -318,19 +295,16 @@ def test_states_with_different_stale_routes_are_not_merged():
     assert 2 == len(keys)
 
 
-@pytest.mark.slow
 def test_a_cluster_that_is_cut_off_from_its_users_does_not_serve():
     report = report_of(control_plane_zones="a", worker_zones="a,a", deaths=0)
     assert "down" == row_of(report, "the zone a is cut off")["web"].status
 
 
-@pytest.mark.slow
 def test_an_isolated_worker_is_not_on_the_users_side():
     report = report_of(control_plane_zones="a", worker_zones="a,a", api_endpoint="balancer", deaths=0)
     assert "reduced" == row_of(report, "w1 is cut off")["web"].status
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("layout", "verb", "argument", "event"),
     [
@@ -350,7 +324,6 @@ def pods_have_names(cluster):
     return all(pod.name for pod in cluster.pods)
 
 
-@pytest.mark.slow
 def test_a_limit_that_suffices_for_one_placement_still_does():
     search = partial(check_sequences, STACKED, events=1, properties=[pods_have_names])
     layout = {"workers": 2, "cuts": 0}
@@ -362,7 +335,6 @@ def test_a_limit_that_suffices_for_one_placement_still_does():
     assert search(layout).cut_short_by is None
 
 
-@pytest.mark.slow
 def test_users_reach_one_of_two_workers_that_are_all_that_is_left():
     cluster = Cluster(STACKED, control_plane_zones="a", worker_zones="b,c")
     cluster.isolate_zone("a")

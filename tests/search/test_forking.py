@@ -86,7 +86,6 @@ def test_children_return_results_in_order(received):
     assert len(received) == 7
 
 
-@pytest.mark.slow_except("undecided")
 @pytest.mark.parametrize(
     "trouble",
     [
@@ -156,7 +155,6 @@ def test_cheap_queries_are_not_offered(monkeypatch):
     assert answers == [(item, None) for item in range(100)]
 
 
-@pytest.mark.slow
 def test_child_ends_with_a_killed_parent_and_repeats_no_output():
     """The child inherits the pipe `keep`, so reading it ends only when the child does."""
     script = """
@@ -240,7 +238,6 @@ def summary(model, workers):
     return result.verdict, result.states, result.transitions, result.taken, report.trace and report.trace.id
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("invariant", "options", "verdict"),
     [
@@ -324,7 +321,6 @@ def in_range(dial):
     return dial.position < 10
 
 
-@pytest.mark.slow
 def test_failure_has_the_same_trace(received):
     expected = summary(dial(Failing), 1)
     assert expected[0] is Verdict.VIOLATED
@@ -332,14 +328,12 @@ def test_failure_has_the_same_trace(received):
     assert received
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("workers", [1, 3])
 def test_guard_compares_calls_across_processes(received, workers):
     with pytest.raises(WrongUsage, match="its result varies"):
         summary(dial(Caching), workers)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("workers", [1, 3])
 def test_reading_a_constant_is_remembered(received, workers):
     @scenario

@@ -67,7 +67,6 @@ def test_a_default_limit_in_a_further_search_is_no_pass(is_interrupted, exit_cod
     assert "holds" not in report.property_statuses().values()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
 def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     text = run_in_process(capsys, "check", "raft-election", *limit).out
@@ -75,14 +74,12 @@ def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     assert "UNFINISHED" in text
 
 
-@pytest.mark.slow
 def test_every_declared_search_is_valid():
     for scenario in scenarios():
         for further in scenario.further_searches(scenario):
             assert scenario.complete({}) != scenario.complete(further.parameters), scenario.name
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["raft", evolve(RAFT, name="derived")], ids=["raft", "derived"])
 def test_a_double_vote_is_found(scenario):
     report = check(scenario, mutant=VotesForAll, violates="election-safety")
@@ -90,19 +87,16 @@ def test_a_double_vote_is_found(scenario):
     assert (1, "compiled") == (report.trace.parameters["terms"], report.result.engine)
 
 
-@pytest.mark.slow
 def test_given_faults_apply_to_the_further_searches():
     report = check("raft", mutant=ForgetsItsVote, violates="election-safety", crashes=2)
     assert (2, None) == (report.trace.parameters["crashes"], report.trace.parameters["in-flight"])
 
 
-@pytest.mark.slow
 def test_deepen_false_runs_one_search():
     report = check("raft", mutant=VotesForAll, deepen=False)
     assert (28_048, ()) == (report.result.states, report.other_searches)
 
 
-@pytest.mark.slow
 def test_given_bounds_are_obeyed_exactly():
     report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
     assert [(2, 2)] == [
@@ -110,7 +104,6 @@ def test_given_bounds_are_obeyed_exactly():
     ]
 
 
-@pytest.mark.slow
 def test_a_given_bound_leaves_the_others_free():
     assert (
         3
@@ -118,7 +111,6 @@ def test_a_given_bound_leaves_the_others_free():
     )
 
 
-@pytest.mark.slow
 def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):
     searches = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
     figure_8 = [
@@ -129,7 +121,6 @@ def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(caps
     assert [(2, "incomplete"), (0, "holds")] == figure_8
 
 
-@pytest.mark.slow
 def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
     declared = (FurtherSearch("small", {"heartbeats": 1}, 10), FurtherSearch("a loss", {"losses": 1}, 20))
     scenario = evolve(find_scenario("raft-reads"), further_searches=lambda _: declared)
@@ -138,7 +129,6 @@ def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
     assert [False, False] == [one.covers(other, case) for one, other in permutations(jobs)]
 
 
-@pytest.mark.slow
 def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatch):
     monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
     monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
@@ -146,7 +136,6 @@ def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatc
     assert "violated" == run_json(capsys, "raft", "--mutant", bug, "--servers", "5", "--deepen")["verdict"]
 
 
-@pytest.mark.slow
 def test_small_searches_run_before_a_large_first_one(monkeypatch):
     monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
     monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
@@ -155,7 +144,6 @@ def test_small_searches_run_before_a_large_first_one(monkeypatch):
     assert "the limit of 1,000 states" == first.result.stopped_by
 
 
-@pytest.mark.slow
 def test_a_large_first_search_keeps_its_trace(monkeypatch):
     monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 2)
     arguments = {"mutant": ForgetsItsVote, "violates": "one-vote-per-term", "crashes": 1}
@@ -167,7 +155,6 @@ def no_term_is_contested(cluster):
     assert len(terms) == len(set(terms))
 
 
-@pytest.mark.slow
 def test_added_properties_meet_a_contested_election():
     with pytest.raises(CheckFailed, match="no-term-is-contested") as failure:
         check("raft", properties=[no_term_is_contested])
@@ -178,14 +165,12 @@ def nobody_is_down(cluster):
     assert all(server.is_up for server in cluster.servers)
 
 
-@pytest.mark.slow
 def test_new_faults_meet_only_the_built_in_properties():
     with pytest.raises(CheckFailed, match="one-vote-per-term") as failure:
         check("raft", mutant=ForgetsItsVote, properties=[nobody_is_down])
     assert "nobody-is-down" not in failure.value.report.result.violated
 
 
-@pytest.mark.slow
 def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
     reports = [search_once(name, limits=Limits(states=50_000)) for name in ("kubernetes", *OMITTED_PARTS)]
     assert set() == set.intersection(*(set(report.case.coverage.never_called()) for report in reports))
@@ -221,7 +206,7 @@ def safety_mutants():
                 *NEED_A_CRASH,
                 "vote-twice",
             }
-            marks = pytest.mark.slow if is_slow else pytest.mark.deep
+            marks = () if is_slow else pytest.mark.deep
             yield pytest.param(listed, test.mutant, id=f"{listed}/{name}", marks=marks)
 
 
@@ -235,7 +220,7 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
     assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict
 
 
-@pytest.mark.slow_except("arguments0-480")
+@pytest.mark.quick
 @pytest.mark.parametrize(("arguments", "expected"), [({}, 480), ({"seconds": 60}, 0)])
 def test_further_searches_may_outlast_only_the_default_time_limit(arguments, expected, monkeypatch):
     """A check that passed before there were further searches must not run out of time in them."""
@@ -274,6 +259,7 @@ def slow_first_search(monkeypatch):
     monkeypatch.setattr("seatrial.cli.check.run_searches", with_an_hour)
 
 
+@pytest.mark.quick
 @pytest.mark.usefixtures("slow_first_search")
 def test_only_the_users_time_limit_may_cut_the_further_searches_short():
     with pytest.warns(ModelWarning, match="the limit of 600 seconds cut short.*already tainted") as caught:
@@ -292,7 +278,6 @@ def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
     assert "holds only for the bounds that were finished" in done.err
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("slow_first_search")
 def test_searches_that_never_began_are_listed():
     with pytest.warns(ModelWarning, match="cut short"):

@@ -63,7 +63,6 @@ class TestThreeServers(ReachesEveryWitness):
     parameters = large_bounds(servers=3)
 
 
-@pytest.mark.slow
 class TestFourServers(ReachesEveryWitness):
     """Four servers satisfy Raft's properties under all faults. Half of them is not a majority."""
 
@@ -71,7 +70,6 @@ class TestFourServers(ReachesEveryWitness):
     parameters = large_bounds(servers=4)
 
 
-@pytest.mark.slow
 class TestFiveServers(ReachesEveryWitness):
     """Five servers satisfy Raft's properties under all faults."""
 
@@ -87,7 +85,6 @@ SERVICE_FAULTS = {
 }
 
 
-@pytest.mark.slow
 class TestReads(ReachesEveryWitness):
     """Forwarded and retried reads are linearizable under all faults."""
 
@@ -95,7 +92,6 @@ class TestReads(ReachesEveryWitness):
     parameters = SERVICE_FAULTS | {"writes": 2, "reads": 3}
 
 
-@pytest.mark.slow
 class TestLeaseReads(ReachesEveryWitness):
     """So are lease reads, as long as the clocks keep to their drift."""
 
@@ -103,7 +99,6 @@ class TestLeaseReads(ReachesEveryWitness):
     parameters = TestReads.parameters | {"leases": 3, "forwarding": 1}
 
 
-@pytest.mark.slow
 class TestClients(ReachesEveryWitness):
     """Three clients that retry see a linearizable store under all faults."""
 
@@ -111,7 +106,6 @@ class TestClients(ReachesEveryWitness):
     parameters = SERVICE_FAULTS | {"clients": 3, "operations": 2, "keys": 2}
 
 
-@pytest.mark.slow
 class TestEtcdServer(fuzz.Fuzz):
     """A cluster with the features of an etcd server is safe under all faults, and recovers from them."""
 
@@ -121,7 +115,6 @@ class TestEtcdServer(fuzz.Fuzz):
     settings = settings(max_examples=4, stateful_step_count=50, derandomize=True)
 
 
-@pytest.mark.slow
 class TestAllFeatures(TestEtcdServer):
     """So is one that also has joint consensus and sessions."""
 
@@ -133,7 +126,6 @@ def bounds(**values: int) -> Mapping[str, int]:
     return {name.replace("_", "-"): value for name, value in values.items()}
 
 
-@pytest.mark.slow
 class TestFiveMembers(ReachesEveryWitness):
     """Five members lose no acknowledged write."""
 
@@ -141,7 +133,6 @@ class TestFiveMembers(ReachesEveryWitness):
     parameters = bounds(members=5, deaths=8, returns=8)
 
 
-@pytest.mark.slow
 class TestFiveMembersCutOff(ReachesEveryWitness):
     """Five members lose no acknowledged write under failures and partitions."""
 
@@ -149,7 +140,6 @@ class TestFiveMembersCutOff(ReachesEveryWitness):
     parameters = bounds(members=5, deaths=4, cuts=6)
 
 
-@pytest.mark.slow
 class TestOneControlPlane(ReachesEveryWitness):
     """Workers keep running through repeated failures of the only control-plane host."""
 
@@ -157,7 +147,6 @@ class TestOneControlPlane(ReachesEveryWitness):
     parameters = bounds(revisions=20, deaths=5, returns=5, failures=9, containers=3)
 
 
-@pytest.mark.slow
 class TestThreeSchedulers(ReachesEveryWitness):
     """Three schedulers bind three pods to three nodes, once each."""
 
@@ -165,7 +154,6 @@ class TestThreeSchedulers(ReachesEveryWitness):
     parameters = bounds(revisions=40, schedulers=3, elect=1, nodes=3, pods=3)
 
 
-@pytest.mark.slow
 class TestStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, despite repeated kubelet crashes."""
 
@@ -173,7 +161,6 @@ class TestStatefulSet(ReachesEveryWitness):
     parameters = bounds(revisions=30, crashes=6)
 
 
-@pytest.mark.slow
 class TestSilentStatefulSet(ReachesEveryWitness):
     """A StatefulSet's pod runs at most once, although its node repeatedly becomes unreachable."""
 
@@ -181,7 +168,6 @@ class TestSilentStatefulSet(ReachesEveryWitness):
     parameters = bounds(revisions=40, cuts=6)
 
 
-@pytest.mark.slow
 class TestSilentNode(ReachesEveryWitness):
     """Pods are evicted and replaced, each with a unique address."""
 
@@ -189,7 +175,6 @@ class TestSilentNode(ReachesEveryWitness):
     parameters = bounds(revisions=40, cuts=6)
 
 
-@pytest.mark.slow
 class TestDeadWorker(ReachesEveryWitness):
     """Pods are replaced, however often a worker's host dies and returns empty."""
 
@@ -197,7 +182,6 @@ class TestDeadWorker(ReachesEveryWitness):
     parameters = bounds(revisions=40, deaths=4, returns=4)
 
 
-@pytest.mark.slow
 class TestAddresses(ReachesEveryWitness):
     """Sandboxes repeatedly stop and start on one node, and never share an address."""
 
@@ -205,7 +189,6 @@ class TestAddresses(ReachesEveryWitness):
     parameters = bounds(revisions=60, requests=12)
 
 
-@pytest.mark.slow
 class TestProxy(ReachesEveryWitness):
     """A proxy updates its rules when notified, despite repeated partitions."""
 
@@ -213,7 +196,6 @@ class TestProxy(ReachesEveryWitness):
     parameters = bounds(revisions=12, cuts=8)
 
 
-@pytest.mark.slow
 class TestOnRaft(ReachesEveryWitness):
     """An apiserver on a five-server Raft group loses no acknowledged write."""
 
@@ -221,7 +203,6 @@ class TestOnRaft(ReachesEveryWitness):
     parameters = bounds(servers=5, terms=5, requests=4, crashes=3, in_flight=30)
 
 
-@pytest.mark.slow
 class TestStackedCluster(ReachesEveryWitness):
     """A whole cluster with stacked etcd replaces a lost pod after a change of etcd's leader."""
 
@@ -229,7 +210,6 @@ class TestStackedCluster(ReachesEveryWitness):
     examples = 3
 
 
-@pytest.mark.slow
 class TestExternalCluster(ReachesEveryWitness):
     """A whole cluster with external etcd replaces a lost pod after a change of etcd's leader."""
 
@@ -252,7 +232,6 @@ def operated_clusters(draw, *sizes):
     return values | MAINTENANCE | draw(st.sampled_from([DATA_LOSS, bounds(stateful_replicas=2)]))
 
 
-@pytest.mark.slow
 class TestOperatedStackedCluster(fuzz.Fuzz):
     """A whole cluster of any size stays safe under all faults, while an operator works on it."""
 
@@ -262,7 +241,6 @@ class TestOperatedStackedCluster(fuzz.Fuzz):
     settings = settings(max_examples=2, stateful_step_count=20, derandomize=True)
 
 
-@pytest.mark.slow
 class TestOperatedExternalCluster(TestOperatedStackedCluster):
     """So does one with external etcd."""
 
@@ -275,7 +253,6 @@ def simulate_cluster(scenario, parameters, runs, mutant=None, weights=None):
     return walk(case.system, case.checked, Plan(runs=runs, steps=3000, weights=weights or {}))
 
 
-@pytest.mark.slow
 def test_runs_of_a_whole_cluster_take_every_operation():
     simulation = simulate_cluster("kubernetes-stacked", MAINTENANCE | DATA_LOSS, runs=40)
     operations = ("scale", "delete", "force-delete", "change", "join", "retire", "restore", "stop", "resume")
@@ -283,7 +260,6 @@ def test_runs_of_a_whole_cluster_take_every_operation():
     assert [kind for kind in operations if not simulation.kinds[kind]] == []
 
 
-@pytest.mark.slow
 def test_drills_take_no_action_with_weight_zero():
     weights = dict.fromkeys(("renew", "apply", "submit", "die", "heal"), 0)
     simulation = simulate_cluster("kubernetes-stacked", {}, runs=10, weights=weights)
@@ -291,7 +267,6 @@ def test_drills_take_no_action_with_weight_zero():
     assert simulation.kinds["send"]
 
 
-@pytest.mark.slow
 def test_a_forced_deletion_can_run_a_stateful_pod_twice():
     parameters = bounds(control_planes=1, replicas=0, pods=1, stateful_replicas=2, forced_deletions=4)
     violation = simulate_cluster("kubernetes-stacked", parameters, runs=200).violation
@@ -299,7 +274,6 @@ def test_a_forced_deletion_can_run_a_stateful_pod_twice():
     assert violation.message.startswith("db-")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 @pytest.mark.parametrize(
     ("mutant", "violated"),

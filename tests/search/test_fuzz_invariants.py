@@ -82,7 +82,6 @@ class AtMostOnce:
 TWO_ENTRIES = {"entries": 2, "requests": 1, "batch": 2}
 
 
-@pytest.mark.slow
 def test_an_invariant_alone_finds_a_planted_bug():
     assert run(AtMostOnce, parameters=TWO_ENTRIES)["own properties"]
     assert "entry-committed" in run(mutant=AppendsTwice, parameters=TWO_ENTRIES)["reached"]
@@ -91,7 +90,6 @@ def test_an_invariant_alone_finds_a_planted_bug():
     assert 7 == len(failure.trace.actions)  # three to elect, a request, and three to replicate
 
 
-@pytest.mark.slow
 def test_no_built_in_property_fails_on_the_planted_bug():
     report = check("raft", mutant=AppendsTwice, never=["entry-overwritten"], **TWO_ENTRIES)
     assert "holds" == report.verdict
@@ -100,6 +98,7 @@ def test_no_built_in_property_fails_on_the_planted_bug():
 # Invariants and properties
 
 
+@pytest.mark.quick
 def test_an_inherited_invariant_is_shrunk_explained_and_replayed():
     failure = failure_of(type("Base", (FirstTerm,), {}), parameters={"in_flight": None})
     assert ["time-out", "time-out"] == [action["kind"] for action in failure.trace.actions]
@@ -124,7 +123,6 @@ def test_a_mixin_that_is_listed_after_fuzz_counts():
     assert 4 == failed.value.trace.parameters["servers"]
 
 
-@pytest.mark.slow
 def test_an_invariant_reads_attributes_of_the_instance():
     test = make_test(FirstTerm, cluster="something else", parameters={"terms": 2})
     test.limit = 2
@@ -153,7 +151,6 @@ def test_pytest_fail_keeps_the_trace():
     assert "somebody leads" == failure_of(no_leader=invariant()(no_leader)).trace.finding
 
 
-@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("order", [1, -1])
 def test_a_precondition_selects_the_states(order):
     def leader_has_voted(self):
@@ -164,6 +161,7 @@ def test_a_precondition_selects_the_states(order):
     assert ["leader-has-voted"] == run(leader_has_voted=leader_has_voted)["own properties"]
 
 
+@pytest.mark.quick
 def test_an_invariant_that_is_never_evaluated_is_vacuous():
     class Never:
         @precondition(lambda self: len(self.cluster.servers) > 3)
@@ -175,7 +173,6 @@ def test_an_invariant_that_is_never_evaluated_is_vacuous():
     assert "own properties" not in run(Never, never=["in_large_groups", "entry-overwritten"])
 
 
-@pytest.mark.slow
 def test_the_remedy_for_a_vacuous_test_is_complete():
     """It lists everything that is missing, and keeps what the class already excuses."""
     members = {"parameters": {"servers": 1, "terms": 1}, "settings": QUICK}
@@ -202,7 +199,6 @@ def holds(self):
     assert self.cluster.servers
 
 
-@pytest.mark.slow_except("members3-takes only self", "members9-missing.json cannot be read")
 @pytest.mark.parametrize(
     ("members", "message"),
     [
@@ -245,7 +241,6 @@ def only_n2_leads(cluster):
     return all(server.name == "n2" for server in cluster.leaders)
 
 
-@pytest.mark.slow_except("elected")
 @pytest.mark.parametrize("start", [elected, lambda self: elected().trace, staticmethod(saved)])
 def test_every_run_continues_the_starting_run(start):
     trace = failure_of(start_from=start, properties=[only_n2_leads]).trace
@@ -254,7 +249,6 @@ def test_every_run_continues_the_starting_run(start):
     assert len(prefix) + 5 == replay(f"seatrial-traces/{trace.id}.json").seen_after  # a time-out, two votes
 
 
-@pytest.mark.slow
 def test_reaches_counts_only_what_happens_from_the_start():
     assert run(start_from=elected(), reaches=["entry-committed"])["steps"]
     failure = failure_of(
@@ -274,7 +268,6 @@ def test_a_violation_before_the_starting_run_has_no_steps():
     assert not failure.trace.actions
 
 
-@pytest.mark.slow_except("members0")
 @pytest.mark.parametrize(
     "members",
     [
@@ -311,7 +304,6 @@ class TestWithFixture(TestPlain):
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_package", [False, True])
 def test_the_printed_command_replays(is_package, tmp_path):
     (tmp_path / "my_tests").mkdir()

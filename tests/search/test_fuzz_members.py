@@ -33,7 +33,6 @@ def make_test(*bases, **members):
     return type("TestMine", (*bases, Fuzz), {"scenario": TOKEN, "settings": QUICK, **members})()
 
 
-@pytest.mark.slow_except("always-false", "invariant-false")
 @pytest.mark.parametrize(
     ("name", "value"),
     [
@@ -75,7 +74,6 @@ def test_unchecked_property_is_refused(name, value):
             test.test_keeps_its_properties()
 
 
-@pytest.mark.slow_except("value2")
 @pytest.mark.parametrize(
     "value",
     [[false], (false,), {"mine": false}, {"mine": false}.values(), property(lambda self: [false])],
@@ -106,7 +104,6 @@ def test_state_machine_as_a_base_is_refused_when_defined():
             type("TestMine", bases, {})
 
 
-@pytest.mark.slow_except("members0")
 @pytest.mark.parametrize(
     "members",
     [

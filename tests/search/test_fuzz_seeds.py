@@ -44,7 +44,6 @@ def runs_of(monkeypatch):
     return run
 
 
-@pytest.mark.slow_except("fixed")
 @pytest.mark.parametrize(
     "members",
     [
@@ -61,7 +60,6 @@ def test_two_seeds_share_no_example_and_one_seed_repeats_all(runs_of, members):
     assert not set(first) & set(second)
 
 
-@pytest.mark.slow
 def test_derandomized_tests_repeat_themselves_but_not_each_other(runs_of):
     fixed = settings(ONE, derandomize=True)
     first, second, again = (runs_of(fuzz_test(name, settings=fixed)) for name in "ABA")
@@ -79,7 +77,6 @@ def test_timed_workers_begin_differently(runs_of):
     assert 2 == len(first_runs)
 
 
-@pytest.mark.slow
 def test_one_run_is_singular():
     test = seed(1)(fuzz_test(parameters={}))
     test().test_keeps_its_properties()
@@ -92,7 +89,6 @@ def nobody_campaigns(cluster):
     return all(server.term == 0 for server in cluster.servers)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_simplest", [True, False])
 def test_a_stored_example_replays(tmp_path, monkeypatch, is_simplest):
     """Releases up to 0.5 gave the machine to Hypothesis as it is, and so stored the simplest example too."""
@@ -132,7 +128,6 @@ def test_a_stored_example_replays(tmp_path, monkeypatch, is_simplest):
     assert [found] == failing_runs(ONE, reproduce_failure(__version__, blob))
 
 
-@pytest.mark.slow
 def test_the_seed_option_changes_the_first_run(tmp_path):
     (tmp_path / "test_one.py").write_text(
         "from hypothesis import settings\nfrom seatrial import Fuzz\n"
@@ -147,7 +142,6 @@ def test_the_seed_option_changes_the_first_run(tmp_path):
     assert 2 == len(lines)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("is_ci", [True, False])
 def test_the_packaged_examples_have_fixed_seeds_only_in_ci(is_ci):
     program = (

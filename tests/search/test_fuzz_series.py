@@ -12,6 +12,7 @@ from seatrial.testing import fuzz as fuzz_module
 DEFAULTS = settings(settings.get_profile("default"), derandomize=True, database=None)
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize(("examples", "wide", "steered"), [(DEFAULTS.max_examples, 16, 20), (29, 5, 0)])
 def test_every_series_gets_its_share_of_the_examples(examples, wide, steered, monkeypatch):
     """The examples are as short as they can be, since only their numbers matter."""
@@ -26,6 +27,7 @@ def test_every_series_gets_its_share_of_the_examples(examples, wide, steered, mo
     assert steered == Trial.fuzzed.get("steered", {}).get("runs", 0)
 
 
+@pytest.mark.quick
 def test_the_default_settings_find_a_violation_beyond_the_default_bounds(tmp_path):
     def few_terms(cluster):
         return all(server.term <= 2 for server in cluster.servers)

@@ -69,7 +69,7 @@ each_way = pytest.mark.parametrize("configure", [on_instance, in_base_class, in_
         ("reaches", ["nonsense"], "no witness 'nonsense'"),
         ("weights", {"nonsense": 1}, "no action kind 'nonsense'"),
         ("recovery_steps", -1, "invalid recovery_steps"),
-        ("traces", __file__, "traces must be a directory"),
+        pytest.param("traces", __file__, "traces must be a directory", id="traces-file"),
         ("mutants", "quorum-half", "did you mean mutant"),
         ("params", {}, "did you mean parameters"),
         ("servers", 5, 'servers has no effect; write parameters = {"servers"'),
@@ -112,7 +112,6 @@ def test_a_setup_method_that_pytest_does_not_run_is_refused():
         Nose().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_an_attribute_that_something_reads_is_allowed():
     class Reads(Quick):
         servers = 2
@@ -141,7 +140,6 @@ def test_reading_the_clusters_servers_is_not_reading_the_attribute():
 
 
 @pytest.mark.parametrize("scope", ["function", "class"])
-@pytest.mark.slow
 def test_a_fixture_plants_a_bug(scope, tmp_path):
     (tmp_path / "test_it.py").write_text(f"""
 import pytest, seatrial
@@ -155,7 +153,6 @@ class TestIt(seatrial.Fuzz):
     assert "Violated: election-safety" in result.stdout
 
 
-@pytest.mark.slow_except("trace-output-did you mean traces")
 @pytest.mark.parametrize(
     ("name", "value", "message"),
     [
@@ -177,7 +174,6 @@ def test_an_attribute_that_may_have_another_purpose_gets_a_warning(name, value, 
     assert test.fuzzed["runs"] == 2
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("error")
 def test_a_similar_name_with_another_type_is_allowed():
     members = {"protocol": "raft", "servers": [], "server": "n1", "bounds": (1, 2)}
@@ -194,7 +190,6 @@ def test_a_wrong_class_attribute_is_refused(members, message):
         in_base_class(Quick, members).test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
     class Base(Quick):
         losses = 5
@@ -210,7 +205,6 @@ def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
         Ignores().test_keeps_its_properties()
 
 
-@pytest.mark.slow_except("parameters-value0")
 @pytest.mark.parametrize(
     ("name", "value"),
     [
@@ -225,7 +219,6 @@ def test_a_colon_for_an_equals_sign_gets_a_warning(name, value):
         in_base_class(Quick, {"__annotations__": {name: value}}).test_keeps_its_properties()
 
 
-@pytest.mark.slow
 @pytest.mark.filterwarnings("error")
 def test_type_annotations_are_allowed():
     annotations = {"parameters": dict[str, int], "mutant": type, "scenario": "str", "start_from": "Cluster"}
@@ -263,7 +256,6 @@ class TestLater(Base):
 """
 
 
-@pytest.mark.slow
 def test_a_change_in_place_ends_with_its_scope(tmp_path):
     (tmp_path / "test_it.py").write_text(IN_PLACE)
     result = subprocess.run([sys.executable, "-m", "pytest"], capture_output=True, text=True, check=False)
@@ -319,7 +311,6 @@ class TestIt(fuzz.Fuzz):
 """
 
 
-@pytest.mark.slow
 def test_a_terminal_shows_progress_and_statistics_after_an_interrupt(tmp_path):
     pty = pytest.importorskip("pty", reason="needs a pseudo-terminal")
     (tmp_path / "test_it.py").write_text(INTERRUPTED)
@@ -378,7 +369,6 @@ class TestFixture(Base):
 """
 
 
-@pytest.mark.slow
 def test_each_case_of_a_fixture_has_its_own_settings(tmp_path):
     (tmp_path / "test_it.py").write_text(FIXTURES)
     output = subprocess.run(

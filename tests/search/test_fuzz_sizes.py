@@ -65,7 +65,6 @@ def test_the_summary_lists_the_sizes_and_the_rejected_draws():
     assert line.endswith("such as group_size=21 (group_size is too large)")
 
 
-@pytest.mark.slow
 def test_the_summary_gives_a_range_for_many_values():
     stats = run({}) | {"sizes": {"terms": [*range(3, 30), None]}}
     assert "sizes tried: terms = 27 values from 3 to 29, None" in next(iter(summary([stats])))
@@ -92,13 +91,11 @@ def test_an_invalid_value_is_one_error(parameters, message):
     assert not hasattr(failed.value, "__notes__")
 
 
-@pytest.mark.slow
 def test_a_misspelled_name_is_an_error_at_every_size():
     with pytest.raises(WrongUsage, match="no witness 'nothing'"):
         run({"limit": st.integers(1, 3)}, reaches=["nothing"])
 
 
-@pytest.mark.slow_except("parameters0-smallest0")
 @pytest.mark.parametrize(
     ("parameters", "smallest"),
     [
@@ -119,7 +116,6 @@ class HalfIsEnough(Raft):
         return (len(self.servers) + 1) // 2
 
 
-@pytest.mark.slow
 def test_a_failure_moves_to_a_group_that_needs_another_run():
     """The bug needs an even number of servers."""
     parameters = {"servers": st.sampled_from([6, 4, 3]), "terms": 1, "in_flight": None}
@@ -135,7 +131,6 @@ def test_a_failure_moves_to_a_group_that_needs_another_run():
     assert "Drawn parameters: servers=4 (first found with servers=6)" == note
 
 
-@pytest.mark.slow
 def test_a_seed_determines_the_sizes():
     random = settings(QUICK, derandomize=False, max_examples=4)
     first, again, other = (
@@ -144,7 +139,6 @@ def test_a_seed_determines_the_sizes():
     assert first == again != other
 
 
-@pytest.mark.slow
 def test_the_database_replays_the_size():
     stored = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=500)
     first, again = (
@@ -154,7 +148,6 @@ def test_the_database_replays_the_size():
     assert first == again
 
 
-@pytest.mark.slow
 def test_a_long_test_keeps_few_models(monkeypatch):
     """The clock advances by a second with each example."""
     monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
@@ -183,7 +176,6 @@ def test_a_test_is_vacuous_only_if_it_is_at_every_size():
     assert "this never occurred: add" in str(failure_of({"limit": 0, "group_size": st.integers(1, 2)}))
 
 
-@pytest.mark.slow
 def test_a_bound_that_the_starting_run_exceeds_is_rejected():
     cluster = Cluster("raft")
     cluster.elect("n1")
@@ -252,7 +244,6 @@ except CheckFailed:
 """
 
 
-@pytest.mark.slow
 def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
     """The release is run, because the runs for a seed also depend on the version of Hypothesis."""
     archive = ["git", "archive", "2a64200", "seatrial"]

@@ -1,11 +1,8 @@
 """Fuzz snapshots and leadership transfer with bounds too large for exhaustive search."""
 
-import pytest
 from hypothesis import settings
 
 from seatrial import Fuzz
-
-pytestmark = pytest.mark.slow
 
 LARGE = {"terms": 5, "entries": 4, "requests": 6, "duplicates": 5, "in-flight": None}
 FAULTS = {"crashes": 3, "losses": 5, "cuts": 2}

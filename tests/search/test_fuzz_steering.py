@@ -72,7 +72,6 @@ class TwoLeadersAlternate(Fuzz):
             assert not any(a[0] < b[0] < a[1] < b[1] for a in logs for b in logs)
 
 
-@pytest.mark.slow
 def test_an_invariant_meets_logs_that_differ_as_in_figure_8():
     with pytest.raises(CheckFailed, match="terms-do-not-alternate") as failure:
         seed(0)(TwoLeadersAlternate)().test_keeps_its_properties()
@@ -87,7 +86,6 @@ def nothing_commits(before, after):
     return [old.commit_index for old in before.servers] == [new.commit_index for new in after.servers]
 
 
-@pytest.mark.slow
 def test_the_runs_depend_on_the_seed_alone_and_each_search_is_made_once(steered, monkeypatch):
     searches = Counter()
     search = steering._search
@@ -111,7 +109,6 @@ def test_the_runs_depend_on_the_seed_alone_and_each_search_is_made_once(steered,
     assert not set(first) & set(second)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "parameters",
     [{"terms": 1, "requests": 1}, {"in_flight": 3, "duplicates": 1}, {"down": 1, "batch": 1}],
@@ -131,14 +128,12 @@ def test_steered_runs_obey_the_parameters_and_weights(steered, monkeypatch, para
     assert any("entry-committed" in run.witnesses for run in steered)
 
 
-@pytest.mark.slow
 def test_pre_vote_is_steered(steered, monkeypatch):
     monkeypatch.setattr(fuzz_module, "STEERED_SHARE", 0.1)
     fuzz(scenario="raft-prevote", parameters={"servers": 4})
     assert any("leader-elected" in run.witnesses for run in steered)
 
 
-@pytest.mark.slow
 def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypatch):
     stored = settings(SHORT, database=InMemoryExampleDatabase(), print_blob=True)
     notes = []
@@ -175,14 +170,12 @@ def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypa
     ],
     ids=["few examples", "no reduction", "not covered", "start_from"],
 )
-@pytest.mark.slow_except("few examples")
 def test_other_tests_make_no_search(members, monkeypatch):
     monkeypatch.delattr(steering, "_search")
     monkeypatch.setattr(Coverage, "assert_not_vacuous", lambda _: None)
     assert "steered" not in fuzz(**members())
 
 
-@pytest.mark.slow_except("raft")
 @pytest.mark.parametrize("name", ["raft", "raft-check-quorum", "raft-prevote"])
 def test_a_guided_run_lets_a_second_leader_overwrite_an_entry(name):
     old = (Entry(1, "v1"),)

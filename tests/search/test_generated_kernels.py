@@ -34,7 +34,6 @@ def test_any_difference_disables_it(line, tmp_path, monkeypatch):
 
 
 @on_its_target
-@pytest.mark.slow
 def test_the_first_check_needs_no_numba(tmp_path):
     (tmp_path / "numba.py").write_text("raise ImportError")
     environment = os.environ | {
@@ -48,7 +47,6 @@ def test_the_first_check_needs_no_numba(tmp_path):
 
 
 @on_its_target
-@pytest.mark.slow
 def test_numba_generates_the_same_ir(tmp_path):
     pinned = (ROOT / "constraints.txt").read_text().split()
     if sys.version_info >= (3, 12) or f"numba=={metadata.version('numba')}" not in pinned:

@@ -64,7 +64,6 @@ FAILURES = {
 }
 
 
-@pytest.mark.slow_except("safety")
 @pytest.mark.parametrize("kind", FAILURES)
 @pytest.mark.usefixtures("press_ctrl_c")
 def test_fuzz_prints_and_saves_the_failure(tmp_path, capsys, kind):
@@ -95,7 +94,6 @@ COMMANDS = {
 }
 
 
-@pytest.mark.slow_except("simulate")
 @pytest.mark.parametrize("kind", COMMANDS)
 @pytest.mark.usefixtures("press_ctrl_c")
 def test_a_command_prints_and_saves_the_failure(tmp_path, capsys, kind):
@@ -106,7 +104,6 @@ def test_a_command_prints_and_saves_the_failure(tmp_path, capsys, kind):
     assert replay(path).finding
 
 
-@pytest.mark.slow
 def test_a_signal_that_waits_for_the_end_of_a_batch_is_not_lost(capsys):
     """A simulation defers Ctrl-C during its runs, and a lasso is shrunk within its run."""
     signals = [signal.SIGINT]
@@ -157,7 +154,6 @@ main("simulate raft --mutant vote-twice -o report.json".split())
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("program", "arguments", "code"),
     [(TESTS, ["-m", "pytest"], 2), (COMMAND, [], 130)],

@@ -98,7 +98,6 @@ REAL_COMPILE = compiler.compile_kernel
 WITHOUT_GENERATED_IR = "from seatrial.checker.jit import loader; loader.GENERATED /= 'missing'\n"
 
 
-@pytest.mark.slow
 def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert compiles(total, *ARGUMENTS)
     assert compiles(total, Pair(np.array([1, 2, 3], np.int64), 10), *ARGUMENTS[1:]), (
@@ -111,7 +110,6 @@ def test_compiles_once_per_signature(cache_dir: Path) -> None:
     assert not dispatch.is_cached("tot")
 
 
-@pytest.mark.slow
 def test_unsupported_arguments_and_operations_are_rejected() -> None:
     with pytest.raises(AssertionError, match="kernels require contiguous arrays"):
         total(PAIR, TABLE[:, ::2], *ARGUMENTS[2:])
@@ -221,7 +219,6 @@ print(table.sum(), "numba" in sys.modules)
 """
 
 
-@pytest.mark.slow
 def test_cached_code_runs_without_numba() -> None:
     results = [
         subprocess.run(

@@ -77,16 +77,6 @@ SYMMETRIC = {3: 80, 5: 314, 6: 553}
 """TLC's state counts for two-phase commit with SYMMETRY, by number of resource managers."""
 
 
-@pytest.mark.slow_except(
-    "two-phase commit, 3-checker0",
-    "two-phase commit, 3-checker1",
-    "transaction commit, 3-checker0",
-    "transaction commit, 3-checker1",
-    "Peterson-checker0",
-    "Peterson-checker1",
-    "jugs-checker0",
-    "jugs-checker1",
-)
 @pytest.mark.parametrize("search", ENGINES, ids=lambda search: search.__module__.split(".")[1])
 @pytest.mark.parametrize("known", KNOWN.values(), ids=KNOWN)
 def test_published_counts(known: Known, search: Callable[..., Result]) -> None:
@@ -115,7 +105,6 @@ def test_two_phase_commit_with_six_resource_managers() -> None:
     assert compiled.search(two_phase_commit(6), CONSISTENCY).states == 50_816
 
 
-@pytest.mark.slow_except("3")
 @pytest.mark.parametrize("count", [3, 5, pytest.param(6, marks=pytest.mark.deep)])
 def test_two_phase_commit_with_symmetry(count: int) -> None:
     result = compiled.search(two_phase_commit(count), CONSISTENCY, symmetric=True)
@@ -155,7 +144,6 @@ def test_two_phase_commit_with_partial_symmetry() -> None:
     assert count_depth_first(two_phase_commit(5), by_all_fields=True) == SYMMETRIC[5]
 
 
-@pytest.mark.slow_except("1 servers, 3 terms")
 @pytest.mark.parametrize(
     "bounds",
     [

@@ -333,7 +333,6 @@ def test_liveness_needs_an_exhausted_state_space() -> None:
     assert (report.result.exit_code, report.property_statuses()["the-last-eats"]) == (12, "unchecked")
 
 
-@pytest.mark.slow
 def test_selecting_a_property_by_name(run: Run) -> None:
     """A misspelled name gets suggestions."""
     report = check("feast:feast", property="the-last-eats", engine=REFERENCE_ENGINE)

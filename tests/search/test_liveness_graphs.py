@@ -174,7 +174,6 @@ def expected_status(case: GraphCase) -> str:
     )
 
 
-@pytest.mark.slow
 @settings(max_examples=10 * settings().max_examples)
 @given(graph_cases())
 def test_agrees_with_brute_force(case: GraphCase) -> None:

@@ -14,7 +14,7 @@ from seatrial.core import system as core
 from seatrial.core.process import Outcome
 from seatrial.core.property import Shape, always
 
-ENGINES = [Engine("reference"), pytest.param(Engine("compiled"), marks=pytest.mark.slow)]
+ENGINES = [Engine("reference"), Engine("compiled")]
 
 
 class Switch(Process):
@@ -71,7 +71,6 @@ def test_the_choices_of_one_method_are_streamed():
     assert len([*islice(system.kinds[0].prepare(), 3)]) == 3
 
 
-@pytest.mark.slow
 def test_a_trace_starts_beyond_the_first_65536_initial_states():
     count, start = 66_000, core.Action("start", (("p", "start"),), starts=True)
     branches = tuple(

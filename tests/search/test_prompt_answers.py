@@ -11,8 +11,6 @@ from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.core.errors import WrongUsage
 
-pytestmark = pytest.mark.slow
-
 
 class Idle(Process):
     pass

@@ -87,13 +87,11 @@ def test_no_assignment_of_tests_to_a_worker_exceeds_the_time():
             assert (840, True) == (sum(shares), min(shares) >= 840 / tests)
 
 
-@pytest.mark.slow
 def test_project_keeps_its_own_option(tmp_path):
     files = {"conftest.py": OWN_OPTION, "test_own.py": READS_OPTION}
     assert "own option 7" in run(tmp_path, files, "-s", "--fuzz-time", "7")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "arguments", "environment"),
     [
@@ -110,14 +108,12 @@ def test_both_options_can_be_set(file, arguments, environment, tmp_path):
     assert [["2.0"] * 4] == budgets(tmp_path)
 
 
-@pytest.mark.slow
 def test_option_of_a_conftest_that_is_loaded_during_collection(tmp_path):
     files = {"a/b/conftest.py": OWN_OPTION, "a/b/test_own.py": READS_OPTION}
     assert "own option 1" in run(tmp_path, files, "-s")
     assert "own option 7" in run(tmp_path, files, "-s", "a/b", "--fuzz-time", "7")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("files", "arguments", "environment"),
     [
@@ -139,7 +135,6 @@ def test_time_is_shared_equally(files, arguments, environment, tmp_path):
     assert [["2.0"] * 4] == budgets(tmp_path)
 
 
-@pytest.mark.slow
 def test_time_is_not_taken_for_a_path(tmp_path):
     """The conftest files of ``testpaths`` must still load early, as they do in pytest 7.4 and later."""
     files = {
@@ -151,17 +146,14 @@ def test_time_is_not_taken_for_a_path(tmp_path):
     assert [["150.0"] * 4] == budgets(tmp_path)
 
 
-@pytest.mark.slow
 def test_the_plugin_can_be_disabled(tmp_path):
     assert "unrecognized arguments" in run(tmp_path, {}, "-p", "no:seatrial", "--fuzz-time=8", code=4)
 
 
-@pytest.mark.slow
 def test_invalid_time_is_a_usage_error(tmp_path):
     assert "'soon' is not a duration" in run(tmp_path, {}, "--fuzz-time", "soon", code=4)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mode", ["load", "loadfile", "loadscope", "loadgroup", "worksteal", "each"])
 def test_no_worker_exceeds_the_time(mode, tmp_path):
     required_module("xdist")
@@ -171,7 +163,6 @@ def test_no_worker_exceeds_the_time(mode, tmp_path):
     assert (8 if mode == "each" else 4) == sum(map(len, workers))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [["-W", "error"], ["-p", "no:terminal"], ["--import-mode=importlib"]])
 def test_unrelated_project_is_unaffected(arguments, tmp_path):
     """Its packages have the names that seatrial's had in the first release."""
@@ -187,7 +178,6 @@ def test_own():
     run(tmp_path, files, *arguments)
 
 
-@pytest.mark.slow
 def test_a_test_can_read_the_time(tmp_path):
     files = {
         "conftest.py": "def pytest_collection_modifyitems(config): assert config.option.fuzz_time == 60",
@@ -225,7 +215,6 @@ def test_other():
 """
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("decorator", "arguments"),
     [("", []), ("@seed(1)", []), ("", ["--hypothesis-seed=1"]), ("@seed(1)", ["--dist", "each"])],
@@ -242,14 +231,12 @@ def test_one_test_keeps_every_worker_busy_with_other_examples(decorator, argumen
 PLAIN_TESTS = "".join(f"def test_{name}(): pass\n" for name in "abcdefgh")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("arguments", "expected"), [([], "8 passed"), (["-k", "test_a"], "1 passed")])
 def test_other_tests_run_once(arguments, expected, tmp_path):
     required_module("xdist")
     assert expected in run(tmp_path, {"test_mine.py": PLAIN_TESTS}, "-n", "2", "--fuzz-time", "8", *arguments)
 
 
-@pytest.mark.slow
 def test_workers_repeat_only_the_last_failure(tmp_path):
     required_module("xdist")
     files = {"test_mine.py": f"def test_bad(): assert False\n{PLAIN_TESTS}"}
@@ -258,7 +245,6 @@ def test_workers_repeat_only_the_last_failure(tmp_path):
     assert "1 failed in" in output
 
 
-@pytest.mark.slow
 def test_the_tests_of_a_crashed_worker_still_run(tmp_path):
     required_module("xdist")
     files = {"test_mine.py": f"import os\ndef test_crash(): os._exit(1)\n{PLAIN_TESTS}"}

@@ -16,8 +16,6 @@ from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation import render_simulation
 
-pytestmark = pytest.mark.slow
-
 FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 2)
 
 

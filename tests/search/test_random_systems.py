@@ -140,7 +140,6 @@ def brute_force_status(graph: Graph, prop: LivenessProperty) -> str:
     return naive_liveness_status(simple, prop.when.value, goal, trigger, weak, strong)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seeds", [range(12, 25), pytest.param([*range(12), *range(25, 1000)], marks=pytest.mark.deep)]
 )
@@ -154,7 +153,6 @@ def test_all_engines_agree(seeds: Sequence[int]) -> None:
     assert totals["too large"] < len(seeds) / 4
 
 
-@pytest.mark.slow_except("1", "6")
 @pytest.mark.parametrize("seed", [0, 1, *range(3, 10)])  # 2 has too many states
 def test_forbidden_state_is_found_at_its_depth(seed: int) -> None:
     system = make_case(f"random_systems:seed_{seed}", {}).system
@@ -213,7 +211,6 @@ INJECTED_BUGS: dict[str, Any] = {
 """Buggy replacements, keyed by the import path to patch."""
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("target", INJECTED_BUGS)
 def test_injected_bug_is_detected(target: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(target, INJECTED_BUGS[target])

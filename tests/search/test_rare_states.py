@@ -65,7 +65,6 @@ def someone_awake(buffer, producers, consumers):
     return buffer.waiting != set(producers + consumers)
 
 
-@pytest.mark.slow
 def test_default_fuzz_finds_the_deadlock(tmp_path):
     class Trial(Fuzz):
         scenario = queue
@@ -76,7 +75,6 @@ def test_default_fuzz_finds_the_deadlock(tmp_path):
         Trial().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_a_simulation_finds_it_with_other_sizes():
     case = make_case(queue, {"producers": 3, "consumers": 4})
     assert "someone-awake" == walk(case.system, case.checked, Plan(runs=5000)).violation.property

@@ -51,7 +51,6 @@ def fuzz(directory, **members):
     return test.fuzzed
 
 
-@pytest.mark.slow
 def test_a_fair_loop_is_a_counterexample(tmp_path):
     fuzz(tmp_path, scenario=saga, recovery_steps=100)
     assert "it-ends" in fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"])["not checked"]
@@ -62,12 +61,14 @@ def test_a_fair_loop_is_a_counterexample(tmp_path):
     assert trace.finding == replay(trace).finding
 
 
+@pytest.mark.quick
 def test_without_a_loop_the_evidence_is_bounded(tmp_path):
     with pytest.raises(NotRecovered, match=r"finishes is still unmet 30 fair steps .*bounded evidence"):
         fuzz(tmp_path, scenario=retrying, recovery_steps=30)
     assert [] == list(tmp_path.iterdir())
 
 
+@pytest.mark.quick
 def test_a_recovery_that_reaches_a_bound_is_inconclusive(tmp_path):
     statistics = fuzz(tmp_path, scenario=retrying, parameters={"attempts": 5}, recovery_steps=30)
     assert 0 < statistics["inconclusive"] < statistics["recoveries"]
@@ -97,7 +98,6 @@ def test_one_repair_can_enable_another(repairs):
     assert (None, False) == check_recovery(execution, [done], Random(0), 10)  # noqa: S311  # not for secrets
 
 
-@pytest.mark.slow
 def test_a_resumed_simulation_makes_the_same_runs(tmp_path, capsys):
     def run(*arguments):
         with pytest.raises(SystemExit, match="20"):

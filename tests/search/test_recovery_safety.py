@@ -58,7 +58,6 @@ def test_built_in_properties_apply_beyond_the_bounds(bounds, has_trace):
     assert "VIOLATED: committed-on-majority" in " ".join(render_simulation(report).split())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("bound", ["entries", "requests"])
 def test_the_users_properties_may_rely_on_a_bound(bound):
     report = simulate("raft", {bound: 0}, ONLY_A_RECOVERY, properties=[logs_are_empty])
@@ -72,7 +71,6 @@ def test_a_recovery_still_runs_from_a_state():
     assert case.recovery().run(case.system.initial(), Random(0), 1).is_out_of_steps  # noqa: S311
 
 
-@pytest.mark.slow
 def test_the_recovery_of_no_correct_scenario_is_unsafe():
     checked = []
     for scenario in scenarios():

@@ -105,6 +105,7 @@ def fuzzed(trigger):
     return test.fuzzed
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("triggers", [[1], [NEVER], [1, NEVER]])
 def test_fuzz_names_a_property_without_a_trigger(triggers):
     lines = [*summary([fuzzed(trigger) for trigger in triggers])]

@@ -57,6 +57,7 @@ def too_large(run):
     }
 
 
+@pytest.mark.quick
 def test_a_plain_check():
     assert [
         ("engine", 3, 2, 1, 0),
@@ -93,7 +94,6 @@ def test_the_grid_is_cheapest_first_and_repeats_nothing(servers, budget):
 @pytest.mark.parametrize(
     "given", [{"terms": 3}, {"terms": 6}, {"entries": 2}, {"entries": 4, "terms": 2}], ids=str
 )
-@pytest.mark.slow_except("{'terms': 3}")
 def test_larger_bounds_keep_the_searches_with_a_crash(given):
     _, searches, _ = simulate(**given)
     assert ({3} if len(given) > 1 else {2, 3, 4, 5}) == {
@@ -104,7 +104,6 @@ def test_larger_bounds_keep_the_searches_with_a_crash(given):
 
 
 @pytest.mark.parametrize("given", [{"terms": 1}, {"terms": 2}, {"requests": 1}, {"crashes": 0}], ids=str)
-@pytest.mark.slow_except("{'terms': 2}")
 def test_smaller_bounds_add_no_fault(given):
     _, searches, _ = simulate(**given)
     assert {0} == {crashes for *_, crashes in searches}
@@ -153,7 +152,6 @@ def test_the_next_search_depends_only_on_the_results():
     assert first != next_search(request, results) == next_search(request, results)
 
 
-@pytest.mark.slow
 def test_the_engine_is_the_fallback_after_a_doubt():
     _, searches, _ = simulate(lambda run, _: DOUBT if run.reduction else {})
     scenario = find_scenario("raft")
@@ -163,6 +161,7 @@ def test_the_engine_is_the_fallback_after_a_doubt():
     assert ("one", 3, 5, 2, 0) in searches
 
 
+@pytest.mark.quick
 def test_a_trace_of_the_engine_takes_precedence():
     report, searches, _ = simulate(lambda _, values: VIOLATED if values["terms"] >= 4 else {})
     assert (4, 2) == (report.case.parameters["terms"], report.case.parameters["in-flight"])
@@ -214,6 +213,7 @@ def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smalle
     ]
 
 
+@pytest.mark.quick
 def test_an_interruption_leaves_the_finished_searches_finished():
     stopped = {"verdict": Verdict.INCOMPLETE, "stopped_by": "Ctrl-C", "interrupted": True}
     report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})

@@ -74,9 +74,9 @@ def without_names(state):
 @pytest.mark.parametrize(
     ("scenario", "given", "events", "categories"),
     [
-        pytest.param(STACKED, {"control-planes": 1, **SMALL}, 3, ("host",), marks=pytest.mark.slow),
-        pytest.param(STACKED, {"workers": 1, "replicas": 1}, 2, ("host",), marks=pytest.mark.slow),
-        pytest.param(STACKED, {"zones": 3, **SMALL}, 1, None, marks=pytest.mark.slow),
+        (STACKED, {"control-planes": 1, **SMALL}, 3, ("host",)),
+        (STACKED, {"workers": 1, "replicas": 1}, 2, ("host",)),
+        (STACKED, {"zones": 3, **SMALL}, 1, None),
         pytest.param(STACKED, {"zones": 3, "api-endpoint": "vip", **SMALL}, 1, None, marks=pytest.mark.deep),
         pytest.param(
             STACKED, {"zones": 3, "api-endpoint": "fixed", "workers": 0}, 1, None, marks=pytest.mark.deep
@@ -84,9 +84,7 @@ def without_names(state):
         pytest.param(
             STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 2, ("partition",), marks=pytest.mark.deep
         ),
-        pytest.param(
-            STACKED, {**CONDITIONS, "workers": 1, "replicas": 1}, 2, ("condition",), marks=pytest.mark.slow
-        ),
+        (STACKED, {**CONDITIONS, "workers": 1, "replicas": 1}, 2, ("condition",)),
         pytest.param(STACKED, {**CONDITIONS, **SMALL}, 2, None, marks=pytest.mark.deep),
         pytest.param(EXTERNAL, {**CONDITIONS, "control-planes": 2, **SMALL}, 2, None, marks=pytest.mark.deep),
         *(
@@ -114,7 +112,6 @@ def test_merging_loses_no_behaviour_and_adds_none(scenario, given, events, categ
         assert behaviours(tree, events, label, observe) == behaviours(merged, events, label, observe)
 
 
-@pytest.mark.slow
 def test_it_branches_on_every_leader_and_placement():
     graph = explored(STACKED, {}, 1, Merging.DETAILED, ("host",))
     after = defaultdict(list)
@@ -124,7 +121,6 @@ def test_it_branches_on_every_leader_and_placement():
     assert {view["p3"].node for view in after["w1 dies"]} == {"w2", "w3"}
 
 
-@pytest.mark.slow
 def test_the_answer_is_a_sentence_with_a_trace():
     progress = []
     report = search(STACKED, {"zones": 2}, events=1, on_progress=progress.append)
@@ -138,7 +134,6 @@ def test_the_answer_is_a_sentence_with_a_trace():
     assert progress
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameters", "goal", "outage"),
     [
@@ -158,20 +153,17 @@ def test_each_goal_can_fail(parameters, goal, outage):
     assert (replayed.finding, replayed.is_witness) == (report.survival.cause, False)
 
 
-@pytest.mark.slow
 def test_a_goal_can_be_dropped_or_expected_to_fail():
     report = check(STACKED, events=1, stateful_replicas=1, never=["replicas-restored"])
     assert report.property_statuses()["replicas-restored"] == "unchecked"
     check(STACKED, events=1, stateful_replicas=1, violates="replicas-restored")
 
 
-@pytest.mark.slow
 def test_no_pod_runs_without_a_quorum_even_if_writes_need_not_succeed():
     with pytest.raises(CheckFailed, match="VIOLATED: new-pod-runs"):
         check(STACKED, events=1, control_planes=2, never=["writes-succeed"], **SMALL)
 
 
-@pytest.mark.slow
 def test_the_sentence_claims_only_what_was_checked():
     report = search(STACKED, {"control-planes": 1, **SMALL}, events=1, property="election-safety")
     assert report.survival.sentence.endswith("an outage is not ruled out")
@@ -179,7 +171,6 @@ def test_the_sentence_claims_only_what_was_checked():
     assert "zone" not in search(STACKED, {"zones": 3, "deaths": 0}, events=1).survival.sentence
 
 
-@pytest.mark.slow
 def test_a_story_keeps_its_capacity():
     check(STACKED, events=1, start_from=Cluster(STACKED, workers=2, capacity=2), violates="new-pod-runs")
 
@@ -189,7 +180,6 @@ class ThirdWorkerRunsNothing(WholeCluster):
         return node != "w3" and super().should_run(pod, node)
 
 
-@pytest.mark.slow
 def test_the_new_pod_must_run_wherever_it_is_placed():
     report = check(
         STACKED,
@@ -202,7 +192,6 @@ def test_the_new_pod_must_run_wherever_it_is_placed():
     assert report.survival.outage == ()
 
 
-@pytest.mark.slow
 def test_without_a_controller_the_new_pod_may_go_to_a_dead_worker():
     cluster = Cluster(STACKED, replicas=0, control_plane_zones="a,b,c", worker_zones="c,b,a")
     cluster.stop("cp2", "controller-manager")
@@ -214,7 +203,6 @@ def terms_stay_low(cluster):
     return all(member.term < 3 for member in cluster.etcd.members)
 
 
-@pytest.mark.slow
 def test_a_users_property_may_read_a_counter():
     tiny = {"control_planes": 1, "workers": 1, "replicas": 0, "cuts": 0}
     check(STACKED, events=4, properties=[terms_stay_low], violates=terms_stay_low, **tiny)
@@ -224,7 +212,6 @@ def etcd_has_a_leader(cluster):
     return any(member.is_leader for member in cluster.etcd.members)
 
 
-@pytest.mark.slow
 def test_a_settled_property_is_judged_neither_during_a_story_nor_during_a_replay():
     cluster = Cluster(STACKED, **SMALL)
     cluster.crash("cp3")
@@ -238,7 +225,6 @@ def cp3_never_leads(cluster):
     assert ("etcd", "cp3") not in leaders(cluster)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("prop", [replicas_are_spread, cp3_never_leads])
 def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop):
     with pytest.raises(CheckFailed, match=f"VIOLATED: {prop.__name__.replace('_', '-')}"):
@@ -285,7 +271,6 @@ def pods_never_vanish(before, after):
     return len(after.pods) >= len(before.pods)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("prop", "merging"),
     [
@@ -308,7 +293,6 @@ def test_states_are_merged_only_as_far_as_a_property_allows(prop, merging):
     assert merging is merging_for(make_case(STACKED, {}, properties=[prop]))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "prop",
     [
@@ -341,7 +325,6 @@ def tree():
     return explored(STACKED, SMALL, 1, Merging.NONE)
 
 
-@pytest.mark.slow
 def test_every_leader_is_tried_before_a_cut_between_two_of_three_zones():
     graph = explored(STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 1, Merging.DETAILED, ("partition",))
     edges = [edge for edge in graph.edges if edge.incident.text == "the zones a and b lose their link"]
@@ -349,21 +332,18 @@ def test_every_leader_is_tried_before_a_cut_between_two_of_three_zones():
     assert serving == {("cp1", "cp3"), ("cp2", "cp3"), ("cp1", "cp2", "cp3")}
 
 
-@pytest.mark.slow
 def test_every_holder_of_a_virtual_ip_is_a_start():
     given = {"api-endpoint": "vip", "workers": 1, "replicas": 1}
     graph = explored(STACKED, given, 1, Merging.DETAILED, ("zone",))
     assert {graph.states[start].run.view.balancer for start in graph.starts} == {("cp1",), ("cp2",), ("cp3",)}
 
 
-@pytest.mark.slow
 def test_safety_is_checked_on_the_way():
     mutant = "seatrial.model.kubernetes.mutants.node:StopWhenCutOff"
     report = check(STACKED, events=1, mutant=mutant, violates="pods-survive-disconnection", **SMALL)
     assert replay(report.trace).finding is not None
 
 
-@pytest.mark.slow
 def test_a_search_continues_a_story():
     cluster = Cluster(STACKED, **SMALL)
     cluster.crash("cp3")
@@ -371,7 +351,6 @@ def test_a_search_continues_a_story():
     assert report.survival.outage == ("cp1 dies",)
 
 
-@pytest.mark.slow
 def test_an_unfinished_search_claims_nothing():
     report = search(STACKED, SMALL, events=1, limits=Limits(states=2))
     assert report.verdict == "incomplete"

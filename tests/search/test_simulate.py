@@ -92,7 +92,6 @@ def witnesses_of(system: System, properties: tuple[Property, ...], run: Recorded
     return {observation.prop.name for path in run.paths for observation in inspector.of_run(system, path)}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("strategy", [Strategy.FAILURES, Strategy.UNIFORM])
 @given(scenarios())
 def test_simulates_any_system(strategy: Strategy, scenario: Scenario) -> None:
@@ -119,7 +118,6 @@ def test_simulates_any_system(strategy: Strategy, scenario: Scenario) -> None:
         assert result.witnesses == {name: seen[name] for name in result.witnesses}
 
 
-@pytest.mark.slow_except("failures")
 @each_strategy
 def test_witnesses_are_counted_by_run(strategy: Strategy) -> None:
     """The counts match those from replaying every run."""
@@ -159,7 +157,6 @@ def all_at_two(clocks: tuple[Count, ...]) -> str | None:
     return "all show two" if all(clock.number == 2 for clock in clocks) else None
 
 
-@pytest.mark.slow_except("failures")
 @default_and_plain
 def test_late_witness_is_counted_in_later_runs(strategy: Strategy) -> None:
     """The witness is first reached long after all local steps have been memoized."""
@@ -204,7 +201,6 @@ def test_system_without_actions_has_empty_runs(strategy: Strategy) -> None:
     assert (30, 0, {}) == (result.runs, result.steps, result.kinds)
 
 
-@pytest.mark.slow
 @default_and_plain
 def test_seed_determines_the_runs(strategy: Strategy) -> None:
     case = make_case("raft", {})
@@ -217,7 +213,6 @@ def test_seed_determines_the_runs(strategy: Strategy) -> None:
     assert first.kinds != other.kinds
 
 
-@pytest.mark.slow
 def test_uniform_strategy_draws_actions_equally_often() -> None:
     case = make_case("raft", {"terms": 1, "entries": 0, "requests": 0, "in-flight": None})
     plan = Plan(runs=3000, steps=1, strategy=Strategy.UNIFORM)
@@ -238,7 +233,6 @@ def test_swarm_strategy_disables_kinds() -> None:
     assert max(deliveries) > 20
 
 
-@pytest.mark.slow
 @default_and_plain
 def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
     case, plan = make_case("raft", {"crashes": 9}), Plan(runs=200, steps=20, strategy=strategy)
@@ -249,7 +243,6 @@ def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
     assert many.kinds["crash"] > default.kinds["crash"]
 
 
-@pytest.mark.slow
 @default_and_plain
 def test_weight_of_zero_disables_any_kind(strategy: Strategy) -> None:
     """This includes the deliveries, faults and repairs that a macro step takes without drawing a kind."""
@@ -285,7 +278,6 @@ FAST_MUTANTS = {
 """The mutants tested by default. `make deep` tests every mutant with every strategy."""
 
 
-@pytest.mark.slow_except("failures-quorum-half")
 @pytest.mark.parametrize(
     ("strategy", "mutation"),
     [
@@ -313,7 +305,6 @@ def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
     assert report.shortened.found >= report.shortened.shrunk >= shortest
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "mutation",
     [
@@ -332,7 +323,6 @@ def test_correct_protocol_passes(mutation: MutationTest, strategy: Strategy) -> 
     assert report.trace is None
 
 
-@pytest.mark.slow
 def test_shrunk_run_is_1_minimal() -> None:
     """Removing any single action from a shrunk run removes the violation."""
     parameters = {"terms": 4, "crashes": 2, "losses": 2, "duplicates": 2, "in-flight": None}
@@ -365,7 +355,6 @@ def interrupted_search(_: Engine, *args: Any) -> Result:
     return search(*args, interrupt)
 
 
-@pytest.mark.slow_except("CONFIRM-replacement1-the limit of 0 seconds")
 @pytest.mark.parametrize(
     ("name", "replacement", "reason"),
     [

@@ -90,7 +90,6 @@ def test_vacuous(claim: object, premise: str) -> None:
 EMPTY = z3.ForAll([X], z3.Implies(X > X + 1, X == 7))
 
 
-@pytest.mark.slow_except("claim2-vacuous", "claim7-vacuous")
 @pytest.mark.parametrize(
     ("claim", "outcome"),
     [
@@ -116,6 +115,7 @@ def test_counterexample_is_minimal_under_a_quantifier() -> None:
     assert {"x": 101} == proof_of(z3.Implies(X > 95, has_no_sum)).counterexample
 
 
+@pytest.mark.quick
 def test_timeout_is_unknown() -> None:
     fermat = z3.Implies(z3.And(X > 0, Y > 0, Z > 0), X * X * X + Y * Y * Y != Z * Z * Z)
     proof = proof_of(fermat, seconds=0.2)
@@ -135,7 +135,6 @@ def test_outcome_is_compared_with_the_lemmas_expectation() -> None:
     assert not prove(lemma(lambda: X * X >= 0, expected="refuted")).as_expected
 
 
-@pytest.mark.slow
 def test_result_is_independent_of_earlier_proofs() -> None:
     claim = z3.Implies(z3.And(P > 0, P < 1, X > 3), P * X > 1)
     first = proof_of(claim)

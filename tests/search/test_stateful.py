@@ -18,7 +18,6 @@ from hypothesis.stateful import RuleBasedStateMachine
 from prerequisites import required_module
 from sampling import sample
 from test_fuzz import large_bounds
-from tiers import slow
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
 from seatrial.checker.fuzzing.explorer import FAILURES
@@ -81,7 +80,6 @@ def test_rules_are_the_failures() -> None:
     assert set(FAILURES) == {rule.function.__name__ for rule in machine.setup_state().rules}
 
 
-@pytest.mark.slow
 def test_every_action_is_enabled_and_within_the_bounds() -> None:
     system = group(5)
     runs = sample(system, RAFT.properties, runs=6, steps=5, seed=1)
@@ -101,8 +99,7 @@ def test_runs_stop_in_a_terminal_state() -> None:
     assert 6 == max(len(run.actions) for run in runs)
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("servers", [3, slow(5)])
+@pytest.mark.parametrize("servers", [3, 5])
 def test_runs_are_deep(servers: int) -> None:
     runs = sample(group(servers), RAFT.properties, runs=5, steps=30, seed=1)
     assert {"leader-replaced", "entry-committed"} <= set().union(*(run.witnesses for run in runs))
@@ -121,7 +118,6 @@ def statistics(directory: Path, decorator: Any = lambda test: test, **members: A
     return test.fuzzed
 
 
-@pytest.mark.slow
 def test_seed_determines_the_runs(tmp_path: Path) -> None:
     random = settings(QUICK, derandomize=False)
     first, again, other = (statistics(tmp_path, seed(number), settings=random) for number in (1, 1, 2))
@@ -141,7 +137,6 @@ def test_example_database_replays_a_failure(tmp_path: Path) -> None:
     assert run(Phase.generate) == run(Phase.reuse)
 
 
-@pytest.mark.slow
 def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
     longer = settings(QUICK, max_examples=10 * QUICK.max_examples)  # few runs duplicate a message
     weights = {"crash": 0, "duplicate": 0}
@@ -149,7 +144,6 @@ def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
     assert not {*weights} & {*statistics(tmp_path, settings=longer, weights=weights)["taken"]}
 
 
-@pytest.mark.slow
 def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
     assert "leader-elected" in statistics(tmp_path, reaches=["leader-elected"])["reached"]
     with pytest.raises(CheckFailed, match="no run reached leader-elected"):
@@ -179,7 +173,6 @@ def test_recovery_steps_need_a_goal(tmp_path):
         fuzz(tmp_path, scenario="kubernetes-writes", recovery_steps=5)().test_keeps_its_properties()
 
 
-@pytest.mark.slow
 def test_time_budget_replaces_the_number_of_examples(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The clock advances by a second each time that the budget is checked."""
     monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
@@ -211,7 +204,6 @@ def test_a_name_near_a_newer_setting_only_warns(tmp_path: Path) -> None:
 # Failures
 
 
-@pytest.mark.slow
 def test_finds_a_bug_that_needs_many_steps(tmp_path: Path) -> None:
     scenario = evolve(FINITE, build=lambda *_: counters(1000), properties=(below(300),))
     violated, _ = failure_of(fuzz(tmp_path, scenario=scenario))
@@ -232,11 +224,7 @@ MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync", "no-prev-term-check"
 
 @pytest.mark.parametrize(
     "mutation",
-    [
-        mutation if mutation.mutant.name == "vote-twice" else slow(mutation)
-        for mutation in RAFT.mutation_tests
-        if mutation.mutant.name in MUTANTS
-    ],
+    [mutation for mutation in RAFT.mutation_tests if mutation.mutant.name in MUTANTS],
     ids=lambda mutation: mutation.mutant.name,
 )
 def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
@@ -265,7 +253,6 @@ def test_finds_each_mutant(mutation: Any, tmp_path: Path) -> None:
     assert trace.finding == observations[0].message == replay(trace).finding
 
 
-@pytest.mark.slow
 def test_passing_test_writes_no_trace(tmp_path: Path) -> None:
     fuzz(tmp_path, scenario=RAFT, parameters=large_bounds(3), settings=QUICK)().test_keeps_its_properties()
     assert [] == list(tmp_path.iterdir())
@@ -282,7 +269,6 @@ def test_a_mutant_can_be_a_class_and_a_scenario_a_name(tmp_path: Path) -> None:
     assert defaults.items() <= trace.parameters.items()
 
 
-@pytest.mark.slow
 def test_user_defined_system(tmp_path: Path) -> None:
     fuzz(tmp_path, scenario=HONEST_TOKEN, settings=QUICK)().test_keeps_its_properties()
     violated, notes = failure_of(fuzz(tmp_path, scenario=COPIED_TOKEN, settings=QUICK))
@@ -351,7 +337,6 @@ def test_model_exception_is_a_counterexample(tmp_path: Path) -> None:
 
 MY_SYSTEM = """
 import itertools
-from tiers import slow
 from toys import in_flight, one_token, passing
 from seatrial.core import Scenario
 from seatrial.model.raft.rules import Raft
@@ -383,7 +368,6 @@ class TestTooMany(Fuzz):
 """
 
 
-@pytest.mark.slow
 def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     """A failure shows its trace and a replayable file, and pytest ends with a summary.
 

@@ -74,7 +74,6 @@ FAILURES = {
 }
 
 
-@pytest.mark.slow_except("own")
 @pytest.mark.parametrize("kind", FAILURES)
 def test_the_summary_agrees_with_the_failure(tmp_path, kind):
     statistics, failure = fuzz(tmp_path, **FAILURES[kind])
@@ -88,7 +87,6 @@ def test_an_invariant_of_a_whole_cluster_is_not_excused(tmp_path):
     assert_agrees(failure, statistics)
 
 
-@pytest.mark.slow
 def test_another_test_of_the_scenario_does_not_excuse_it(tmp_path):
     passing, _ = fuzz(tmp_path, **RECOVERY, properties=[logs_are_empty], parameters={"entries": 0})
     assert "beyond the bounds: logs-are-empty" in "\n".join(summary([passing]))
@@ -96,7 +94,6 @@ def test_another_test_of_the_scenario_does_not_excuse_it(tmp_path):
     assert_agrees(failure, failing, passing)
 
 
-@pytest.mark.slow
 def test_a_simulation_does_not_list_its_failed_goal_as_met():
     mutant = f"{NoFailover.__module__}:NoFailover"
     report = simulate(

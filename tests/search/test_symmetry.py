@@ -26,7 +26,6 @@ MUTATIONS = [
 ]
 
 
-@pytest.mark.slow_except("raft-parameters1")
 @pytest.mark.parametrize(
     ("name", "parameters"),
     [
@@ -82,13 +81,11 @@ def count_orbits(system: System) -> int:
     return len(orbits)
 
 
-@pytest.mark.slow
 def test_symmetry_counts_orbits() -> None:
     system, properties = build_from_catalogue("raft", terms=1, requests=1)
     assert count_orbits(system) == compiled.search(system, properties, symmetric=True).states
 
 
-@pytest.mark.slow_except("quorum-half", "truncate-without-conflict")
 @pytest.mark.parametrize("mutation", MUTATIONS)
 def test_symmetry_preserves_trace_length(mutation: MutationTest) -> None:
     system, properties = build_from_catalogue("raft", mutation.mutant.name)
@@ -133,7 +130,6 @@ def test_symmetry_needs_interchangeable_ids() -> None:
         compiled.search(evolve(system, symmetries=()), properties, symmetric=True)
 
 
-@pytest.mark.slow
 def test_unreduced_count_needs_a_symmetric_initial_state() -> None:
     """If one server starts down, the canonical states also represent unreachable states."""
     system, properties = build_from_catalogue("raft", down=1, requests=1)

@@ -50,7 +50,6 @@ def test_cells() -> None:
     assert {len(TABLE.columns)} == {len(row.cells) for row in TABLE.rows}
 
 
-@pytest.mark.slow
 def test_all_rows_are_confirmed() -> None:
     """Every row is proved, and groups of up to five members are also searched."""
     outcomes = list(confirm(TABLE))
@@ -59,7 +58,6 @@ def test_all_rows_are_confirmed() -> None:
     assert TABLE.rows == tuple(outcome.row for outcome in outcomes)
 
 
-@pytest.mark.slow
 def test_exhausted_beyond_tolerance() -> None:
     """With one failure too many, the search exhausts the state space without committing an entry."""
     for outcome in confirm(TABLE):
@@ -68,7 +66,6 @@ def test_exhausted_beyond_tolerance() -> None:
         ]
 
 
-@pytest.mark.slow
 def test_rows_are_confirmed_lazily() -> None:
     impossible = evolve(TABLE.rows[1], searches=((RAFT, {"servers": 0}, "entry-committed", True),))
     rows = confirm(Table("a-table", "A description.", (), (TABLE.rows[0], impossible)))
@@ -92,7 +89,6 @@ def test_overstated_tolerance_is_refuted() -> None:
     assert (outcome.confirmed_by, outcome.is_confirmed) == ("mismatch", False)
 
 
-@pytest.mark.slow
 def test_understated_tolerance_is_refuted() -> None:
     """Three members do tolerate a failure: the lemma is refuted and an entry is committed."""
     (outcome,) = confirm_rows(tolerance.row(RAFT, members=3, quorum_size=2, failures=0))
@@ -100,7 +96,6 @@ def test_understated_tolerance_is_refuted() -> None:
     assert "entry-committed should be unreachable, but: n" in outcome.mismatches[1]
 
 
-@pytest.mark.slow_except("9-4")
 @pytest.mark.parametrize(("members", "quorum"), [(9, 4), (9, 6), (8, 4), (8, 6), (1, 0), (2, 1)])
 def test_wrong_quorum_is_refuted(members: int, quorum: int) -> None:
     """An off-by-one quorum is refuted even in rows that have no search."""
@@ -109,7 +104,6 @@ def test_wrong_quorum_is_refuted(members: int, quorum: int) -> None:
     assert f"the claimed quorum is {quorum}; expected it to be proved" in outcome.mismatches[0]
 
 
-@pytest.mark.slow
 def test_violation_is_a_mismatch() -> None:
     def build_mutant(parameters: Mapping[str, Any], _: type | None) -> System:
         return build_raft(parameters, QuorumHalf)
@@ -133,14 +127,12 @@ def test_incomplete_search_confirms_nothing(*, reached: bool) -> None:
     )
 
 
-@pytest.mark.slow
 def test_unknown_witness_is_rejected() -> None:
     """A misspelled witness would otherwise pass as unreachable."""
     with pytest.raises(WrongUsage, match="did you mean entry-committed"):
         confirm_rows(with_search(RAFT, {}, "entry-comitted"))
 
 
-@pytest.mark.slow
 def test_unknown_parameter_is_rejected() -> None:
     with pytest.raises(WrongUsage, match="raft has no parameter 'members'"):
         confirm_rows(with_search(RAFT, {"members": 3}, "entry-committed"))
@@ -149,7 +141,6 @@ def test_unknown_parameter_is_rejected() -> None:
 # Command line
 
 
-@pytest.mark.slow
 def test_progress_shows_the_row_and_the_state_count(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
@@ -163,7 +154,6 @@ def test_progress_shows_the_row_and_the_state_count(
     assert any(line.startswith("2 (2 of 2): depth ") for line in lines)
 
 
-@pytest.mark.slow
 def test_output_file(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:

@@ -239,7 +239,6 @@ def by_terms(function, **given):
     return search_once("raft", {"in-flight": None, **given}, properties=[function], **options_for(CONTESTED))
 
 
-@pytest.mark.slow_except("the_last_never_leads", "remembers_in_an_inner_loop")
 @pytest.mark.parametrize("function", [*OF_EACH_SERVER, *OF_LOGS, *OTHERS, lambda cluster: True])
 def test_only_one_loop_over_the_servers_is_about_each_server(function):
     assert (function in OF_EACH_SERVER) == is_about_each_server(function)
@@ -269,7 +268,6 @@ def test_an_edited_file_proves_nothing_about_the_code_that_runs(tmp_path, verb, 
     )
 
 
-@pytest.mark.slow_except("logs_never_differ")
 @pytest.mark.parametrize("function", OF_EACH_SERVER | OF_LOGS)
 def test_the_verdict_is_that_of_the_ordinary_search(function):
     expected = (OF_EACH_SERVER | OF_LOGS)[function]
@@ -283,7 +281,6 @@ def test_the_verdict_is_that_of_the_ordinary_search(function):
     assert expected == search_once("raft", properties=[function]).verdict
 
 
-@pytest.mark.slow_except("one_leader")
 @pytest.mark.parametrize("function", [*OTHERS, logs_only_grow])
 def test_another_form_is_never_a_pass(function):
     report = by_terms(function, terms=1)
@@ -291,6 +288,7 @@ def test_another_form_is_never_a_pass(function):
     assert report.verdict == "violated" or reason in report.result.doubt
 
 
+@pytest.mark.quick
 def test_too_many_combinations_are_never_a_pass(monkeypatch):
     monkeypatch.setattr("seatrial.scenarios.raft.term_search.invariants.MAX_EVALUATIONS", 5)
     assert "too many combinations" in by_terms(committed_prefixes_agree, terms=1).result.doubt

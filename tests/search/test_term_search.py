@@ -61,7 +61,6 @@ def test_larger_groups_hold_through_four_terms(servers):
     }
 
 
-@pytest.mark.slow
 def test_five_servers_find_a_double_vote():
     report = check("raft", mutant=VotesTwice, violates="one-vote-per-term", servers=5)
     assert 3 == len(report.trace.actions)
@@ -71,7 +70,7 @@ def test_five_servers_find_a_double_vote():
 @pytest.mark.parametrize(
     "given",
     [
-        pytest.param({"servers": 5}, marks=pytest.mark.slow),
+        {"servers": 5},
         *(
             pytest.param(given, marks=pytest.mark.deep)
             for given in ({"crashes": 1}, {"servers": 4}, {"entries": 2})
@@ -105,14 +104,12 @@ class FillsABatchWithOneEntry(Raft):
         return log[next_index - 1 : next_index] * self.batch
 
 
-@pytest.mark.slow
 def test_a_plain_check_sends_batches():
     with pytest.raises(CheckFailed) as failure:
         check("raft", mutant=FillsABatchWithOneEntry)
     assert 2 == failure.value.report.trace.parameters["batch"]
 
 
-@pytest.mark.slow
 def test_a_plain_check_replicates_among_an_even_number():
     assert (
         0
@@ -122,21 +119,19 @@ def test_a_plain_check_replicates_among_an_even_number():
 
 @pytest.mark.parametrize(
     "given",
-    [pytest.param({}, marks=pytest.mark.slow), pytest.param({"servers": 5}, marks=pytest.mark.deep)],
+    [{}, pytest.param({"servers": 5}, marks=pytest.mark.deep)],
     ids=str,
 )
 def test_figure_8_with_an_entry_of_the_leaders_own_term(given):
     check("raft", mutant=ChecksTermOfLastEntry, violates="leader-completeness", **given)
 
 
-@pytest.mark.slow
 def test_five_servers_with_pre_vote_get_a_verdict():
     report = check("raft-prevote", servers=5, entries=0)
     assert ("term-by-term", None) == (report.result.engine, report.result.doubt)
     assert "holds" == report.property_statuses()["leader-grants-no-pre-vote"]
 
 
-@pytest.mark.slow
 def test_a_large_bound_on_requests_limits_nothing():
     assert by_terms(given={"requests": 3}).result.bounds["requests"] is None
     assert "requests" not in by_terms(given={"requests": 2}).result.bounds
@@ -149,7 +144,6 @@ def test_requests_are_counted_if_a_term_accepts_more_than_a_log_holds():
     assert "requests" not in report.result.bounds
 
 
-@pytest.mark.slow
 def test_a_trace_of_the_ordinary_search_keeps_its_id():
     arguments = {
         "mutant": "commit-quorum-half",
@@ -160,7 +154,6 @@ def test_a_trace_of_the_ordinary_search_keeps_its_id():
     assert check("raft", **arguments, deepen=False).trace.id == check("raft", **arguments).trace.id
 
 
-@pytest.mark.slow
 def test_a_trace_does_not_depend_on_the_hash_seed():
     command = "check raft --mutant no-log-check-in-vote --servers 5 --max-states 2000 --format mermaid"
     outputs = {
@@ -221,7 +214,6 @@ BROKEN_ASSUMPTIONS = {
 }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("assumption", BROKEN_ASSUMPTIONS)
 def test_a_broken_assumption_is_never_a_pass(assumption):
     bug, reason = BROKEN_ASSUMPTIONS[assumption]
@@ -235,28 +227,24 @@ def scenario_of(protocol):
     return evolve(RAFT, name="mine", protocol=protocol, build=raft_builder(protocol), mutation_tests=())
 
 
-@pytest.mark.slow
 def test_a_protocol_that_generates_its_recipients_does_not_pass():
     protocol = mutant(vote_request_targets=lambda self, own: (peer for peer in self.servers if peer != own))
     bug = mutant(protocol, log_is_up_to_date=lambda *_: True)
     assert by_terms(bug, scenario_of(protocol)).verdict in {"incomplete", "violated"}
 
 
-@pytest.mark.slow
 def test_one_rule_gets_the_unchanged_result_of_another():
     protocol = mutant(replication_targets=lambda self, leader: frozenset(self.servers) - {leader})
     bug = mutant(protocol, is_replicated=lambda self, _: self.replication_targets("n1") != ("n2", "n3"))
     assert "committed-on-majority" == by_terms(bug, scenario_of(protocol)).trace.property
 
 
-@pytest.mark.slow
 def test_a_scenario_that_needs_a_limit_on_messages_gets_the_ordinary_search():
     scenario = evolve(RAFT, check_parameters=lambda values: None if values["in-flight"] else "give a limit")
     report = check(scenario, servers=5, down=2, terms=1, never=["leader-replaced", "entry-overwritten"])
     assert report.result.method is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("kind", [set, iter])
 def test_a_mutable_result_is_a_doubt(kind):
     protocol = mutant(
@@ -272,12 +260,10 @@ def test_a_setup_or_an_unknown_action_breaks_the_first_assumption(name):
     assert not is_plain_group(scenario.build(scenario.complete({}), None))
 
 
-@pytest.mark.slow
 def test_messages_of_older_terms_are_kept_if_they_matter():
     assert "election-safety" == by_terms("stale-term-vote-counted").trace.property
 
 
-@pytest.mark.slow
 def test_a_violation_needs_a_run_within_the_fault_budgets():
     bug = mutant(after_restart=lambda _: Volatile(Role.CANDIDATE))
     given = {"terms": 1, "requests": 0, "crashes": 1}
@@ -290,13 +276,11 @@ def test_an_exception_is_a_violation_even_in_a_step_that_exceeds_a_bound():
     assert "ZeroDivisionError" in by_terms(bug, given={"terms": 1}).trace.finding
 
 
-@pytest.mark.slow
 def test_a_further_search_that_cannot_begin_is_left_to_the_engine():
     bug = mutant(is_newer_term=lambda _, term, own: (0, 1, 2)[term] > own)
     assert "IndexError" in check("raft", mutant=bug, servers=5, violates="no-failure").trace.finding
 
 
-@pytest.mark.slow
 def test_a_scenario_keeps_its_own_further_searches():
     declared = (FurtherSearch("two crashes", {"crashes": 2, "terms": 1}),)
     scenario = evolve(RAFT, name="mine", further_searches=lambda _: declared)
@@ -308,7 +292,6 @@ def is_ever_up(cluster):
     return any(server.is_up for server in cluster.servers)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("arguments", "reason"),
     [
@@ -317,7 +300,7 @@ def is_ever_up(cluster):
         ("raft --deepen", None),
         ("raft --in-flight 4", None),
         ("raft --checkpoint {directory}", None),
-        ("raft --deadlock", "deadlock"),
+        pytest.param("raft --deadlock", "deadlock", marks=pytest.mark.quick),
         ("raft+snapshots", "only the features"),
         ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),
     ],
@@ -331,7 +314,6 @@ def test_the_ordinary_search_is_used(capsys, tmp_path, arguments, reason):
     assert "doubt" not in report if reason is None else reason in report["doubt"]
 
 
-@pytest.mark.slow
 def test_an_uncovered_property_gets_the_ordinary_search():
     report = check(
         "raft", servers=5, terms=1, requests=0, entries=0, properties=[is_ever_up], never=["leader-replaced"]
@@ -340,7 +322,6 @@ def test_an_uncovered_property_gets_the_ordinary_search():
     assert "does not cover the property is-ever-up" in report.result.doubt
 
 
-@pytest.mark.slow
 def test_what_cannot_happen_is_vacuous():
     with pytest.raises(CheckFailed, match=r"VACUOUS(.|\n)*leader-elected"):
         check("raft", servers=5, down=3, terms=1)

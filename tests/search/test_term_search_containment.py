@@ -188,9 +188,7 @@ def test_one_term():
         ("raft-prevote", {"servers": 2, "entries": 1, "requests": 2}),
     ],
 )
-@pytest.mark.parametrize(
-    "limit", [pytest.param(20_000, marks=pytest.mark.slow), pytest.param(None, marks=pytest.mark.deep)]
-)
+@pytest.mark.parametrize("limit", [20_000, pytest.param(None, marks=pytest.mark.deep)])
 def test_correct_protocols(name, given, limit):
     comparison = Comparison(name=name, **given)
     assert (None, set()) == (comparison.doubt, comparison.suspected)
@@ -198,7 +196,6 @@ def test_correct_protocols(name, given, limit):
     assert comparison.missing(comparison.random(30)) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [PreVote, EtcdCheckQuorum, EtcdPreVote])
 def test_pre_votes_and_leases(protocol):
     comparison = Comparison(protocol, "raft-prevote", terms=3, entries=1, requests=4, crashes=1)
@@ -207,7 +204,6 @@ def test_pre_votes_and_leases(protocol):
     assert comparison.missing(comparison.random(30, 200)) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "given",
     [
@@ -225,7 +221,6 @@ def test_random_runs_of_five_servers(given):
     assert any(item.entry.term > 1 for item in commits)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["raft", "raft-no-op", "raft-etcd", "raft-prevote"])
 def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies(name, monkeypatch):
     trusted = Comparison(name=name, entries=2, requests=2, crashes=1)
@@ -237,7 +232,6 @@ def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies
     assert (None, set(), trusted.commits.keys()) == (checked.doubt, checked.suspected, checked.commits.keys())
 
 
-@pytest.mark.slow
 def test_the_comparison_notices_dropped_messages(monkeypatch):
     (bug,) = (test.mutant.protocol for test in RAFT_TESTS if test.mutant.name == "stale-term-append-accepted")
     monkeypatch.setattr(assumptions, "has_effect", lambda *_: False)
@@ -326,7 +320,7 @@ def with_efforts(bugs):
     for index, bug in enumerate(bugs):
         yield pytest.param(bug, 30, id=f"{bug.__name__}-30", marks=pytest.mark.deep)
         if index % 2 == 0:
-            yield pytest.param(bug, 1, id=f"{bug.__name__}-1", marks=pytest.mark.slow)
+            yield pytest.param(bug, 1, id=f"{bug.__name__}-1")
 
 
 @pytest.mark.parametrize(("bug", "effort"), list(with_efforts(BUGS)))
@@ -378,9 +372,7 @@ BREAK_A_PRE_VOTE_ASSUMPTION = {
 
 
 @pytest.mark.parametrize("bug", PRE_VOTE_BUGS, ids=lambda bug: bug.__name__)
-@pytest.mark.parametrize(
-    "effort", [pytest.param(1, marks=pytest.mark.slow), pytest.param(30, marks=pytest.mark.deep)]
-)
+@pytest.mark.parametrize("effort", [1, pytest.param(30, marks=pytest.mark.deep)])
 def test_changed_pre_votes(bug, effort):
     comparison = Comparison(bug, "raft-prevote")
     assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
@@ -420,7 +412,8 @@ def several_changes(seed):
 @pytest.mark.parametrize(
     "case",
     [
-        *(pytest.param(case, marks=pytest.mark.slow) for case in (*SPECIAL_CASES, *range(10))),
+        *SPECIAL_CASES,
+        *range(10),
         *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(10, 200)),
     ],
 )

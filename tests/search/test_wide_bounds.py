@@ -50,7 +50,6 @@ def fuzz(**members):
     return test.fuzzed
 
 
-@pytest.mark.slow
 def test_fuzz_finds_a_bug_beyond_the_defaults():
     with pytest.raises(CheckFailed, match="wide values for the unset bounds: limit 5") as failed:
         fuzz()
@@ -59,6 +58,7 @@ def test_fuzz_finds_a_bug_beyond_the_defaults():
     assert replay(trace).finding == trace.finding
 
 
+@pytest.mark.quick
 def test_simulate_finds_a_bug_beyond_the_defaults():
     report = simulate(COUNTER, {}, PLAN)
     assert report.trace.parameters == {"limit": 5, "resets": 0}
@@ -67,13 +67,11 @@ def test_simulate_finds_a_bug_beyond_the_defaults():
     assert simulate(COUNTER, {"limit": 2}, PLAN).wide is None
 
 
-@pytest.mark.slow_except("parameters0")
 @pytest.mark.parametrize("parameters", [{"limit": 2}, {"limit": st.integers(1, 3)}, st.just({"limit": 2})])
 def test_a_given_bound_is_obeyed(parameters):
     assert "wide" not in fuzz(parameters=parameters)
 
 
-@pytest.mark.slow
 def test_a_bound_of_the_starting_cluster_is_obeyed():
     start = Cluster(COUNTER, limit=2).copy()
     assert "wide" not in fuzz(start_from=start)
@@ -82,7 +80,6 @@ def test_a_bound_of_the_starting_cluster_is_obeyed():
         fuzz(start_from=Cluster(COUNTER, resets=0))
 
 
-@pytest.mark.slow
 def test_the_summary_has_bounds_and_faults_without_a_parameter():
     _, *details = summary([fuzz(scenario="kubernetes")])
     assert details == [
@@ -110,7 +107,6 @@ def test_a_wide_value_that_the_scenario_refuses_is_dropped():
     assert "wide" not in fuzz(scenario=strict)
 
 
-@pytest.mark.slow
 def test_the_summary_has_the_bounds_and_the_faults_that_were_off():
     statistics = fuzz(scenario=SAFE_COUNTER)
     _, *details = summary([statistics])
@@ -148,7 +144,6 @@ class Differs(Raft):
         return current_term + (2 if current_term > 2 else 1)  # only beyond the default bound
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "text"),
     [(NeverCalled, "was never called"), (Agrees, "always agreed"), (Differs, "differed from")],
@@ -169,7 +164,6 @@ def test_a_bound_that_would_change_the_starting_run_stays():
     assert (1, None) == (wide["batch"], wide["in-flight"])
 
 
-@pytest.mark.slow
 def test_a_failure_with_wide_bounds_is_replayed_from_the_database():
     options = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=20)
     for phases in ([Phase.generate], [Phase.reuse]):

@@ -1,55 +1,55 @@
-"""A pytest plugin for the test tiers: quick (unmarked), `slow` and `deep`. See ``tests/README.md``."""
+"""A pytest plugin that sorts the cases into tiers by their recorded cost. See ``tests/README.md``."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from itertools import groupby
 from pathlib import Path
-from typing import Any
+from zlib import crc32
 
 import pytest
+from costs import Costs, file_of, name_of
 
-QUICK_STATES = 1_000
-"""The most states that the compiled engine may visit in a quick test."""
+QUICK_SECONDS = 0.05
+"""A case that costs more is `slow`, unless it is marked `quick`."""
+
+CHEAP_SECONDS = 0.5
+"""A slow case that costs more is in only one of the samples."""
+
+ALWAYS_QUICK = "tests/fuzz/"
+IN_EVERY_SAMPLE = "tests/compatibility/"
 
 SLOW_STATES = 500_000
-"""The most states that the compiled engine may visit in CI."""
+"""The most states that the compiled engine may visit outside the deep tier."""
 
 SAMPLE_PERIOD = 7
 """A sample has every seventh case. The number is prime, so that no second parameter stays fixed."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
-    parser.addoption("--sample", type=int, help="run one rotating sample of the cases of `sampled` tests")
+    parser.addoption("--sample", type=int, help="run one rotating part of the expensive and `sampled` cases")
 
 
-def marks_for(
-    states: float, *, quick: int = QUICK_STATES, slow: int = SLOW_STATES
-) -> list[pytest.MarkDecorator]:
+def marks_for(states: float, *, slow: int = SLOW_STATES) -> list[pytest.MarkDecorator]:
     """Return the marks of a search with this recorded state count."""
-    return [] if states <= quick else [pytest.mark.slow if states <= slow else pytest.mark.deep]
+    return [] if states <= slow else [pytest.mark.deep]
 
 
-def slow(*values: Any, **options: Any) -> Any:
-    """Return one case of a parametrized test, marked `slow`."""
-    return pytest.param(*values, marks=pytest.mark.slow, **options)
+def quick_cases(names: Collection[str], *guards: str) -> list[object]:
+    """Return the cases of a sweep, with the `guards` among them marked `quick`."""
+    assert set(guards) <= set(names)
+    return [pytest.param(name, marks=pytest.mark.quick if name in guards else ()) for name in names]
 
 
-def mark_sweeps(items: Sequence[pytest.Item]) -> None:
-    """Apply ``@pytest.mark.slow_except(*ids)``: the cases of the test with other ids are `slow`."""
+def is_marked(item: pytest.Item, name: str) -> bool:
+    return item.get_closest_marker(name) is not None
+
+
+def mark_by_cost(items: Sequence[pytest.Item], costs: Costs) -> None:
     for item in items:
-        marker = item.get_closest_marker("slow_except")
-        if marker is not None and item.callspec.id not in marker.args:
+        is_pinned = (
+            is_marked(item, "quick") or is_marked(item, "deep") or item.nodeid.startswith(ALWAYS_QUICK)
+        )
+        if not is_pinned and costs.seconds(item) > QUICK_SECONDS:
             item.add_marker(pytest.mark.slow)
-
-
-def stale_ids(items: Sequence[pytest.Item]) -> list[str]:
-    """Return the ids in `slow_except` markers that match no case. Such a sweep may have no quick case."""
-    listed, collected = set(), set()
-    for item in items:
-        if marker := item.get_closest_marker("slow_except"):
-            test = f"{item.parent.nodeid}::{item.originalname}"
-            listed.update(f"{test}[{case}]" for case in marker.args)
-            collected.add(f"{test}[{item.callspec.id}]")
-    return sorted(listed - collected)
 
 
 def outside_sample(items: Sequence[pytest.Item], sample: int | None) -> set[pytest.Item]:
@@ -65,43 +65,67 @@ def outside_sample(items: Sequence[pytest.Item], sample: int | None) -> set[pyte
     }
 
 
-def is_selected(item: pytest.Item, config: pytest.Config) -> bool:
-    """Return whether the command line asks for the tier of this test.
+def waits_for_its_turn(item: pytest.Item, costs: Costs, sample: int | None) -> bool:
+    """Return whether an expensive case belongs to another sample. Only its id decides which."""
+    if sample is None or not is_marked(item, "slow") or is_marked(item, "deep"):
+        return False
+    if costs.seconds(item) <= CHEAP_SECONDS or item.nodeid.startswith(IN_EVERY_SAMPLE):
+        return False
+    turn = crc32(f"{file_of(item)}::{name_of(item)}".encode()) % SAMPLE_PERIOD
+    return turn != sample % SAMPLE_PERIOD and not costs.has_changed(file_of(item))
+
+
+def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytest.Item]:
+    """Return the cases whose tier the command line does not ask for.
 
     A slow test runs if its file or id is an argument, or if ``-m`` selects it. A deep test may install
     packages or start a cluster, so it runs only if its full id is an argument, or if ``-m`` mentions `deep`.
     """
-    is_deep = item.get_closest_marker("deep") is not None
-    if not is_deep and item.get_closest_marker("slow") is None:
-        return True
-    expression = config.getoption("markexpr")
-    if "deep" in expression or (expression and not is_deep):
-        return True  # pytest applies the expression
-    own_name = "::".join(node.name for node in item.listchain() if node.nodeid.count("::"))
-    return any(
-        Path(config.invocation_params.dir, path).resolve() == item.path.resolve()
-        for path, _, name in (argument.partition("::") for argument in config.args)
-        if not is_deep or name == own_name
-    )
+    expression = config.getoption("markexpr")  # pytest applies it later
+    real_paths = {path: path.resolve() for path in {item.path for item in items}}
+    named_cases = set()
+    for argument in config.args:
+        path, _, name = argument.partition("::")
+        named_cases.add((Path(config.invocation_params.dir, path).resolve(), name))
+    named_files = {path for path, _ in named_cases}
+
+    def is_selected(item: pytest.Item) -> bool:
+        if is_marked(item, "deep"):
+            return "deep" in expression or (real_paths[item.path], name_of(item)) in named_cases
+        return bool(expression) or not is_marked(item, "slow") or real_paths[item.path] in named_files
+
+    return {item for item in items if not is_selected(item)}
+
+
+def unmeasured(items: Sequence[pytest.Item], config: pytest.Config, costs: Costs) -> set[pytest.Item]:
+    """Return the cases that ``--record-costs`` leaves out."""
+    files = {file_of(item) for item in items}
+    if config.args_source is not pytest.Config.ArgsSource.ARGS:
+        files = set(filter(costs.has_changed, files))
+    return {item for item in items if is_marked(item, "deep") or file_of(item) not in files}
 
 
 @pytest.hookimpl(tryfirst=True)  # before pytest applies -m
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Deselect the slow and deep tests that the command line does not ask for."""
-    is_complete = not config.getoption("lf", default=False) and not any(
-        "[" in argument for argument in config.args
-    )
-    if is_complete and (stale := stale_ids(items)):
-        raise pytest.UsageError(f"slow_except names cases that do not exist: {', '.join(stale)}")
-    mark_sweeps(items)
-    deselected = {item for item in items if not is_selected(item, config)}
-    deselected |= outside_sample(items, config.getoption("sample"))
+    costs = Costs(config.rootpath)
+    sample = config.getoption("sample")
+    mark_by_cost(items, costs)
+    if config.getoption("record_costs"):
+        deselected = unmeasured(items, config, costs)
+    else:
+        deselected = unselected(items, config) | outside_sample(items, sample)
+        deselected |= {item for item in items if waits_for_its_turn(item, costs, sample)}
     config.hook.pytest_deselected(items=[item for item in items if item in deselected])
     items[:] = [item for item in items if item not in deselected]
 
 
 def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Say how to run the other tiers."""
-    if config.getoption("markexpr"):
+    """Say how to run the other tiers, or to repeat a sample."""
+    if (sample := config.getoption("sample")) is not None:
+        return [
+            f"tiers: one of {SAMPLE_PERIOD} samples; to repeat, pass SAMPLE={sample % SAMPLE_PERIOD} to make"
+        ]
+    if config.getoption("markexpr") or config.getoption("record_costs"):
         return []
     return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]

@@ -130,7 +130,6 @@ def lasso() -> Any:
     return json.loads((TRACES / "zoo" / "learner-refuses-vote.json").read_text(encoding="utf-8"))
 
 
-@pytest.mark.slow
 def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
     """Safety violations, witnesses, liveness violations and deadlocks are each worded differently."""
     for trace, outcome, message in (
@@ -160,7 +159,6 @@ def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
         assert outcome in test
 
 
-@pytest.mark.slow
 def test_edited_witness_name_is_rejected(run: Run, tmp_path: Path) -> None:
     content = {**witness(), "property": "split-vote"}
     assert_usage_error(
@@ -204,6 +202,7 @@ def test_edited_field_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any]
     assert_usage_error(run("cite", write(tmp_path, {**vote_twice(), **edit})), message)
 
 
+@pytest.mark.quick
 def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
     """The error names the step whose description, changes or sent messages differ from the replay."""
     for step, field, value, message in (
@@ -223,7 +222,6 @@ def test_edited_step_is_rejected(run: Run, tmp_path: Path) -> None:
         )
 
 
-@pytest.mark.slow_except("edit0-loop: the file has 0, the replay 2")
 @pytest.mark.parametrize(
     ("edit", "message"),
     [
@@ -255,7 +253,6 @@ def test_edited_lasso_is_rejected(run: Run, tmp_path: Path, edit: dict[str, Any]
             assert_usage_error(run(command, file), message)
 
 
-@pytest.mark.slow
 def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_path: Path) -> None:
     """A run cut off by a bound can be cited. A lasso that is no longer fair only replays."""
     file = tmp_path / "trace.json"
@@ -292,7 +289,6 @@ def test_only_the_first_difference_is_reported(run: Run, tmp_path: Path) -> None
     assert "step 2" not in result.err
 
 
-@pytest.mark.slow_except("servers")
 @pytest.mark.parametrize(
     ("trace", "options"),
     [
@@ -330,12 +326,10 @@ def test_cited_command_omits_default_parameters() -> None:
     assert f"seatrial check feast:race_for_ever --property {trace.property}" == command
 
 
-@pytest.mark.slow
 def test_a_title_has_no_module_path(run):
     assert "(2027). A run of figure 8 in 59 steps: n2 overwrites v2" in run("cite", "figure-8").out
 
 
-@pytest.mark.slow
 def test_a_users_model_is_not_credited_to_us(run, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     source = "from attrs import evolve\nfrom seatrial.scenarios.raft.scenarios import RAFT\n"

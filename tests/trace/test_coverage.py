@@ -32,7 +32,6 @@ class Equivalent(Raft):
         return super().vote_is_free(voted_for, candidate)
 
 
-@pytest.mark.slow
 def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
     counts = call_counts()
     assert counts == call_counts(REFERENCE)
@@ -42,7 +41,6 @@ def test_counts_agree_between_engines_and_with_mutant_statistics() -> None:
     assert 1 == counts["vote_quorum"], "the rule takes no arguments"
 
 
-@pytest.mark.slow
 def test_uncalled_rules() -> None:
     """Crash rules are called only if crashes are enabled, with or without call counting."""
     for parameters in ({}, {"crashes": 1}):
@@ -126,7 +124,6 @@ def test_build_must_default_to_the_declared_protocol() -> None:
         check(evolve(COUNTER, build=build(HigherLimit)))
 
 
-@pytest.mark.slow
 def test_report_lists_uncalled_rules(run: Run) -> None:
     """The report names uncalled rules if there are few; `--coverage` always names them."""
     few = " ".join(run("check", "raft", "--terms", 1).out.split())

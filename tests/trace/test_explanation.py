@@ -36,7 +36,6 @@ def unwrapped(text):
     return " ".join(text.split())
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("parameters", "cause", "faults"),
     [
@@ -62,17 +61,12 @@ def test_a_stuck_run_says_why(parameters, cause, faults):
         assert "no fairness assumption" not in text
 
 
-@pytest.mark.slow
 def test_a_run_without_fairness_is_given_no_cause():
     """It may stop in a healthy cluster."""
     report = check("kubernetes-topology", fair=False)
     assert "" == narrate(replay(report.trace)).cause
 
 
-@pytest.mark.slow_except(
-    "first-endpoint-only-the pod is never stored, although etcd has a quorum: 2 of 3 members are up",
-    "trust-cache-after-restart-w1 started the old db-0 after its Pod object was removed",
-)
 @pytest.mark.parametrize(
     ("mutant", "explanation"),
     [
@@ -110,7 +104,6 @@ def test_a_forced_eviction_is_told_by_its_commits():
     assert "@" not in etcd.summary
 
 
-@pytest.mark.slow
 def test_figure_8_keeps_its_majority_and_its_crashes():
     summary = summarize(evolve(replay("ST-TKWXIYTSDQ"), scenario=RAFT))  # without the paper's panels
     phase = next(phase for phase in summary.phases if "v2 is on a majority: 3 of 5" in phase.title)
@@ -119,7 +112,6 @@ def test_figure_8_keeps_its_majority_and_its_crashes():
     assert ["n1 crashes", "n5 crashes", "n1 crashes"] == [text for text in steps if "crashes" in text]
 
 
-@pytest.mark.slow
 def test_a_summary_keeps_cuts_and_heals_that_the_outcome_does_not_need():
     def n2_does_not_follow_n3(cluster):
         return not (cluster["n3"].is_leader and cluster["n2"].log)
@@ -139,7 +131,6 @@ def test_a_summary_keeps_cuts_and_heals_that_the_outcome_does_not_need():
     assert "n1 wins the election of term 1" in steps
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "host"), [("kubernetes-stacked", "cp"), ("kubernetes-external", "db")])
 def test_a_whole_cluster_fits_on_a_screen(scenario, host):
     cluster = Cluster(scenario, mutant="seatrial.model.kubernetes.mutants.control:EvictByForce")
@@ -194,7 +185,6 @@ def test_a_logged_write_is_told_only_if_a_fault_precedes_its_commit():
     assert ["logs: a", "dies", "commits: a"] == titles(logs, Headline("dies", "", Importance.KEY), commits)
 
 
-@pytest.mark.slow
 def test_a_python_model_has_no_scope():
     assert "modelled" not in render_report(check("lease-lock"))
 
@@ -204,7 +194,6 @@ def scope_of(name, given):
     return scenario.describe_scope(scenario.complete(given))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("given", "options", "verdict"),
     [
@@ -246,14 +235,12 @@ def test_every_named_command_has_valid_parameters():
     assert scope_of("kubernetes-stacked", {"workers": 2})[2].endswith("stacked --worker-nodes 2 --events 1")
 
 
-@pytest.mark.slow
 def test_a_report_says_what_was_modelled():
     text = unwrapped(render_report(check("kubernetes", {"control-planes": 1})))
     assert "modelled: 1 control-plane node with stacked etcd, a load balancer and 1 worker node" in text
     assert "not checked: availability" in text
 
 
-@pytest.mark.slow
 def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):
     (tmp_path / "chatty.py").write_text(
         "from attrs import evolve\n"

@@ -57,7 +57,6 @@ def test_id_hashes_non_ascii_text_as_utf8(file: Path) -> None:
         replay(load(write(file, trace)))
 
 
-@pytest.mark.slow
 def test_trace_is_independent_of_engine_and_hash_seed() -> None:
     arguments = (
         "check",
@@ -305,7 +304,6 @@ def damaged(draw: st.DrawFn) -> TraceJson:
     return content
 
 
-@pytest.mark.slow
 @settings(max_examples=60, deadline=None, suppress_health_check=[HealthCheck.function_scoped_fixture])
 @given(content=damaged(), command=st.sampled_from(["show", "replay", "cite"]))
 def test_random_damage_never_crashes(

@@ -58,7 +58,6 @@ def assert_ends_with_the_bug(trace, monkeypatch, rule):
     assert f"{trace.property} holds once the cluster has settled again" == replayed.why_gone
 
 
-@pytest.mark.slow_except("writes-succeed")
 @pytest.mark.parametrize(
     ("goal", "rule", "bug", "crashed"),
     [
@@ -78,7 +77,6 @@ def two_pods_run(cluster):
     return not cluster["cp1"].is_up or len(cluster.running) >= 2
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", [{}, {"properties": [two_pods_run]}])
 def test_a_goal_after_events(monkeypatch, options):
     monkeypatch.setattr(Rules, "replicas_missing", counts_terminating_pods, raising=False)
@@ -90,7 +88,6 @@ def test_a_goal_after_events(monkeypatch, options):
     assert_ends_with_the_bug(caught.value.report.trace, monkeypatch, "replicas_missing")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("goal", ["writes-succeed", "new-pod-runs", "replicas-restored", "keeps-serving"])
 def test_an_outage_of_a_correct_cluster_still_reproduces(goal, capsys, tmp_path):
     path = tmp_path / "report.json"
@@ -99,7 +96,6 @@ def test_an_outage_of_a_correct_cluster_still_reproduces(goal, capsys, tmp_path)
     assert 12 == run_in_process(capsys, "replay", path).code
 
 
-@pytest.mark.slow
 def test_the_command_and_the_regression_test_see_the_fix(monkeypatch, capsys, tmp_path):
     path = tmp_path / "trace.json"
     monkeypatch.setattr(Rules, "replicas_missing", counts_terminating_pods, raising=False)

@@ -54,7 +54,6 @@ def test_link_holds_any_other_trace_of_a_built_in_model(run, story):
     assert link == link_of(run, link)
 
 
-@pytest.mark.slow
 def test_trace_of_a_users_mutant_becomes_a_page_instead(run, tmp_path):
     (tmp_path / "careless.py").write_text(
         "from seatrial.model.raft.rules import Raft\n"
@@ -115,7 +114,6 @@ def test_bad_link_gets_one_clear_message(link, reason):
     assert reason in english
 
 
-@pytest.mark.slow_except("scenario-this-True", "property_source-seatrial.cli.play-True")
 @pytest.mark.parametrize("wrapped", [False, True])
 @pytest.mark.parametrize("module", ["this", "json", "seatrial.cli.play"])
 @pytest.mark.parametrize("key", ["scenario", "mutant", "property_source"])
@@ -136,7 +134,6 @@ def test_link_starts_no_driver(story):
     assert "only the models" in opened(link)["refusal"][0]
 
 
-@pytest.mark.slow_except("cite-a.txt-ST-2PAWDJDPDQ")
 @pytest.mark.parametrize(
     ("command", "name", "beginning"),
     [
@@ -175,7 +172,7 @@ def test_the_id_of_a_link_can_be_cited(run, cache, story, command):
         assert 0 == run("cite", story.id).code
 
 
-@pytest.mark.parametrize("damage", [{"steps": []}, {"actions": []}, {"steps": None}])
+@pytest.mark.parametrize("damage", [{"steps": []}, {"actions": []}, {"parameters": None}])
 def test_a_damaged_trace_counts_as_missing_and_is_never_stored(run, cache, story, damage):
     run("show", "story.json")
     recent.remember(story.as_json() | damage)
@@ -184,12 +181,10 @@ def test_a_damaged_trace_counts_as_missing_and_is_never_stored(run, cache, story
     assert_usage_error(run("cite", story.id), "no recent command printed it")
 
 
-@pytest.mark.slow
 def test_title_names_the_faults(run):
     assert "after the zone a is lost" in run("cite", "ST-7M3BDLCELN", "--format", "json").json["text"]
 
 
-@pytest.mark.slow
 def test_long_words_of_a_citation_can_be_broken(run, story):
     bibtex = run("cite", "story.json", "--url", SITE, "--format", "bibtex").out
     (note,) = re.findall(r"note += \{(.*)\},", bibtex)
@@ -199,7 +194,6 @@ def test_long_words_of_a_citation_can_be_broken(run, story):
     assert max(map(len, pieces)) < 30
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [

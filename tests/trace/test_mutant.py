@@ -265,7 +265,6 @@ def test_every_engine_rejects_an_impure_rule(run: Run, write_mutant: WriteMutant
     assert_usage_error(run(command, "raft", "--mutant", name, *SMALL, *options), message, PURITY_HINT)
 
 
-@pytest.mark.slow_except("late")
 @pytest.mark.parametrize(
     ("method", "message"),
     [
@@ -368,7 +367,6 @@ def test_mutated_rule_may_be_a_static_or_class_method(
     assert (result.code, result.err) == (12, "")
 
 
-@pytest.mark.slow
 def test_async_rule_is_rejected(
     run: Run, write_mutant: WriteMutant, recwarn: pytest.WarningsRecorder
 ) -> None:

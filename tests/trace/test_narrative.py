@@ -208,7 +208,6 @@ RUNS = (
 )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "parameters"), RUNS)
 def test_random_runs_are_narrated_consistently(scenario: str, parameters: dict[str, int]) -> None:
     """Exactly the changed states are marked, and the tracked messages match those in flight."""
@@ -362,7 +361,6 @@ EXPLANATIONS = {
 }
 
 
-@pytest.mark.slow_except("vote-twice")
 @pytest.mark.parametrize("mutant", EXPLANATIONS)
 def test_election_explanations(mutant: str) -> None:
     """The explanation names each leader's voters, and which of them had the entry that the leader lacks."""

@@ -48,7 +48,6 @@ def load_json(path: Path) -> TraceJson:
     return content
 
 
-@pytest.mark.slow_except("raft-quorum-half")
 @pytest.mark.parametrize(
     ("scenario", "mutant"),
     [
@@ -280,7 +279,6 @@ def test_suggested_import_option_is_escaped(run: Run, file: Path) -> None:
     assert option == ["--import", "x';\\n$(reboot)"]
 
 
-@pytest.mark.slow
 def test_local_file_does_not_shadow_a_library(tmp_path: Path) -> None:
     """A jinja2.py in the working directory is not imported when rendering HTML."""
     file = (

@@ -13,8 +13,6 @@ from seatrial import Cluster, Fuzz, replay
 from seatrial.checker import reproduction
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
 
-pytestmark = pytest.mark.slow
-
 
 @pytest.fixture
 def run(capsys, tmp_path, monkeypatch):

@@ -3,10 +3,7 @@
 import json
 import re
 
-import pytest
 from trace_files import edited_trace
-
-pytestmark = pytest.mark.slow
 
 
 def test_suggested_exemptions_suffice(run):

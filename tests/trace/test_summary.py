@@ -171,7 +171,6 @@ def test_deadlock() -> None:
     assert_is_true_summary(replayed, summarize(replayed))
 
 
-@pytest.mark.slow_except("loop")
 @pytest.mark.parametrize(
     ("model", "mutant"),
     [
@@ -237,7 +236,6 @@ def padded(ticks: int) -> Replay:
     return replay(make_trace(case.name, case.parameters, None, case.system, violation))
 
 
-@pytest.mark.slow_except("1")
 @pytest.mark.parametrize("ticks", [1, 500])
 def test_initial_choice_stays_and_noise_goes(ticks: int) -> None:
     """The second climb is a choice that is on offer only after the first."""
@@ -248,7 +246,6 @@ def test_initial_choice_stays_and_noise_goes(ticks: int) -> None:
     assert (1, True) == (summary.kept[0], summary.is_minimal)
 
 
-@pytest.mark.slow
 def test_audit_trace(run, tmp_path: Path) -> None:
     """The model of an audit trace has only the actions of that trace."""
     cluster = Path(__file__).parents[2] / "examples" / "cluster.json"

@@ -23,7 +23,6 @@ def output_of(result: CliResult) -> str:
     return " ".join(result.out.split())
 
 
-@pytest.mark.slow
 def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     """Tight bounds can hide the bug, so the report suggests which to raise."""
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
@@ -41,7 +40,6 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert run(*arguments, "--in-flight", 3).code == 12, "a larger bound does kill the mutant"
 
 
-@pytest.mark.slow
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def persisted_state(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)
@@ -52,7 +50,6 @@ def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None
     assert message in output_of(result)
 
 
-@pytest.mark.slow
 def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> None:
     """The report shows the first deviation."""
     name = write_mutant("def role_after_term_update(self, role): return role")
@@ -75,7 +72,6 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
     assert expected == run(*arguments, "--format", "json").json["mutant_rule"]
 
 
-@pytest.mark.slow_except("size")
 @pytest.mark.parametrize(
     ("arguments", "message"),
     [
@@ -119,7 +115,6 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     )
 
 
-@pytest.mark.slow
 def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -> None:
     """No output format blames the rule if it never deviated."""
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in {None, candidate}")
@@ -132,7 +127,6 @@ def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -
     assert run(*arguments, "--format", "json").json["mutant_rule"]["otherwise"] == 0
 
 
-@pytest.mark.slow
 def test_violation_caused_by_the_rule(run: Run) -> None:
     """The trace shows where the rule deviated, and the call statistics are omitted."""
     result = run("check", "raft", "--mutant", "vote-twice")
@@ -154,7 +148,6 @@ def test_deadlock_kills_the_mutant(run: Run, monkeypatch: pytest.MonkeyPatch) ->
     assert "try raising" not in output_of(result)
 
 
-@pytest.mark.slow
 def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     arguments = ("check", "kubernetes-addresses", "--mutant", "reuse-address-early", "--revisions", 4)
     result = run(*arguments)
@@ -168,7 +161,6 @@ def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     assert (report["verdict"], report["mutant_rule"]["asked"]) == ("undetermined", 0)
 
 
-@pytest.mark.slow
 def test_no_statistics_without_a_mutant(run: Run) -> None:
     result = run("check", "raft-election", "--format", "json")
     assert result.json["mutant_rule"] is None
@@ -187,7 +179,6 @@ def call_statistics(name: str, engine: Engine) -> RuleCalls:
     return statistics
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", ["match-index-regress", "vote-not-persisted"])
 def test_statistics_agree_between_engines(mutant: str) -> None:
     first, *others = (
@@ -197,7 +188,6 @@ def test_statistics_agree_between_engines(mutant: str) -> None:
     assert [(first.calls, first.deviations)] * 2 == [(other.calls, other.deviations) for other in others]
 
 
-@pytest.mark.slow
 def test_monitoring_does_not_change_the_state_space() -> None:
     case = make_case("raft", {}, "match-index-regress")
     mutation_test = next(entry for entry in case.scenario.mutation_tests if entry.mutant.name == case.mutant)
@@ -207,7 +197,6 @@ def test_monitoring_does_not_change_the_state_space() -> None:
     assert monitored.violation == plain.violation
 
 
-@pytest.mark.slow
 def test_other_scenarios_of_the_rule(run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """A scenario that cannot expose a mutant names one that can."""
     (tmp_path / "admission_bug.py").write_text(

@@ -46,7 +46,6 @@ def marker(run):
     return Path("marker")
 
 
-@pytest.mark.slow_except("fields0", "fields18")
 @pytest.mark.parametrize("fields", NAMES)
 def test_names_in_a_trace_run_nothing(run, marker, fields):
     file = write(Path("traces/t.json"), edited_trace(VOTE_TWICE_TRACE, **fields))

@@ -48,7 +48,6 @@ def unload_modules(directory):
             del sys.modules[name]
 
 
-@pytest.mark.slow_except("light.py-light-light")
 @pytest.mark.parametrize(
     ("file", "argument", "recorded"),
     [
@@ -78,7 +77,6 @@ def test_a_file_in_a_package_has_relative_imports(run, save):
     assert run("check", file).out.startswith("house.main:lamp: VIOLATED")
 
 
-@pytest.mark.slow
 def test_files_of_the_same_name_are_not_confused(save):
     check(save("a/light.py", MODEL.replace("not lamp.on", "True")))
     assert check(save("b/light.py"), violates="dark").verdict == "violated"
@@ -89,7 +87,6 @@ def test_a_mutant_is_named_by_its_file(run, save):
     assert run("check", file, "--mutant", f"{file}:Stuck", "--format", "JSON").json["mutant"] == "light:Stuck"
 
 
-@pytest.mark.slow
 def test_a_regression_test_loads_the_file(run, save, tmp_path, monkeypatch):
     run("check", save("sub/light.py"), "--format", "pytest", "-o", "test_it.py")
     unload_modules(tmp_path)
@@ -159,7 +156,6 @@ def test_encodings_of_a_trace(run, encoding):
     assert run("cite", "t.json").out.startswith(VOTE_TWICE_TRACE["id"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
 def test_legacy_code_pages(run, encoding):
     usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
@@ -170,7 +166,6 @@ def test_legacy_code_pages(run, encoding):
     assert page.decode("utf-8").splitlines() == run(*arguments).out.splitlines()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["show", "replay", "cite"])
 def test_an_id_is_accepted_in_place_of_a_path(run, command):
     by_file = run(command, write(Path("t.json"), VOTE_TWICE_TRACE))
@@ -178,7 +173,6 @@ def test_an_id_is_accepted_in_place_of_a_path(run, command):
     assert by_file == run(command, VOTE_TWICE_TRACE["id"].lower())
 
 
-@pytest.mark.slow
 def test_prove_accepts_an_id(run):
     result = run("prove", "raft", "--trace", VOTE_TWICE_TRACE["id"].lower())
     assert "n1 voted for nobody else in term 1" in " ".join(result.out.split())
@@ -197,7 +191,6 @@ def test_a_newer_format_suggests_an_upgrade(run):
     assert_usage_error(run("show", write(Path("t.json"), {"format_version": 99})), "upgrade seatrial")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["light", "queue"])
 def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     model = "from light_rules import OK\n" + MODEL.replace("not lamp.on", "OK")
@@ -211,7 +204,6 @@ def test_each_submission_gets_its_own_helpers_and_the_same_id(save, name):
     check(f"a/{name}.py")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("argument", ["light", "light:lamp"])
 def test_a_module_name_means_the_current_directory(save, argument):
     save("light.py")

@@ -18,9 +18,7 @@ CASES = Path(__file__).parent / "cases"
 HOLDS, DEADLOCK, VIOLATED, LIVENESS, VACUOUS = 0, 11, 12, 13, 14
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
-both_engines = pytest.mark.parametrize(
-    "engine", ["reference", pytest.param("compiled", marks=pytest.mark.slow)]
-)
+both_engines = pytest.mark.parametrize("engine", ["reference", "compiled"])
 
 VERDICTS = {
     "after_other_process": (HOLDS, 3),

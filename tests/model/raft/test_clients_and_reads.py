@@ -165,7 +165,6 @@ def has_linearization(operations):
     return any(map(explains, permutations(operations)))
 
 
-@pytest.mark.slow
 def test_linearizability_agrees_with_brute_force_on_random_runs():
     given = {"clients": 2, "operations": 2, "retries": 2, "entries": 8, "terms": 1, "in-flight": 2}
     system, random, histories = make_case("raft-clients", given, "no-session-dedup").system, Random(0), set()  # noqa: S311

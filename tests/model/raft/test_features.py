@@ -39,7 +39,6 @@ def test_a_preset_has_the_rules_of_its_features(preset):
     }
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preset", "name"),
     [
@@ -144,14 +143,12 @@ def test_a_mutant_that_cannot_apply_is_refused(mutant, message):
         Cluster("raft+snapshots", mutant=mutant)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("given", [{}, {"requests": 1}])
 def test_a_check_of_a_combination_has_a_contested_election(given):
     with pytest.raises(CheckFailed, match="one-vote-per-term"):
         check("raft+pre-vote+snapshots", mutant="vote-twice", **given)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("given", [{"changes": 1}, {"requests": 0}])
 def test_a_bound_on_one_feature_keeps_the_search_of_another(given):
     report = check("raft+joint+transfer", **given)
@@ -196,7 +193,6 @@ def test_each_pair_of_features_holds_on_three_servers(pair):
     assert {EVIDENCE[feature][0] for feature in pair} <= occurred
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["raft+pre-vote", "raft-etcd-server"])
 def test_a_contested_election_has_room_for_two_winners(name):
     scenario = find_scenario(name)

@@ -8,7 +8,6 @@ from attrs import evolve
 from hypothesis import given
 from hypothesis import strategies as st
 from raft_helpers import RULES, follower
-from tiers import slow
 
 from seatrial.checker.search.reference import search
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, React
@@ -40,7 +39,7 @@ LARGE = (
     RaftBounds(servers=2, terms=2, entries=2, requests=2, in_flight=2),
     RaftBounds(terms=1, entries=1, requests=1, in_flight=2, crashes=1),
 )
-each_size = pytest.mark.parametrize("searches", [SMALL, slow(LARGE)], ids=["small", "large"])
+each_size = pytest.mark.parametrize("searches", [SMALL, LARGE], ids=["small", "large"])
 
 
 def without_history(outcome: Outcome | None) -> tuple[Server, tuple[Message, ...]] | None:
@@ -81,7 +80,6 @@ def histories_in(pairs: tuple[HandlerInput, ...]) -> Iterator[History]:
     yield from dict.fromkeys(server.history for server, _ in pairs)
 
 
-@pytest.mark.slow
 def test_searches_cover_many_inputs_and_histories() -> None:
     assert len(reachable_inputs(LARGE)) > 2000
     assert len(list(histories_in(reachable_inputs(LARGE)))) > 10

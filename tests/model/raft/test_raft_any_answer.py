@@ -153,7 +153,7 @@ VARIANTS = ["raft-etcd-server", "raft+pre-vote+single-change+snapshots+sessions"
 @pytest.mark.parametrize(
     ("name", "runs"),
     [
-        pytest.param("raft", 60, marks=pytest.mark.slow),
+        ("raft", 60),
         *(pytest.param(name, 2000, marks=pytest.mark.deep) for name in ("raft", *VARIANTS)),
     ],
 )
@@ -162,7 +162,6 @@ def test_no_answer_raises_an_exception(name, runs):
         run_with_erratic_rules(name, seed)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("name", "seed"), [("raft", 517), (VARIANTS[1], 264)])
 def test_a_negative_commit_or_snapshot_index_is_not_looked_up(name, seed):
     run_with_erratic_rules(name, seed)
@@ -205,7 +204,6 @@ def test_server_of_any_role_that_wins_is_elected_once(role, elected):
     assert server.history.elected == (1,)
 
 
-@pytest.mark.slow
 def test_follower_that_counts_votes_does_not_crash_a_search():
     bounds = {"entries": 0, "requests": 0, "in-flight": None}
     report = search("raft", bounds, mutant=AnyRoleCountsVotes, limits=Limits(depth=10))
@@ -213,7 +211,6 @@ def test_follower_that_counts_votes_does_not_crash_a_search():
     assert not report.result.violated
 
 
-@pytest.mark.slow
 def test_a_lookup_before_the_log_is_a_violation_with_a_reason():
     trace = report_of(NoLowerLimit).trace
     assert trace.property == "no-failure"
@@ -225,7 +222,6 @@ class MatchesFromMinusOne(Raft):
         return -1
 
 
-@pytest.mark.slow
 def test_a_negative_index_that_is_never_looked_up_is_harmless():
     assert report_of(MatchesFromMinusOne, servers=2, terms=1).trace is None
 

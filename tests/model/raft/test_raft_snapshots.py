@@ -191,7 +191,6 @@ def test_etcd_only_commits_entries_that_it_already_has() -> None:
 # Compacted entries are hidden
 
 
-@pytest.mark.slow
 def test_no_rule_receives_a_compacted_entry(monkeypatch: pytest.MonkeyPatch) -> None:
     """Record the arguments of every rule, for every reaction of a small cluster."""
     system = snapshot_group(RaftBounds(servers=3, terms=1, entries=1, in_flight=2))

@@ -135,7 +135,6 @@ def outcomes(steps_of, protocol, inputs):
     return [step] if isinstance(step, type) else [attempt(step, *arguments) for arguments in inputs]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("old", "new"), RENAMED.items())
 def test_override_has_the_same_effect_under_either_name(old, new):
     protocol, steps_of, inputs = callers()[new]
@@ -156,7 +155,6 @@ class IgnoresLastEntry(Raft):
         return 9, 9
 
 
-@pytest.mark.slow
 def test_mutant_with_an_old_name_gives_its_released_trace():
     """The id was recorded before the rule was renamed."""
     report = check("raft", {"requests": 1}, mutant=f"{__name__}:IgnoresLastEntry")

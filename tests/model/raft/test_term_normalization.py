@@ -92,7 +92,6 @@ SYSTEMS = {"raft": raft_group(BOUNDS)} | {
 each_system = pytest.mark.parametrize("name", SYSTEMS)
 
 
-@pytest.mark.slow_except("0-raft")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_transitions(name: str, seed: int) -> None:
@@ -107,7 +106,6 @@ def test_normalization_preserves_transitions(name: str, seed: int) -> None:
         ]
 
 
-@pytest.mark.slow_except("0-raft")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_safety_properties(name: str, seed: int) -> None:
@@ -132,7 +130,6 @@ def test_normalization_preserves_safety_properties(name: str, seed: int) -> None
         assert expected == [hit.prop.name for hit in inspector.of_step(canonical, result[0])]
 
 
-@pytest.mark.slow_except("0-raft-split-votes")
 @each_system
 @pytest.mark.parametrize("seed", range(2))
 def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: int) -> None:
@@ -146,7 +143,6 @@ def test_normalization_preserves_liveness_goals_and_triggers(name: str, seed: in
                 assert (original is None) == (normalized is None)
 
 
-@pytest.mark.slow
 def test_walks_exercise_nontrivial_normalization() -> None:
     """The walks reach high terms, and states in which normalization is more than a shift."""
     states = [state for seed in range(12) for state, _ in walk("raft", seed)]
@@ -160,7 +156,6 @@ def test_walks_exercise_nontrivial_normalization() -> None:
     )
 
 
-@pytest.mark.slow
 def test_walks_reach_normalized_terms_in_every_system() -> None:
     """The exception is the correct protocol with PreVote, whose terms never grow enough."""
     renamed = {
