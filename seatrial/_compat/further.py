@@ -1,10 +1,10 @@
-"""The two functions and the record that ran a check's searches before `run_searches`."""
+"""The functions and the record that ran a check's searches before `run_searches`."""
 
 from collections.abc import Callable, Mapping
 
 from attrs import define
 
-from seatrial.checker.further import MissingResultError, Order, Request, Run
+from seatrial.checker.further import MissingResultError, Order, Request, Results, Run
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.scenario import Scenario
@@ -33,7 +33,7 @@ def search_first(
 ) -> Report:
     """Run the first search."""
     request = Request(scenario, mutant, given, limits, limits, searches.may_reduce, searches.may_reduce_first)
-    return _follow(request, Order.first, run, searches)
+    return _order(request, run, searches).first()
 
 
 def search_further(
@@ -42,19 +42,23 @@ def search_further(
     """Run the further searches."""
     searches = search if isinstance(search, Searches) else Searches(search, may_reduce=False)
     request = Request(first.case.scenario, first.case.mutant, given, limits, limits, searches.may_reduce)
-    return _follow(request, lambda order: order.after(first), searches.run, searches)
+    return _order(request, searches.run, searches).after(first)
 
 
-def _follow(
-    request: Request, part: Callable[[Order], Report], run_first: Search, searches: Searches
-) -> Report:
-    results: list[tuple[Run, Report | None]] = []
-    while True:
-        try:
-            return part(Order(request, results))
-        except MissingResultError as error:
-            run = error.run
+def next_search(request: Request, results: Results) -> Run | Report:
+    """Return the search that follows some results or, if none does, the report of the whole check."""
+    order = Order(request, results)
+    try:
+        return order.after(order.first())
+    except MissingResultError as error:
+        return error.run
+
+
+def _order(request: Request, run_first: Search, searches: Searches) -> Order:
+    def attempt(run: Run) -> Report | None:
         if run.notice:
             searches.on_found()
         search = run_first if run.is_first else searches.run
-        results.append((run, None if run.is_smaller else search(run.given, run.limits, **run.options)))
+        return None if run.is_smaller else search(run.given, run.limits, **run.options)
+
+    return Order(request, (), attempt)

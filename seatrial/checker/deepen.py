@@ -12,6 +12,7 @@ from operator import le
 
 from attrs import evolve
 
+from seatrial.checker._raised_bounds import raised_bounds
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.further import Search
 from seatrial.checker.fuzzing.plan import Plan
@@ -28,6 +29,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.support.shrinking import keeping_failure
+from seatrial.support.text import say
 
 DEFAULT_SECONDS = 60.0
 """The default time limit. It does not apply to the first search."""
@@ -47,6 +49,10 @@ COST_PENALTY = 4.0
 LOOKAHEAD = Plan(runs=500, steps=100)
 """One batch of random look-ahead runs."""
 
+NOTHING_GROWS = say(
+    "There is nothing to deepen: no parameter adds a fault, or raises a limit that was reached."
+)
+
 EXHAUSTED = frozenset({Verdict.HOLDS, Verdict.VACUOUS, Verdict.UNDETERMINED})
 
 Values = Mapping[str, int | None]
@@ -57,14 +63,21 @@ LookaheadResult = tuple[Mapping[str, int], Violation]
 """The bounds that a violation needs, and the violation."""
 
 
-def deepen_after(all_searches: Search, search: Search, given: Mapping[str, object], limits: Limits) -> Report:
+def deepen_after(
+    all_searches: Search,
+    search: Search,
+    given: Mapping[str, object],
+    limits: Limits,
+    *,
+    is_requested: bool = False,
+) -> Report:
     """Run a scenario's searches, including the further ones, and then deepen.
 
     If both find a violation, deepening's trace is reported. A command has that id with or without further
     searches, and it may have been cited.
     """
     with time_limit(limits.seconds):
-        report = deepen(search, given, limits, first_search=all_searches)
+        report = deepen(search, given, limits, first_search=all_searches, is_requested=is_requested)
         if report.trace is None or not report.other_searches or report.deepened or report.result.interrupted:
             return report
         if report.other_searches[0].result.stopped_by:  # the first search, which deepening cannot pass
@@ -75,25 +88,34 @@ def deepen_after(all_searches: Search, search: Search, given: Mapping[str, objec
 
 
 def deepen(
-    search: Search, given: Mapping[str, object], limits: Limits, *, first_search: Search | None = None
+    search: Search,
+    given: Mapping[str, object],
+    limits: Limits,
+    *,
+    first_search: Search | None = None,
+    is_requested: bool = False,
 ) -> Report:
     """Search with the given parameters, then with growing bounds, and report the first violation.
 
     If there is none when time runs out or Ctrl-C is pressed, return the most informative report.
-    `first_search` replaces `search` for the given parameters.
+    `first_search` replaces `search` for the given parameters. If deepening `is_requested`, parameters that
+    are not named after their bounds grow too, and the report says if none can.
     """
     seconds = limits.seconds or DEFAULT_SECONDS
     deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
     first = (first_search or search)(given, limits)
     best = first
     runs = 0
-    if best.result.verdict not in EXHAUSTED or (frontier := Frontier(best)).smallest() is None:
+    if best.result.verdict not in EXHAUSTED:
         return best
+    frontier = Frontier(best, tries_parameters=is_requested)
+    if frontier.smallest() is None:
+        return evolve(best, case=evolve(best.case, warnings=(NOTHING_GROWS,))) if is_requested else best
     with deadline, suppress(KeyboardInterrupt, LimitReached), keeping_failure() as shrinking:
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
             is_power_of_two = len(frontier.sizes).bit_count() == 1
-            if is_power_of_two and best.result.engine != REFERENCE:
+            if is_power_of_two and best.result.engine != REFERENCE and frontier.has_only_named_bounds:
                 found = run_lookahead(
                     best.case, frontier.lookahead_values(runs // LOOKAHEAD.runs), runs, limits.memory
                 )
@@ -124,14 +146,20 @@ def deepen(
 class Frontier:
     """Tracks the exhausted state spaces and chooses the next bounds to search."""
 
-    def __init__(self, first: Report) -> None:
+    def __init__(self, first: Report, *, tries_parameters: bool = False) -> None:
         self.scenario, self.start = first.case.scenario, first.case.parameters
         names = {*map(_dashed, (bound.name for bound in first.case.system.bounds)), "in-flight", "copies"}
+        self._bounds_of = {name: {name} for name in names}
+        for parameter in self.scenario.parameters:
+            if tries_parameters and parameter.name not in names:
+                self._bounds_of[parameter.name] = set(map(_dashed, raised_bounds(first.case, parameter)))
         self.bounds = {
             parameter: value
             for parameter in self.scenario.parameters
-            if parameter.name in names and (value := self.start.get(parameter.name)) is not None
+            if self._bounds_of.get(parameter.name) and (value := self.start.get(parameter.name)) is not None
         }
+        # Otherwise a random run does not show which values of the parameters it needs.
+        self.has_only_named_bounds = all(parameter.name in names for parameter in self.bounds)
         self.sizes: dict[Increments, int] = {}
         self._growth = [ASSUMED_GROWTH if value else ASSUMED_GROWTH / 2 for value in self.bounds.values()]
         self._violation_free: list[Increments] = []
@@ -153,7 +181,8 @@ class Frontier:
             )
             if narrower in self.sizes:
                 self._growth[index] = states / self.sizes[narrower]
-            may_add_states = (bound.name in reached or not value) and self.sizes.get(narrower) != states
+            is_reached = not reached.isdisjoint(self._bounds_of[bound.name])
+            may_add_states = (is_reached or not value) and self.sizes.get(narrower) != states
             if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 
@@ -239,7 +268,7 @@ def _attach_violation(report: Report, violation: Violation, earlier: Case) -> Re
         case = evolve(case, scenario=earlier.scenario, checked=earlier.checked)  # with any added properties
     result = evolve(report.result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
     trace = case.trace_of(violation)
-    return evolve(report, case=case, result=result, trace=trace)
+    return evolve(report, case=case, result=result, trace=trace, rule_calls=case.rule_calls())
 
 
 def _dashed(name: str) -> str:

@@ -1,6 +1,5 @@
 """Run a scenario's searches in order: the first, and the further ones that cover what its bounds leave out.
 
-`next_search` is a pure function from the results so far to the next search, and `run_searches` follows it.
 Further searches look only for violations. Whether the expected things happened is judged on the first alone.
 """
 
@@ -103,26 +102,19 @@ def run_searches(
     on_notice: Callable[[str], None] = lambda _: None,
 ) -> Report:
     """Return the report of the search that found a violation, or else of the first. It lists the others."""
-    results: list[tuple[Run, Report | None]] = []
-    while isinstance(step := next_search(request, results), Run):
-        if step.notice:
-            on_notice(step.notice)
+
+    def attempt(run: Run) -> Report | None:
+        if run.notice:
+            on_notice(run.notice)
         try:
-            results.append((step, search(step)))
+            return search(run)
         except WrongUsage:
-            if not step.is_smaller:
+            if not run.is_smaller:
                 raise
-            results.append((step, None))
-    return step
+            return None
 
-
-def next_search(request: Request, results: Results) -> Run | Report:
-    """Return the search that follows some results or, if none does, the report of the whole check."""
-    order = Order(request, results)
-    try:
-        return order.after(order.first())
-    except MissingResultError as error:
-        return error.run
+    order = Order(request, (), attempt)
+    return order.after(order.first())
 
 
 def options_for(reduction: Reduction | None) -> dict[str, Any]:
@@ -135,18 +127,21 @@ def options_for(reduction: Reduction | None) -> dict[str, Any]:
 
 
 class MissingResultError(Exception):
-    """The order depends on a search that has not run yet."""
+    """An `Order` needs a search, but has no function to run it."""
 
     def __init__(self, run: Run) -> None:
         self.run = run
 
 
 class Order:
-    """The searches of a check, written as if their results were known. It runs none of them."""
+    """The searches of a check, in order. `search` runs each that is not among the earlier `results`."""
 
-    def __init__(self, request: Request, results: Results) -> None:
+    def __init__(
+        self, request: Request, results: Results, search: Callable[[Run], Report | None] | None = None
+    ) -> None:
         self._request = request
-        self._results = results
+        self._results = list(results)
+        self._search = search
         self._early_seconds = request.limits.seconds and request.limits.seconds * EARLY_SHARE
         self._notice: str | None = None
 
@@ -205,7 +200,13 @@ class Order:
                     result.states, result.depth
                 ):
                     return report
-        raise MissingResultError(evolve(run, notice=self._notice))
+        run = evolve(run, notice=self._notice)
+        if self._search is None:
+            raise MissingResultError(run)
+        self._notice = None
+        report = self._search(run)
+        self._results.append((run, report))
+        return report
 
     def _report(self, run: Run) -> Report:
         report = self._find(run)

@@ -47,7 +47,9 @@ def with_progress_warning(report: Report, given: Mapping[str, object], *, has_ow
                 options = options_of(case.scenario, parameters, always=case.scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
                 command = command_line("simulate", case.name, case.mutant, *options, *plan)
-                return evolve(report, case=evolve(case, warnings=(finding, Identifier(command))))
+                return evolve(
+                    report, case=evolve(case, warnings=(*case.warnings, finding, Identifier(command)))
+                )
     return report
 
 

@@ -1,19 +1,15 @@
 """``seatrial check``: search every reachable state of a scenario."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 import click
-from attrs import evolve
 
-from seatrial.checker.case import resolve_scenario
-from seatrial.checker.check import check as check_states
-from seatrial.checker.further import Request, run_searches
-from seatrial.checker.progress import with_progress_warning
+from seatrial.checker._route import CheckOptions, Extent, run_check
+from seatrial.checker.further import Run
 from seatrial.checker.report import Report
-from seatrial.checker.search import budget
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
@@ -119,7 +115,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
 @verbose_report_option
 @language_option
 @report_options()
-def check(  # noqa: C901, PLR0917  # click passes every option by name
+def check(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
     mutant: str | None,
@@ -169,26 +165,19 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     search_engine = Engine(engine, workers, symmetry, cluster=cluster)
     if should_deepen:
         _check_deepen_options(open_checkpoint, start_from)
-    run_check: Callable[..., Report] = check_states
     if events is not None:
-        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
-
-        run_check = partial(check_sequences, events=events)
         _check_event_options(engine, should_deepen=bool(should_deepen))
         should_deepen = False
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))
-    is_single_search = should_deepen is False
-    may_reduce = not (_is_given("engine") or open_checkpoint or cluster or start_from)
-    if should_deepen is None and not start_from:  # a mutant with a colon in its name is the user's own
-        should_deepen = open_checkpoint is None and mutant is not None and ":" in mutant and not given
+    is_own_mutant = mutant is not None and ":" in mutant
+    extent = _extent(
+        should_deepen=should_deepen, by_default=is_own_mutant and not (given or start_from or open_checkpoint)
+    )
+    deepens = extent in {Extent.DEFAULT_DEEPENING, Extent.REQUESTED_DEEPENING}
     has_limit = max_states or max_depth or time_limit
     is_planned = (
-        has_limit
-        or open_checkpoint
-        or cluster
-        or should_deepen
-        or is_routine(model, given, _search_options())
+        has_limit or open_checkpoint or cluster or deepens or is_routine(model, given, _search_options())
     )
     advice = quicker_commands(model, given, _search_options())
     with (
@@ -198,57 +187,33 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
     ):
         forecast = with_forecast(show_progress, model, events, workers, advice)
 
-        def search(
-            parameters: Mapping[str, object],
-            limits: Limits,
-            *,
-            is_further: bool = False,
-            properties: tuple[str, ...] = properties,
-            **options: Any,
-        ) -> Report:
-            report = run_check(
-                scenario,
-                parameters,
-                mutant=mutant,
-                property=property_name,
-                limits=limits,
-                engine=Engine(engine, workers, symmetry) if is_further else search_engine,
-                fair=not no_fairness,
-                on_progress=show_progress if is_planned else forecast,
-                never=() if is_further else never,
-                coverage=coverage,
-                open_checkpoint=None if is_further else open_checkpoint,
-                properties=properties,
-                start_from=start_from,
-                **options,
-            )
+        def on_search_end(run: Run, report: Report) -> None:
             result = report.result
-            forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and not is_further)
-            return report
+            forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and run.is_first)
 
-        def all_searches(parameters: Mapping[str, object], limits: Limits) -> Report:
-            # With a checkpoint, --max-memory only sizes its store.
-            further = limits if open_checkpoint is None else evolve(limits, memory=None)
-            resolved = resolve_scenario(scenario)
-            request = Request(resolved, mutant, parameters, limits, further, may_reduce, not should_deepen)
-            with budget.time_limit(limits.seconds):
-                return run_searches(
-                    request,
-                    lambda run: search(run.given, run.limits, is_further=not run.is_first, **run.options),
-                    print_error,
-                )
-
-        if should_deepen:
-            from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
-
-            report = deepen_after(all_searches, search, given, limits)
-        elif is_single_search:
-            report = search(given, limits)
-        else:
-            report = all_searches(given, limits)
-        report = with_progress_warning(
-            report, given, has_own_bounds=bool(given or max_depth) or is_single_search
+        options = CheckOptions(
+            scenario=scenario,
+            given=given,
+            extent=extent,
+            limits=limits,
+            first_limits=limits,
+            engine=search_engine,
+            mutant=mutant,
+            property_name=property_name,
+            properties=properties,
+            never=never,
+            start_from=start_from,
+            events=events,
+            fair=not no_fairness,
+            coverage=coverage,
+            open_checkpoint=open_checkpoint,
+            may_reduce=not (_is_given("engine") or open_checkpoint or cluster or start_from),
+            may_reduce_first=not deepens,
+            on_progress=show_progress if is_planned else forecast,
+            on_notice=print_error,
+            on_search_end=on_search_end,
         )
+        report = run_check(options)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     _publish_report(
         report,
@@ -263,6 +228,12 @@ def check(  # noqa: C901, PLR0917  # click passes every option by name
         report, workers, is_bare_trace=form in TRACE_FORMATS and output is None, can_resume=can_resume
     )
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code
+
+
+def _extent(*, should_deepen: bool | None, by_default: bool) -> Extent:
+    if should_deepen is None:
+        return Extent.DEFAULT_DEEPENING if by_default else Extent.FURTHER_SEARCHES
+    return Extent.REQUESTED_DEEPENING if should_deepen else Extent.ONE_SEARCH
 
 
 def _publish_report(

@@ -11,6 +11,7 @@ from typing import Any, TypeVar, cast, overload
 from attrs import field, frozen
 
 from seatrial.core import system as core
+from seatrial.core._argument import Argument
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
 from seatrial.core.interpreter import require_tested_python
@@ -282,7 +283,7 @@ def _parameter(given: Any, enables: Collection[str], wide: int) -> Parameter:
     names = (enables,) if isinstance(enables, str) else tuple(enables)
     if type(wide) is not int or wide < 0:
         raise WrongUsage(f"the wide value of {given.name} is {wide!r}; use an integer above its default")
-    return Parameter(
+    return Argument(
         name,
         name.replace("-", " "),
         int(given.default),

@@ -1,19 +1,16 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
-from functools import partial
 from typing import Any
 
 from seatrial._compat.reports import spelled_as_asked
+from seatrial.checker._route import CheckOptions, Extent, run_check
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import parameter_values, resolve_scenario
-from seatrial.checker.check import check as check_states
 from seatrial.checker.construction import while_building
-from seatrial.checker.further import Request, Run, run_searches
 from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -27,6 +24,7 @@ from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
+from seatrial.core.view import warn_without_raising
 from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.text.further import cut_short_warning
@@ -47,7 +45,7 @@ TOTAL_SECONDS = 600
 
 
 @with_cleanup
-def check(  # noqa: C901, PLR0912  # validation, the search, and each expectation
+def check(  # noqa: C901  # validation, the search, and each expectation
     scenario: Any,
     *,
     mutant: type | str | None = None,
@@ -76,6 +74,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
         deepen: False runs exactly one search, without the scenario's further searches, like ``--no-deepen``.
+            True goes on with growing bounds, like ``--deepen``, until `seconds` have passed.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each.
 
@@ -110,52 +109,32 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         parameters["start_from"], start_from = start_from, None
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
+        deepen = None if deepen else False
     events = parameters.pop("events", None) if resolved.failure_model() else None
-    search: Callable[..., Report] = check_states
-    if events is not None:
-        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
-
-        search = partial(check_sequences, events=events)
-    else:
+    if events is None:
         refuse_without_events(resolved.parameters, parameters)
     if isinstance(properties, Iterator):  # every search needs them
         properties = list(properties)
-
-    def run(
-        values: Mapping[str, object],
-        limits: Limits,
-        never: Collection[str] = (),
-        properties: Any = properties,
-        **options: Any,
-    ) -> Report:
-        return search(
-            scenario,
-            values,
-            mutant=mutant,
-            property=target,
-            limits=limits,
-            engine=Engine(symmetric=symmetry),
-            never=never,
-            properties=properties,
-            start_from=start_from,
-            **options,
-        )
-
-    def one_search(step: Run) -> Report:
-        return run(step.given, step.limits, never if step.is_first else (), **step.options)
-
+    extent = _extent(deepen=deepen, has_one_search=events is not None or start_from is not None)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            if events is None and start_from is None and (deepen is None or deepen):
-                request = Request(
-                    resolved, mutant, values, Limits(seconds=seconds), Limits(seconds=requested_seconds)
-                )
-                report = run_searches(request, one_search)
-            else:
-                report = run(values, Limits(seconds=seconds if events is None else requested_seconds), never)
+            options = CheckOptions(
+                scenario=scenario,
+                given=values,
+                extent=extent,
+                limits=Limits(seconds=requested_seconds),
+                first_limits=Limits(seconds=seconds if events is None else requested_seconds),
+                engine=Engine(symmetric=symmetry),
+                mutant=mutant,
+                property_name=target,
+                properties=properties,
+                never=never,
+                start_from=start_from,
+                events=events,
+            )
+            report = run_check(options)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
-    report = with_progress_warning(report, values, has_own_bounds=bool(parameters) or deepen is False)
     if report.case.start is not None:
         warn_if_outdated(resolved, report.case.start.trace)
     if target is None and report.verdict != "holds":
@@ -163,12 +142,22 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         cause = cause_of(case.scenario, case.system, violation) if violation else None
         raise CheckFailed(format_report(report), report) from cause
     if target is None:
-        _warn_of_gaps(report)
+        _warn_of_gaps(report, extent)
     elif not _is_violated(report, target):
         raise CheckFailed(
             f"{target} is not violated. {format_report(report)}", spelled_as_asked(report, violates)
         )
     return spelled_as_asked(report, violates)
+
+
+def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
+    if has_one_search:
+        if deepen:
+            warn_without_raising("deepen=True has no effect with events or start_from; remove it", 4)
+        return Extent.ONE_SEARCH
+    if deepen is None:
+        return Extent.FURTHER_SEARCHES
+    return Extent.REQUESTED_DEEPENING if deepen else Extent.ONE_SEARCH
 
 
 def _is_violated(report: Report, target: str) -> bool:
@@ -178,10 +167,12 @@ def _is_violated(report: Report, target: str) -> bool:
     return any(statuses.get(name) == "violated" for name in names)
 
 
-def _warn_of_gaps(report: Report) -> None:
+def _warn_of_gaps(report: Report, extent: Extent) -> None:
     """Warn the caller of `check` if a pass covers less than it seems to."""
     if not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
+    if extent is Extent.REQUESTED_DEEPENING and report.deepened is None:
+        warn_without_raising(f"{report.case.name}: deepen=True found nothing to deepen; remove it", 4)
     if warning := cut_short_warning(report):
         alternative = "first_nodes" if report.survival else "deepen=False"
         warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)

@@ -215,3 +215,4 @@ def test_falls_back_to_the_random_run() -> None:
     assert report.result.stopped_by == "the limit of 3 states"
     assert report.trace is not None
     assert replay(report.trace).finding == report.trace.finding
+    assert not report.violated_without_mutant

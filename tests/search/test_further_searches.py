@@ -8,6 +8,7 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, ModelWarning, check
+from seatrial.checker import _route
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import run_searches, search_further
@@ -21,7 +22,6 @@ from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.scenarios.raft.further_searches import CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.clock import clock
-from seatrial.testing import assertion
 
 
 class VotesForAll(Raft):
@@ -229,13 +229,13 @@ def test_further_searches_may_outlast_only_the_default_time_limit(arguments, exp
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def then_two_minutes(request, search):
-        report = run_searches(request, search)
+    def then_two_minutes(request, *callbacks):
+        report = run_searches(request, *callbacks)
         now[0] += 120
         seconds_left.append(Budget(request.further_limits).seconds_left)
         return report
 
-    monkeypatch.setattr(assertion, "run_searches", then_two_minutes)
+    monkeypatch.setattr(_route, "run_searches", then_two_minutes)
     check("lease-lock", **arguments)
     assert [expected] == seconds_left
 
@@ -255,8 +255,7 @@ def slow_first_search(monkeypatch):
 
         return run_searches(request, slow_search, *callbacks)
 
-    monkeypatch.setattr(assertion, "run_searches", with_an_hour)
-    monkeypatch.setattr("seatrial.cli.check.run_searches", with_an_hour)
+    monkeypatch.setattr(_route, "run_searches", with_an_hour)
 
 
 @pytest.mark.quick

@@ -1,0 +1,90 @@
+"""Deepening raises a Python model's limits and fault budgets, from the command line and from Python alike."""
+
+import pytest
+from console import run_in_process
+
+from seatrial import CheckFailed, Cluster, ModelWarning, Process, System, check, may, require, scenario
+
+
+class Till(Process):
+    total = 0
+
+    def pay(self):
+        self.total += 1
+
+
+class Customer(Process):
+    till: Till
+    has_paid = False
+
+    @may
+    def buy(self):
+        require(not self.has_paid)
+        self.has_paid = True
+        self.till.pay()
+
+
+class Counter(Process):
+    total = 0
+
+    @may
+    def count(self):
+        self.total += 1
+
+
+@scenario
+def crashing(crashes=0):
+    return System(till=Till(), customer=Customer(), crashes=crashes)
+
+
+@scenario
+def echoing(echoes=0):
+    return System(till=Till(), customer=Customer(), duplicates=echoes)
+
+
+@scenario
+def counting(most=1):
+    return System(till=Counter(), limits={"till.total": most})
+
+
+@scenario
+def sized(customers=1):
+    return System(till=Till(), people=[Customer() for _ in range(customers)], limits={"messages": customers})
+
+
+@crashing.always
+@echoing.always
+@counting.always
+@sized.always
+def charged_once(till):
+    return till.total <= 1
+
+
+@pytest.mark.parametrize(
+    ("name", "needed"),
+    [
+        pytest.param("crashing", {"crashes": 1}, marks=pytest.mark.quick),
+        ("echoing", {"echoes": 1}),
+        ("counting", {"most": 2}),
+    ],
+)
+def test_both_ways_find_the_trace_of_the_larger_model(name, needed, capsys):
+    reference = f"{__name__}:{name}"
+    assert "holds" == check(reference).verdict
+    expected = check(reference, violates=charged_once, **needed).trace.id
+    with pytest.raises(CheckFailed, match="VIOLATED: charged-once") as failure:
+        check(reference, deepen=True)
+    command = run_in_process(capsys, "check", reference, "--deepen", "--format", "json")
+    assert (12, expected, expected) == (command.code, command.json["trace"]["id"], failure.value.trace.id)
+
+
+def test_a_size_stays_and_the_report_says_that_nothing_can_grow(capsys):
+    with pytest.warns(ModelWarning, match="nothing to deepen"):
+        assert "nothing to deepen" in str(check(sized, deepen=True))
+    assert "nothing to deepen" in run_in_process(capsys, "check", f"{__name__}:sized", "--deepen").out
+
+
+def test_deepening_after_a_starting_run_is_not_ignored_silently():
+    with pytest.warns(ModelWarning, match="deepen=True has no effect") as caught:
+        check(crashing, start_from=Cluster(crashing), deepen=True)
+    assert [__file__] == [warning.filename for warning in caught]
