@@ -41,7 +41,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-sample test-all costs slow-tools test-minimal coverage drivers browser lint deep libraries peers conformance bench docs translations site gallery hints kernels traces regenerate clean
+.PHONY: trial test test-slow test-sample test-all costs slow-tools minimal-environment test-minimal coverage drivers browser lint deep libraries peers conformance bench docs translations site gallery hints kernels traces regenerate clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -64,9 +64,11 @@ test-all: slow-tools
 costs: slow-tools
 	SEATRIAL_REQUIRE_TOOLS=1 HYPOTHESIS_PROFILE=ci $(PYTEST) --record-costs $(ARGS)
 
-test-minimal: $(CREATED)
+minimal-environment: $(CREATED)
 	$(PYTHON) -m venv --clear --without-pip build/minimal
 	$(BIN)/python -m pip --python build/minimal $(PIP_INSTALL) . pytest
+
+test-minimal: minimal-environment
 	SEATRIAL_REQUIRE_TOOLS= build/minimal/bin/pytest --collect-only -qq -m "deep or not deep" >build/minimal/collected || \
 		{ cat build/minimal/collected; exit 1; }
 	build/minimal/bin/pytest tests/fuzz

@@ -1,8 +1,10 @@
 """Find out which bounds a Python model's parameter sets, by building the model with a larger value."""
 
+from collections.abc import Mapping
+
 from seatrial.checker.case import Case, case_of
 from seatrial.core._argument import Argument
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import ModelError
 from seatrial.core.faults import Environment
 from seatrial.core.parameter import Parameter
 from seatrial.core.system import System
@@ -13,14 +15,20 @@ def raised_bounds(case: Case, parameter: Parameter) -> set[str]:
     value = case.parameters.get(parameter.name)
     if not isinstance(parameter, Argument) or value is None or not parameter.can_grow(value, case.parameters):
         return set()
-    try:
-        wider = case_of(case.scenario, case.name, {**case.parameters, parameter.name: value + 1}).system
-    except WrongUsage:  # the model refuses that value
-        return set()
-    if _size(wider) != _size(case.system):
+    wider = same_size_system(case, {**case.parameters, parameter.name: value + 1})
+    if wider is None:
         return set()
     before = _limits(case.system)
     return {name for name, limit in _limits(wider).items() if limit > before.get(name, 0)}
+
+
+def same_size_system(case: Case, values: Mapping[str, object]) -> System | None:
+    """Build a model with other values. Return None if it refuses them, or if they change its size."""
+    try:
+        system = case_of(case.scenario, case.name, values).system
+    except (Exception, ModelError):  # noqa: BLE001  # the user's code gets values that nobody has asked for
+        return None
+    return system if _size(system) == _size(case.system) else None
 
 
 def _size(system: System) -> int:

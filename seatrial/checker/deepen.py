@@ -12,7 +12,7 @@ from operator import le
 
 from attrs import evolve
 
-from seatrial.checker._raised_bounds import raised_bounds
+from seatrial.checker._raised_bounds import raised_bounds, same_size_system
 from seatrial.checker.case import Case, case_of
 from seatrial.checker.further import Search
 from seatrial.checker.fuzzing.plan import Plan
@@ -27,6 +27,7 @@ from seatrial.checker.search.budget import (
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
+from seatrial.core._argument import Argument
 from seatrial.core.errors import WrongUsage
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import say
@@ -50,7 +51,7 @@ LOOKAHEAD = Plan(runs=500, steps=100)
 """One batch of random look-ahead runs."""
 
 NOTHING_GROWS = say(
-    "There is nothing to deepen: no parameter adds a fault, or raises a limit that was reached."
+    "There is nothing to deepen: no integer parameter adds a fault, or raises a limit that was reached."
 )
 
 EXHAUSTED = frozenset({Verdict.HOLDS, Verdict.VACUOUS, Verdict.UNDETERMINED})
@@ -149,6 +150,8 @@ class Frontier:
     def __init__(self, first: Report, *, tries_parameters: bool = False) -> None:
         self.scenario, self.start = first.case.scenario, first.case.parameters
         names = {*map(_dashed, (bound.name for bound in first.case.system.bounds)), "in-flight", "copies"}
+        self._case = first.case
+        self._tries_parameters = tries_parameters
         self._bounds_of = {name: {name} for name in names}
         for parameter in self.scenario.parameters:
             if tries_parameters and parameter.name not in names:
@@ -183,6 +186,10 @@ class Frontier:
                 self._growth[index] = states / self.sizes[narrower]
             is_reached = not reached.isdisjoint(self._bounds_of[bound.name])
             may_add_states = (is_reached or not value) and self.sizes.get(narrower) != states
+            if self._tries_parameters and isinstance(bound, Argument):
+                # One step may exceed a limit by more than one, as a broadcast does.
+                is_useful = may_add_states or is_reached
+                may_add_states = is_useful and same_size_system(self._case, self.values(wider)) is not None
             if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 

@@ -172,7 +172,9 @@ def _warn_of_gaps(report: Report, extent: Extent) -> None:
     if not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
     if extent is Extent.REQUESTED_DEEPENING and report.deepened is None:
-        warn_without_raising(f"{report.case.name}: deepen=True found nothing to deepen; remove it", 4)
+        warn_without_raising(
+            f"{report.case.name}: deepen=True found nothing to deepen; set other parameters yourself", 4
+        )
     if warning := cut_short_warning(report):
         alternative = "first_nodes" if report.survival else "deepen=False"
         warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)

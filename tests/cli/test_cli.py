@@ -552,7 +552,12 @@ needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="req
         (f"replay {ROOT}/seatrial/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced"),
         ("prove majorities-intersect", 2, "majorities-intersect"),
         ("list raft", 2, "Scenarios"),
-        (f"show {ROOT}/seatrial/traces/zoo/create-over.json --format html", 2, "Counterexample: "),
+        pytest.param(
+            f"show {ROOT}/seatrial/traces/zoo/create-over.json --format html",
+            2,
+            "Counterexample: ",
+            id="show",
+        ),
     ],
 )
 def test_report_is_printed_if_output_file_is_full(run: Run, args: str, code: int, expected: str) -> None:

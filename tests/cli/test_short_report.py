@@ -1,5 +1,6 @@
 """On a terminal, `check` prints a short report that keeps every caveat."""
 
+import re
 import sys
 from unicodedata import east_asian_width
 
@@ -9,18 +10,35 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
+from seatrial.checker._route import run_check
 from seatrial.checker.report import SearchSummary
 from seatrial.render.text.summary import summarize
 
+pytestmark = pytest.mark.slow  # a case is cheap only after another has made its report
+
+
+@pytest.fixture(scope="module")
+def reports():
+    """The report of each search, which all its forms and languages share."""
+    return {}
+
 
 @pytest.fixture
-def run(monkeypatch, capsys):
+def run(monkeypatch, capsys, reports):
     """Return a function that runs `check` at 80 columns, and returns its standard output."""
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.setenv("TERM", "xterm")
     monkeypatch.delenv("NO_COLOR", raising=False)
 
     def run(command, *, is_terminal=True):
+        search = re.sub(r" --lang \S+| --verbose", "", command)
+
+        def check_once(options):
+            if search not in reports:
+                reports[search] = run_check(options)
+            return reports[search]
+
+        monkeypatch.setattr("seatrial.cli.check.run_check", check_once)
         monkeypatch.setattr(sys.stdout, "isatty", lambda: is_terminal)
         return run_in_process(capsys, "check", *command.split()).out
 

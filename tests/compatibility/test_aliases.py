@@ -13,12 +13,14 @@ from seatrial.examples.lease_lock import Trusting, lease_lock
 from seatrial.properties.raft.description import RaftDescription
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("old", [name for name in MODULES if "ray" not in name])
 def test_moved_module_is_its_successor(old):
     assert import_module(old) is import_module(MODULES[old])
     assert import_module(old).__spec__.name == MODULES[old]
 
 
+@pytest.mark.quick
 @pytest.mark.parametrize("module", [name for name in NAMES if "ray" not in name])
 def test_old_names_resolve(module):
     current = import_module(module)

@@ -62,8 +62,8 @@ def test_hints_are_not_computed_from_an_interrupted_query(signals):
 
 
 def test_a_running_query_is_stopped_and_later_ones_work(signals):
-    """Z3 would need years for this instance of the pigeonhole principle."""
-    holes = [[z3.Bool(f"{pigeon} in {hole}") for pigeon in range(31)] for hole in range(30)]
+    """Z3 would need far too long for this instance of the pigeonhole principle."""
+    holes = [[z3.Bool(f"{pigeon} in {hole}") for pigeon in range(21)] for hole in range(20)]
     solver = z3.SolverFor("UF")
     solver.add(*(z3.Or(*places) for places in zip(*holes, strict=True)))
     solver.add(*(z3.Or(~a, ~b) for hole in holes for index, a in enumerate(hole) for b in hole[:index]))

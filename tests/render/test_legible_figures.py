@@ -9,6 +9,7 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from narratives import TRACES
+from prerequisites import required_module
 from test_browser import Tab, served
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
 from test_svg import elements, words
@@ -102,8 +103,10 @@ def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
     assert pixels >= 11
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-7", "figure-8-e", "three-members"])
 def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(capsys, name, tmp_path):
+    required_module("vl_convert", "pip install '.[figures]'")
     for suffix in ("pdf", "svg"):
         result = run_in_process(capsys, "show", name, "--summary", "-o", tmp_path / f"a.{suffix}")
         assert 0 == result.code, result.err

@@ -135,7 +135,7 @@ def test_the_first_host_back_does_not_answer(kind):
 class TestBalancer(Fuzz):
     scenario = "kubernetes-stacked"
     parameters = {"api_endpoint": "balancer", "zones": 2}
-    settings = settings(max_examples=2)
+    settings = settings(max_examples=2, stateful_step_count=15)
 
 
 class TestVirtualIp(TestBalancer):

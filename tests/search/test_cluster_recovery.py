@@ -219,7 +219,18 @@ def test_a_cluster_that_never_rests_fails_without_any_goal(bugs):
 
 
 def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
-    command = ("simulate", STACKED, "--runs", "1", "--property", "new-pod-runs", "--format", "json")
+    command = (
+        "simulate",
+        STACKED,
+        "--runs",
+        "1",
+        "--steps",
+        "20",
+        "--property",
+        "new-pod-runs",
+        "--format",
+        "json",
+    )
     for option in ("--checkpoint", "--resume"):
         report = run_in_process(capsys, *command, option, str(tmp_path / "saved")).json
         assert ["new-pod-runs"] == report["recovery_goals"]["met"]

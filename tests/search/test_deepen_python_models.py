@@ -52,6 +52,25 @@ def sized(customers=1):
     return System(till=Till(), people=[Customer() for _ in range(customers)], limits={"messages": customers})
 
 
+class Strider(Till):
+    @may
+    def count(self):
+        self.total += 4
+
+
+@scenario
+def striding(most=1):
+    return System(till=Strider(), customer=Customer(), limits={"till.total": most})
+
+
+@scenario
+def choosy(nodes=3, most=0):
+    assert nodes % 2 == 1
+    return System(till=Counter(), limits={"till.total": [0, 1][most]})
+
+
+@striding.always
+@choosy.always
 @crashing.always
 @echoing.always
 @counting.always
@@ -76,6 +95,14 @@ def test_both_ways_find_the_trace_of_the_larger_model(name, needed, capsys):
         check(reference, deepen=True)
     command = run_in_process(capsys, "check", reference, "--deepen", "--format", "json")
     assert (12, expected, expected) == (command.code, command.json["trace"]["id"], failure.value.trace.id)
+
+
+def test_a_limit_grows_until_the_step_that_exceeds_it_fits():
+    assert {"most": 4} == check(striding, deepen=True, violates=charged_once).case.parameters
+
+
+def test_deepening_ends_at_values_that_the_model_refuses():
+    assert ({"nodes": 3, "most": 1},) == check(choosy, deepen=True).deepened.clean
 
 
 def test_a_size_stays_and_the_report_says_that_nothing_can_grow(capsys):

@@ -244,6 +244,7 @@ except CheckFailed:
 """
 
 
+@pytest.mark.slow
 def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
     """The release is run, because the runs for a seed also depend on the version of Hypothesis."""
     archive = ["git", "archive", "2a64200", "seatrial"]

@@ -58,7 +58,9 @@ def pytest_addoption(parser):
 def pytest_configure(config):
     if not config.getoption("record_costs"):
         return
-    selects_cases = any(config.getoption(name, None) for name in ("keyword", "markexpr", "deselect", "lf"))
+    selects_cases = any(
+        config.getoption(name, None) for name in ("keyword", "markexpr", "deselect", "lf", "setuponly")
+    )
     if selects_cases or config.getoption("sample") is not None or any("::" in path for path in config.args):
         raise pytest.UsageError("--record-costs measures whole files; select only files or directories")
     config.pluginmanager.register(Stopwatch())

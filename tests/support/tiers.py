@@ -11,7 +11,7 @@ from costs import Costs, file_of, name_of
 QUICK_SECONDS = 0.05
 """A case that costs more is `slow`, unless it is marked `quick`."""
 
-CHEAP_SECONDS = 0.5
+CHEAP_SECONDS = 0.33
 """A slow case that costs more is in only one of the samples."""
 
 ALWAYS_QUICK = "tests/fuzz/"

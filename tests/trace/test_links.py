@@ -172,7 +172,7 @@ def test_the_id_of_a_link_can_be_cited(run, cache, story, command):
         assert 0 == run("cite", story.id).code
 
 
-@pytest.mark.parametrize("damage", [{"steps": []}, {"actions": []}, {"parameters": None}])
+@pytest.mark.parametrize("damage", [{"steps": []}, {"actions": []}, {"steps": None}, {"parameters": None}])
 def test_a_damaged_trace_counts_as_missing_and_is_never_stored(run, cache, story, damage):
     run("show", "story.json")
     recent.remember(story.as_json() | damage)

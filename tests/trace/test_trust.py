@@ -56,7 +56,7 @@ def test_names_in_a_trace_run_nothing(run, marker, fields):
     assert not marker.exists()
 
 
-@pytest.mark.parametrize("scenario", [f"raft@{COMMAND}", "mod", "mod:s", "mod.py"])
+@pytest.mark.parametrize("scenario", [pytest.param(f"raft@{COMMAND}", id="driver"), "mod", "mod:s", "mod.py"])
 def test_names_in_a_course_run_nothing(run, marker, scenario):
     shutil.copy(SHIPPED / "zoo" / "vote-twice.json", "traces")
     course = (SHIPPED / "course.toml").read_text(encoding="utf-8")
