@@ -30,6 +30,7 @@ def load(loss):
     return Measurement.load(measurement_path(COMMITTED, loss))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("loss", LOSSES)
 def test_each_duration_lies_in_its_range(loss):
     assert [] == [str(timing) for timing in compare(load(loss)) if not timing.agrees]

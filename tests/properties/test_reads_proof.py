@@ -50,6 +50,7 @@ def small_states() -> SmallStates:
     return SmallStates(PROOF)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "omitted", "conjunct"),
     [

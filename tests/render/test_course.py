@@ -190,6 +190,7 @@ def test_invalid_failure_exercise_is_rejected(tmp_path, old, new, message):
         load_courses(tmp_path)
 
 
+@pytest.mark.slow
 def test_panels_show_the_state_at_the_end_of_their_phase():
     page = site("stacked-or-external")["lesson-stacked-or-external.html"]
     panels = re.findall(r'<div class="en">(<svg.*?</svg>)', page, re.DOTALL)

@@ -247,6 +247,7 @@ def test_server_validates_path_host_and_body() -> None:
         server.shutdown()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("args", "fragment"),
     [

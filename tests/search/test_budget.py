@@ -182,6 +182,7 @@ def test_macro_step_slice_size_does_not_change_the_result(monkeypatch):
     assert results[0] == results[1]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["stale-term-ack-counted", "match-index-regress"])
 def test_prove_reports_the_limit(name):
     """A stopped search is not presented as agreement with the proof."""

@@ -8,7 +8,7 @@ from zlib import crc32
 import pytest
 from costs import Costs, file_of, name_of
 
-QUICK_SECONDS = 0.05
+QUICK_SECONDS = 0.02
 """A case that costs more is `slow`, unless it is marked `quick`."""
 
 CHEAP_SECONDS = 0.33

@@ -114,6 +114,7 @@ def test_handler_that_reads_history_is_detected() -> None:
     assert not reads_history(correct_react, follower(), ElectionTimeout(), History(elected=(1,)))
 
 
+@pytest.mark.slow
 @each_size
 def test_history_is_append_only(searches: tuple[RaftBounds, ...]) -> None:
     for server, event in reachable_inputs(searches):
