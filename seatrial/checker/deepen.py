@@ -205,7 +205,11 @@ class Frontier:
     def lookahead_values(self, turn: int) -> Values:
         """Return look-ahead parameters. Bounds grow every two turns, and odd turns enable all faults."""
         increments = tuple(1 + turn // 2 if value else turn % 2 for value in self.bounds.values())
-        return self.values(increments if self._is_valid(increments) else (0,) * len(increments))
+        wider = self.values(increments)
+        is_python_model = any(isinstance(parameter, Argument) for parameter in self.bounds)
+        if is_python_model and same_size_system(self._case, wider) is None:
+            return self.start
+        return wider if self._is_valid(increments) else self.start
 
     def needed(self, needs: Mapping[str, int]) -> Increments:
         """Return the smallest space whose bounds are at least `needs`."""

@@ -1,5 +1,6 @@
 """Keep a copy of a file with the user's own work before ``--output`` replaces it."""
 
+import json
 import shutil
 from pathlib import Path
 from zlib import crc32
@@ -15,8 +16,11 @@ def with_checksum(source: str) -> str:
 
 
 def is_report(data: bytes) -> bool:
-    """Return whether a file begins like the JSON that ``--output`` writes."""
-    return data.startswith((b'{\n  "', b"[\n  {"))
+    """Return whether a file is JSON, in the layout that ``--output`` writes."""
+    try:
+        return data.startswith((b'{\n  "', b"[\n  {")) and bool(json.loads(data))
+    except ValueError:
+        return False
 
 
 def back_up(path: Path, replacement: bytes) -> None:

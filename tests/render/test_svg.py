@@ -285,7 +285,7 @@ def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     assert "old.svg keeps its earlier content" in run("check", "lease-lock", "-o", old).err
     assert "earlier" == old.read_text()
     assert "write an .svg, .pdf or .png file" in run("replay", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
-    assert_usage_error(run("show", VOTE_TWICE, "-o", tmp_path / "a.jpg"), ".svg, .pdf, .png")
+    assert "write an .svg, .pdf or .png file" in run("show", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
 
 
 def test_suffix_selects_the_format_of_a_summary(run: Run, tmp_path: Path) -> None:

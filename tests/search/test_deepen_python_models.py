@@ -69,6 +69,17 @@ def choosy(nodes=3, most=0):
     return System(till=Counter(), limits={"till.total": [0, 1][most]})
 
 
+@scenario
+def lossy(losses=1, crashes=1):
+    assert losses + crashes <= 3
+    return System(till=Till(), customer=Customer(), losses=losses, crashes=crashes)
+
+
+@lossy.always
+def never_refunded(till):
+    return till.total >= 0
+
+
 @striding.always
 @choosy.always
 @crashing.always
@@ -103,6 +114,10 @@ def test_a_limit_grows_until_the_step_that_exceeds_it_fits():
 
 def test_deepening_ends_at_values_that_the_model_refuses():
     assert ({"nodes": 3, "most": 1},) == check(choosy, deepen=True).deepened.clean
+
+
+def test_random_runs_avoid_values_that_the_model_refuses():
+    assert check(lossy, deepen=True).deepened.random_runs
 
 
 def test_a_size_stays_and_the_report_says_that_nothing_can_grow(capsys):

@@ -59,6 +59,13 @@ def test_the_json_that_release_0_5_wrote_is_no_bibliography(run, entry):
     assert f"{entry}\n" == Path("refs.bib").read_text("utf-8")
 
 
+def test_entries_below_such_json_are_kept(run):
+    run("cite", VOTE_TWICE, "--format", "json", "-o", "refs.bib")
+    Path("refs.bib").write_bytes(Path("refs.bib").read_bytes() + BOOK.encode())
+    run("cite", VOTE_TWICE, "-o", "refs.bib")
+    assert BOOK in Path("refs.bib").read_text("utf-8")
+
+
 def test_an_entry_without_an_end_is_refused(run):
     text = f"@misc{{{VOTE_TWICE}, title = {{Old,\n}}\n{BOOK}"
     Path("refs.bib").write_text(text, "utf-8")
