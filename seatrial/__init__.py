@@ -31,6 +31,8 @@ _COMPONENTS.update(
         "examples": "seatrial.examples",
         "notebook": "seatrial.render.formats:notebook_svg",
         "report": "seatrial.testing.assertion:format_report",
+        "answer": "seatrial.render.text._check_answer:answer_of",
+        "simulation answer": "seatrial.render.text._simulation_answer:answer_of",
         "trace": "seatrial.render.formats:trace_text",
         "citation": "seatrial.checker.citation:make_citation",
         "retry": "seatrial.checker.scripting.retry:meets_goal_later",

@@ -1,12 +1,14 @@
 """The phases of a check. ``seatrial check`` and `seatrial.check` both call `run_check`."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from enum import Enum, auto
 from functools import partial
+from time import monotonic
 from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.checker._parallel import ParallelSearches
 from seatrial.checker.case import resolve_scenario
 from seatrial.checker.check import check as check_states
 from seatrial.checker.further import Request, Run, run_searches
@@ -39,6 +41,8 @@ class CheckOptions:
         events: The length of the sequences of failures to search, instead of all states.
         may_reduce: See `Request`.
         may_reduce_first: See `Request`.
+        processes: How many searches with a reduction may run at once.
+        on_search_start: Called with the number of a search, and how many are expected if that is known.
         on_notice: Called with a message for the user before some searches.
         on_search_end: Called after each search.
     """
@@ -60,6 +64,8 @@ class CheckOptions:
     open_checkpoint: CheckpointOpener | None = None
     may_reduce: bool = True
     may_reduce_first: bool = True
+    processes: int = 1
+    on_search_start: Callable[[int, int | None], None] = lambda _number, _total: None
     on_progress: ProgressCallback = ignore_progress
     on_notice: Callable[[str], None] = lambda _: None
     on_search_end: Callable[[Run, Report], None] = lambda _run, _report: None
@@ -67,25 +73,93 @@ class CheckOptions:
 
 def run_check(options: CheckOptions) -> Report:
     """Run the first search, the further ones, deepening, and the check of progress, as far as they apply."""
+    started = monotonic()
+    searches = _Searches(options)
     match options.extent:
         case Extent.ONE_SEARCH:
-            report = _search(options, Run(options.given, options.first_limits, is_first=True))
+            report = searches.one(options.given, options.first_limits)
         case Extent.FURTHER_SEARCHES:
-            report = _all_searches(options)
+            report = searches.first_and_further()
         case Extent.DEFAULT_DEEPENING | Extent.REQUESTED_DEEPENING:
-            report = _all_searches_and_deepening(options)
+            report = searches.with_deepening()
     has_own_bounds = bool(options.given or options.limits.depth) or options.extent is Extent.ONE_SEARCH
-    return with_progress_warning(report, options.given, has_own_bounds=has_own_bounds)
+    report = with_progress_warning(report, options.given, has_own_bounds=has_own_bounds)
+    return evolve(report, total_seconds=monotonic() - started)
 
 
-def _search(options: CheckOptions, run: Run) -> Report:
+class _Searches:
+    """Runs the searches of one check, and numbers them."""
+
+    def __init__(self, options: CheckOptions) -> None:
+        self._options = options
+        self._first: tuple[Run, Report] | None = None
+        self._count = 0
+        self._total = 0
+        self._parallel = ParallelSearches(
+            partial(_search, options),
+            1 if options.coverage else options.processes,  # a child does not send its counts of calls
+            expects_violation=bool(options.mutant or options.properties),
+        )
+
+    def one(self, given: Mapping[str, object], limits: Limits) -> Report:
+        return self._run(Run(given, limits, is_first=True))
+
+    def first_and_further(self) -> Report:
+        options = self._options
+        further_limits = options.limits
+        if options.open_checkpoint is not None:  # the limit on memory then only sizes the checkpoint's store
+            further_limits = evolve(further_limits, memory=None)
+        request = Request(
+            resolve_scenario(options.scenario),
+            options.mutant,
+            options.given,
+            options.first_limits,
+            further_limits,
+            options.may_reduce,
+            options.may_reduce_first,
+        )
+        try:
+            with time_limit(options.limits.seconds):
+                return run_searches(request, self._run, options.on_notice, self._expect)
+        finally:
+            self._expect(())
+
+    def with_deepening(self) -> Report:
+        from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
+
+        return deepen_after(
+            lambda _given, _limits: self.first_and_further(),
+            self.one,
+            self._options.given,
+            self._options.limits,
+            is_requested=self._options.extent is Extent.REQUESTED_DEEPENING,
+        )
+
+    def _expect(self, runs: Sequence[Run]) -> None:
+        self._total = self._count + len(runs)
+        self._parallel.expect(runs)
+
+    def _run(self, run: Run) -> Report:
+        if self._first is not None and self._first[0] == run:  # deepening asks for it again
+            return self._first[1]
+        self._count += 1
+        self._options.on_search_start(self._count, self._total if self._count <= self._total else None)
+        report = self._parallel.search(run)
+        self._options.on_search_end(run, report)
+        self._first = self._first or (run, report)
+        return report
+
+
+def _search(options: CheckOptions, run: Run, **replaced: Any) -> Report:
     search: Callable[..., Report] = check_states
     if options.events is not None:
         from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
 
         search = partial(check_sequences, events=options.events)
-    arguments = {"properties": options.properties} | run.options
-    report = search(
+    arguments = (
+        {"properties": options.properties, "on_progress": options.on_progress} | run.options | replaced
+    )
+    return search(
         options.scenario,
         run.given,
         mutant=options.mutant,
@@ -93,41 +167,9 @@ def _search(options: CheckOptions, run: Run) -> Report:
         limits=run.limits,
         engine=options.engine if run.is_first else evolve(options.engine, cluster=None),
         fair=options.fair,
-        on_progress=options.on_progress,
         never=options.never if run.is_first else (),
         coverage=options.coverage,
         open_checkpoint=options.open_checkpoint if run.is_first else None,
         start_from=options.start_from,
         **arguments,
-    )
-    options.on_search_end(run, report)
-    return report
-
-
-def _all_searches(options: CheckOptions) -> Report:
-    further_limits = options.limits
-    if options.open_checkpoint is not None:  # the limit on memory then only sizes the checkpoint's store
-        further_limits = evolve(further_limits, memory=None)
-    request = Request(
-        resolve_scenario(options.scenario),
-        options.mutant,
-        options.given,
-        options.first_limits,
-        further_limits,
-        options.may_reduce,
-        options.may_reduce_first,
-    )
-    with time_limit(options.limits.seconds):
-        return run_searches(request, partial(_search, options), options.on_notice)
-
-
-def _all_searches_and_deepening(options: CheckOptions) -> Report:
-    from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
-
-    return deepen_after(
-        lambda _given, _limits: _all_searches(options),
-        lambda given, limits: _search(options, Run(given, limits, is_first=True)),
-        options.given,
-        options.limits,
-        is_requested=options.extent is Extent.REQUESTED_DEEPENING,
     )

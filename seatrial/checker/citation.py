@@ -9,7 +9,7 @@ from attrs import evolve, frozen
 
 from seatrial._compat.migrations import is_former_wording, released_model
 from seatrial.checker.narration.description import Describer
-from seatrial.checker.reproduction import options_of, reproducing_command, search_command
+from seatrial.checker.reproduction import command_and_files, options_of, reproducing_command, search_command
 from seatrial.checker.search.checkpoint import version
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import find_trace, is_shipped
@@ -56,6 +56,7 @@ class Citation:
     """A trace's id, the command that reproduces it, and its citation as plain text and BibTeX.
 
     If it was made with a URL, it has a `link` that plays the trace there, or the reason why it has none.
+    Its readers need the `files` to run the command.
     """
 
     id: str
@@ -64,6 +65,7 @@ class Citation:
     bibtex: str
     link: str | None = None
     why_no_link: str | None = None
+    files: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         heading = "\n".join(f"  {line}" for line in (self.command, self.link) if line)
@@ -92,7 +94,8 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     for difference in (*steps_differ, *contradictions):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
     title = _title(trace, replayed)
-    command = reproducing_command(replayed, path)
+    command, files = command_and_files(replayed, path)
+    needs = f"Readers need {listed(files)}. " if files else ""
     is_story = trace.property == SCRIPTED or trace.title is not None
     has_user_code = bool(trust_options(trace.scenario, trace.mutant, trace.property_source))
     is_ours = not has_user_code and (is_shipped(trace.id) or not (is_story or is_from_plugin(trace.scenario)))
@@ -105,12 +108,12 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     except WrongUsage as error:
         why_no_link = str(error)
     played = f"Play it at <{link}>. " if link else ""
-    text = f"{credit}{title}. {played}Trace {trace.id} of {source}; reproduce with: {command}"
-    note = f"Reproduce with {_breakable(command)}"
+    text = f"{credit}{title}. {played}{needs}Trace {trace.id} of {source}; reproduce with: {command}"
+    note = f"{_tex(needs)}Reproduce with {_breakable(command)}"
     if link:
         note = f"Play it at {_tex_link(link)}. {note}"
     bibtex = _bibtex(trace.id, author, title, note, address)
-    return Citation(trace.id, printable(command), printable(text), bibtex, link, why_no_link)
+    return Citation(trace.id, printable(command), printable(text), bibtex, link, why_no_link, tuple(files))
 
 
 def _link(trace: Trace, address: str) -> str:

@@ -8,6 +8,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.process import ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.support.text import say
 
 
 def unbuilt_case(scenario: Scenario | str, given: Mapping[str, Any], mutant: type | str | None) -> Case:
@@ -23,4 +24,4 @@ def unbuilt_case(scenario: Scenario | str, given: Mapping[str, Any], mutant: typ
 
 def while_building(error: BaseException) -> str:
     """Describe the limit that interrupted building the model."""
-    return f"{error}, while building the model"
+    return say("{}, while building the model", str(error))

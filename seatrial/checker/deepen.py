@@ -36,7 +36,11 @@ DEFAULT_SECONDS = 60.0
 """The default time limit. It does not apply to the first search."""
 
 REFINING_SECONDS = 20.0
-"""The time for deepening once a further search of the engine has found a violation."""
+"""The time for requested deepening once a further search of the engine has found a violation."""
+
+REFINING_STATES = 400_000
+REFINING_RUNS = 100
+"""The states in all, and the runs of each look-ahead, for default deepening after a violation."""
 
 ASSUMED_GROWTH = 8.0
 """Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0.
@@ -83,9 +87,28 @@ def deepen_after(
             return report
         if report.other_searches[0].result.stopped_by:  # the first search, which deepening cannot pass
             return report
+        if not is_requested:
+            return _refine(report, search, given, limits)
         seconds = limits.seconds if report.result.method else REFINING_SECONDS
         deepened = deepen(search, given, evolve(limits, seconds=seconds))
     return deepened if deepened.result.verdict is report.result.verdict else report
+
+
+def _refine(found: Report, search: Search, given: Mapping[str, object], limits: Limits) -> Report:
+    """Deepen within `REFINING_STATES`. Return what a search finds, or else the report at hand."""
+    remaining = REFINING_STATES
+
+    def within_budget(values: Mapping[str, object], limits: Limits) -> Report:
+        nonlocal remaining
+        states = min(limits.states or remaining, remaining)
+        report = search(values, evolve(limits, states=max(1, states)))
+        remaining -= report.result.states
+        return report
+
+    refined = deepen(within_budget, given, limits, first_search=search, batch=REFINING_RUNS)
+    return (
+        refined if refined.result.verdict is found.result.verdict and not refined.result.stopped_by else found
+    )
 
 
 def deepen(
@@ -95,13 +118,16 @@ def deepen(
     *,
     first_search: Search | None = None,
     is_requested: bool = False,
+    batch: int | None = None,
 ) -> Report:
     """Search with the given parameters, then with growing bounds, and report the first violation.
 
     If there is none when time runs out or Ctrl-C is pressed, return the most informative report.
     `first_search` replaces `search` for the given parameters. If deepening `is_requested`, parameters that
-    are not named after their bounds grow too, and the report says if none can.
+    are not named after their bounds grow too, and the report says if none can. `batch` is the number of runs
+    in a look-ahead.
     """
+    batch = batch or LOOKAHEAD.runs
     seconds = limits.seconds or DEFAULT_SECONDS
     deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
     first = (first_search or search)(given, limits)
@@ -117,11 +143,11 @@ def deepen(
             found = None
             is_power_of_two = len(frontier.sizes).bit_count() == 1
             if is_power_of_two and best.result.engine != REFERENCE and frontier.has_only_named_bounds:
-                found = run_lookahead(
-                    best.case, frontier.lookahead_values(runs // LOOKAHEAD.runs), runs, limits.memory
-                )
+                turn = runs // batch
+                wider = frontier.lookahead_values(turn)
+                found = run_lookahead(best.case, wider, turn * LOOKAHEAD.runs, limits.memory, batch)
                 increments = increments if found is None else frontier.needed(found[0])
-                runs += LOOKAHEAD.runs
+                runs += batch
             if shrinking.is_interrupted:  # only build the report
                 limits = evolve(limits, states=1)
             report = search(frontier.values(increments), limits)
@@ -244,13 +270,17 @@ class Frontier:
         return False
 
 
-def run_lookahead(case: Case, wider: Values, seed: int, memory: int | None) -> LookaheadResult | None:
+def run_lookahead(
+    case: Case, wider: Values, seed: int, memory: int | None, runs: int = LOOKAHEAD.runs
+) -> LookaheadResult | None:
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
     wider_case = Budget(Limits(memory=memory)).call(
         partial(case_of, case.scenario, case.name, wider, case.mutant)
     )
     with wider_case.checking_determinism():
-        simulation = walk(wider_case.system, case.checked, evolve(LOOKAHEAD, seed=seed), memory=memory)
+        simulation = walk(
+            wider_case.system, case.checked, evolve(LOOKAHEAD, seed=seed, runs=runs), memory=memory
+        )
         if simulation.interrupted:
             raise KeyboardInterrupt
         if simulation.violation is None:

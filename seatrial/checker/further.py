@@ -100,6 +100,7 @@ def run_searches(
     request: Request,
     search: Callable[[Run], Report],
     on_notice: Callable[[str], None] = lambda _: None,
+    on_plan: Callable[[Sequence[Run]], None] = lambda _: None,
 ) -> Report:
     """Return the report of the search that found a violation, or else of the first. It lists the others."""
 
@@ -113,7 +114,7 @@ def run_searches(
                 raise
             return None
 
-    order = Order(request, (), attempt)
+    order = Order(request, (), attempt, on_plan)
     return order.after(order.first())
 
 
@@ -134,14 +135,22 @@ class MissingResultError(Exception):
 
 
 class Order:
-    """The searches of a check, in order. `search` runs each that is not among the earlier `results`."""
+    """The searches of a check, in order. `search` runs each that is not among the earlier `results`.
+
+    `on_plan` is called with the further searches that are still expected, whenever those change.
+    """
 
     def __init__(
-        self, request: Request, results: Results, search: Callable[[Run], Report | None] | None = None
+        self,
+        request: Request,
+        results: Results,
+        search: Callable[[Run], Report | None] | None = None,
+        on_plan: Callable[[Sequence[Run]], None] = lambda _: None,
     ) -> None:
         self._request = request
         self._results = list(results)
         self._search = search
+        self._on_plan = on_plan
         self._early_seconds = request.limits.seconds and request.limits.seconds * EARLY_SHARE
         self._notice: str | None = None
 
@@ -264,7 +273,9 @@ class Order:
         cited = self._report(_at_most(first, CITED_STATES))
         _, *others = found.other_searches  # the first search has now gone further
         return (
-            cited if cited.trace else evolve(found, other_searches=(_summary(FIRST_PURPOSE, cited), *others))
+            cited
+            if cited.trace
+            else evolve(found, other_searches=(summary_of(FIRST_PURPOSE, cited), *others))
         )
 
     def _largest_smaller_group(self, first: Run, case: Case) -> SearchSummary | None:
@@ -280,7 +291,7 @@ class Order:
             self._spend(report)
             if report.result.stopped_by and not report.result.interrupted:
                 break
-            largest = _summary(say("a smaller group"), report)
+            largest = summary_of(say("a smaller group"), report)
             size = ", ".join(f"{name} {value}" for name, value in change.items())
             verdict = " ".join([largest.result.verdict.value.upper(), *largest.result.violated])
             notice = f"this search is large; with {size} instead, the verdict is {verdict}"
@@ -305,12 +316,14 @@ class Order:
         first = evolve(first, skipped_searches=tuple(skipped))
         done: list[tuple[Job, SearchSummary]] = []
         while jobs:
+            self._announce(_expected(jobs, first.case))
             job = jobs.pop(0)
             report = self._job(job, is_early=is_early)
             result = report.result
             if result.violated:
+                self._on_plan(())
                 found = self._with_engine_trace(report, jobs) if job.further.reduction else report
-                return evolve(found, other_searches=(_summary(FIRST_PURPOSE, first), *first.other_searches))
+                return evolve(found, other_searches=(summary_of(FIRST_PURPOSE, first), *first.other_searches))
             if result.doubt and job.further.reduction and _has_added(job, report):
                 jobs = [later for other in (job, *jobs) for later in other.without_added(first.case)]
             if result.doubt:
@@ -326,7 +339,7 @@ class Order:
                     for other, summary in done
                     if not (summary.result.stopped_by and finished.covers(other, first.case))
                 ]
-            done.append((job, evolve(_summary(job.purpose, report), omits_added=job.omits_added)))
+            done.append((job, evolve(summary_of(job.purpose, report), omits_added=job.omits_added)))
             first = evolve(first, other_searches=tuple(summary for _, summary in done))
             if not result.interrupted and (limit := requested_limit(result.stopped_by or "", limits)):
                 return evolve(_with_unstarted(first, limit, job, jobs), cut_short_by=limit)
@@ -335,10 +348,17 @@ class Order:
                 return _interrupted(_with_unstarted(first, result.stopped_by, job, jobs), result)
         return first
 
+    def _announce(self, jobs: Sequence[Job]) -> None:
+        finished = [run for run, _ in self._results]
+        self._on_plan([run for run in map(self._run_of, jobs) if run not in finished])
+
+    def _run_of(self, job: Job) -> Run:
+        limits = job.limits(self._request.further_limits)
+        return Run(job.given, limits, job.further.reduction, omits_added=job.omits_added)
+
     def _job(self, job: Job, *, is_early: bool = False) -> Report:
         """Run a job. If its reduction cannot decide it, the engine tries the same bounds."""
-        limits = job.limits(self._request.further_limits)
-        run = Run(job.given, limits, job.further.reduction, omits_added=job.omits_added)
+        run = self._run_of(job)
         report = self._report(self._early(run) if is_early else run)
         doubt = report.result.doubt
         if doubt and not _has_added(job, report) and (report.result.states or job.is_only_cover):
@@ -350,7 +370,9 @@ class Order:
 
     def _with_engine_trace(self, found: Report, jobs: Sequence[Job]) -> Report:
         """Prefer a violation in one of the engine's remaining searches, whose id may have been cited."""
-        for job in () if found.result.interrupted else jobs:
+        if found.result.interrupted:
+            return found
+        for job in jobs:
             if job.further.reduction is None:
                 report = self._job(evolve(job, max_states=min(job.max_states or CITED_STATES, CITED_STATES)))
                 if report.trace is not None:
@@ -358,6 +380,16 @@ class Order:
                 if report.result.interrupted:
                     break
         return found
+
+
+def _expected(jobs: Sequence[Job], case: Case) -> list[Job]:
+    """Return the jobs that will run if each of them finishes."""
+    widened = [job.widened() for job in jobs]
+    return [
+        job
+        for index, job in enumerate(jobs)
+        if not any(earlier.replaces(job, case) for earlier in widened[:index])
+    ]
 
 
 def _has_added(job: Job, report: Report) -> bool:
@@ -397,9 +429,8 @@ def _interrupted(first: Report, other: Result) -> Report:
 def _with_unstarted(report: Report, limit: str, stopped: Job, remaining: Sequence[Job]) -> Report:
     """List the searches that a limit has prevented as unfinished."""
     searches = list(report.other_searches)
-    for index, job in enumerate(remaining):
-        if any(earlier.widened().replaces(job, report.case) for earlier in (stopped, *remaining[:index])):
-            continue
+    _, *unstarted = _expected([stopped, *remaining], report.case)
+    for job in unstarted:
         result = not_started(limit, report.result.engine)
         if reduction := job.further.reduction:
             result = evolve(
@@ -410,7 +441,8 @@ def _with_unstarted(report: Report, limit: str, stopped: Job, remaining: Sequenc
     return evolve(report, other_searches=tuple(searches))
 
 
-def _summary(purpose: str, report: Report) -> SearchSummary:
+def summary_of(purpose: str, report: Report) -> SearchSummary:
+    """Return what the report of a check keeps of one of its searches."""
     case = report.case
     result = report.result
     if result.verdict is Verdict.VACUOUS and purpose is not FIRST_PURPOSE:

@@ -93,6 +93,7 @@ class Report:
         cut_short_by: The time or memory limit of yours that ended the further searches, if one did. The
             verdict covers only the searches that finished.
         own_result: The result of the first search alone, if another search has made `result` incomplete.
+        total_seconds: The time of all searches together.
 
     Example:
         >>> from seatrial import check
@@ -114,9 +115,14 @@ class Report:
     survival: Survival | None = None
     cut_short_by: str | None = None
     own_result: Result | None = field(default=None, kw_only=True)
+    total_seconds: float | None = field(default=None, kw_only=True, eq=False)
 
     def __str__(self) -> str:
-        return str(resolve_name(COMPONENTS["report"])(self))
+        return self.as_text()
+
+    def as_text(self, language: str = "en", *, verbose: bool = False) -> str:
+        """Return the text that ``seatrial check`` prints to a pipe, in ``"en"`` or ``"zh-TW"``."""
+        return str(resolve_name(COMPONENTS["report"])(self, language, verbose=verbose))
 
     def __repr__(self) -> str:
         trace = "" if self.trace is None else f", trace {self.trace.id}"
@@ -270,6 +276,9 @@ class Report:
             "trace": self.trace.as_json() if self.trace else None,
             **_reduction_keys(result),
         }
+        report["answer"] = resolve_name(COMPONENTS["answer"])(self).as_json()
+        if self.total_seconds is not None and (self.other_searches or self.deepened):
+            report["total_seconds"] = round(self.total_seconds, 3)
         if self.survival:
             report["survival"] = self.survival.as_json()
         if self.cut_short_by:

@@ -6,22 +6,24 @@ for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 
 from collections.abc import Container, Iterator, Mapping
 from contextlib import suppress
+from itertools import product
 from pathlib import Path
 from shlex import quote
 from typing import Any
 
 from seatrial.checker.case import recorded_case
+from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
 from seatrial.checker.trace.library import search_results
 from seatrial.checker.trace.link import is_built_in, is_link
 from seatrial.checker.trace.replay import Replay
-from seatrial.checker.trace.trust import trust_options
+from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
-from seatrial.registry.modules import typed_reference
+from seatrial.registry.modules import as_typed, is_path, typed_reference
 from seatrial.registry.scripts import MAIN
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
@@ -30,30 +32,62 @@ MAX_STATES, MAX_SECONDS = 20_000, 20.0
 They are arbitrary, and keep citing quick. Beyond them, the citation gives another command.
 """
 
+MAX_EVENTS = 2
+MAX_EVENTS_SECONDS = 60.0
+"""The same for a search over failures."""
+
 
 def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
     """Return a command that reproduces a trace. `path` is its file, if it has one.
 
     This may run a short search.
     """
-    trace, scenario = replayed.trace, replayed.scenario
-    if special := scenario.reproduce_command():
-        return special.replace("FILE", _file_argument(trace, path))
-    is_users_own = trace.property == SCRIPTED or trace.captions or trace.title or trace.property_source
-    is_from_script = any(str(name).startswith(f"{MAIN}:") for name in (trace.scenario, trace.mutant))
-    if not (is_users_own or is_from_script):
-        with suppress(WrongUsage):  # today's commands no longer accept the trace's names or parameters
-            if command := _as_search(trace, scenario) or _as_link(trace, scenario):
-                return command
+    command, _ = command_and_files(replayed, path)
+    return command
+
+
+def command_and_files(replayed: Replay, path: Path | None) -> tuple[str, list[str]]:
+    """Return `reproducing_command`, and the files that someone else needs to run it."""
+    trace = replayed.trace
+    modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
+    files = [_file_of(module) for module in modules]
+    special = replayed.scenario.reproduce_command()
+    if not special and (command := _without_file(trace, replayed.scenario)):
+        return command, files
+    argument = _file_argument(trace, path)
+    if not is_built_in(trace.as_json()) and not is_link(str(path)):
+        files.insert(0, argument)
+    if special:
+        return special.replace("FILE", argument), files
     options = trust_options(trace.scenario, trace.mutant, trace.property_source)
-    return f"seatrial replay {_file_argument(trace, path)}{options}"
+    return f"seatrial replay {argument}{options}", files
+
+
+def _file_of(module: str) -> str:
+    typed = as_typed(module)
+    if module == MAIN:
+        return "the script that recorded it"
+    return typed if is_path(typed) else f"{module.replace('.', '/')}.py"
+
+
+def _without_file(trace: Trace, scenario: Scenario) -> str | None:
+    is_users_own = trace.property == SCRIPTED or trace.title or trace.property_source
+    is_from_script = any(str(name).startswith(f"{MAIN}:") for name in (trace.scenario, trace.mutant))
+    if is_users_own or is_from_script:
+        return None
+    with suppress(WrongUsage):  # today's commands no longer accept the trace's names or parameters
+        if not trace.captions:
+            return _as_search(trace, scenario) or _as_link(trace, scenario)
+        if not is_built_in(trace.as_json()):
+            return _as_events(trace, scenario)
+    return None
 
 
 def _file_argument(trace: Trace, path: Path | None) -> str:
     """Name a trace for ``seatrial replay``, without the directories that only its author has."""
     if is_built_in(trace.as_json()):
         return trace.id
-    if path is None:
+    if path is None or str(path).upper() == trace.id:  # an id opens only from its author's cache
         return f"{trace.id}.json"
     if is_link(str(path)):
         _, _, link = path.as_posix().partition("#")
@@ -95,6 +129,54 @@ def _is_found_by_search(trace: Trace, parameters: Mapping[str, Any]) -> bool:
     if found is None or report.result.stopped_by:  # without the limits, it might have found another
         return False
     return (found.id, found.property, found.loop) == (trace.id, trace.property, trace.loop)
+
+
+def _as_events(trace: Trace, scenario: Scenario) -> str | None:
+    """Return the ``check --events`` command that finds the trace, if there is one."""
+    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads the engines
+
+    with time_limit(MAX_EVENTS_SECONDS):
+        for (given, events), selected in product(_event_settings(trace, scenario), (None, trace.property)):
+            report = check_sequences(
+                trace.scenario, given, events=events, mutant=trace.mutant, property=selected
+            )
+            if report.result.interrupted:
+                raise KeyboardInterrupt
+            if report.result.stopped_by:
+                break
+            if report.trace and (report.trace.id, report.trace.property) == (trace.id, trace.property):
+                options = [*options_of(scenario, given, trace.mutant, always=given), "--events", str(events)]
+                options += ["--property", selected] if selected else []
+                return command_line("check", trace.scenario, trace.mutant, *options)
+    return None
+
+
+def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str, Any], int]]:
+    """Yield the fewest parameters, and the number of events, from which a search derives those of a trace."""
+    model = scenario.failure_model()
+    stored = scenario.with_defaults(scenario.from_stored(trace.parameters))
+    if model is None or scenario.is_outdated(stored):
+        return
+
+    def leads_to_trace(given: Mapping[str, Any], events: int) -> bool:
+        with suppress(WrongUsage):
+            changed = model.parameters_for(scenario.with_defaults(scenario.complete(given)), given, events)
+            return scenario.with_defaults(scenario.complete({**given, **changed})) == stored
+        return False
+
+    switched_off = {
+        item.name for item in scenario.parameters if not stored[item.name] and item.default_value(stored)
+    }
+    given = {
+        name: value for name, value in stored.items() if name not in model.budgets or name in switched_off
+    }
+    for events in range(1, MAX_EVENTS + 1):
+        if leads_to_trace(given, events):
+            for name in reversed(list(given)):
+                fewer = {other: value for other, value in given.items() if other != name}
+                if leads_to_trace(fewer, events):
+                    given = fewer
+            yield given, events
 
 
 def _as_link(trace: Trace, scenario: Scenario) -> str | None:

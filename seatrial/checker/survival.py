@@ -6,6 +6,7 @@ from functools import cached_property
 from attrs import field, frozen
 
 from seatrial.checker.trace.file import Trace
+from seatrial.core._caveat import Caveat
 from seatrial.core.encoding import Json
 from seatrial.core.incidents import Effect
 from seatrial.support.text import Identifier, joined, say
@@ -83,6 +84,10 @@ class Survival:
         violation: When a property is first violated, which ends the search.
         assumptions: What the answer assumes, and what the search leaves out.
         remarks: The sentences that follow the answer, so that it is not misread.
+        caveats: The items of `assumptions`.
+        explanation: What in the cluster's design leads to the outage.
+        remedy: How to avoid the outage.
+        layout: Sentences on the cluster's size, and on the hosts of each zone.
     """
 
     events: int
@@ -97,6 +102,10 @@ class Survival:
     violation: Finding | None = None
     assumptions: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
+    caveats: tuple[Caveat, ...] = ()
+    explanation: str | None = None
+    remedy: str | None = None
+    layout: tuple[str, ...] = ()
 
     @property
     def sentence(self) -> str:
@@ -107,7 +116,11 @@ class Survival:
     def summary(self) -> list[str]:
         """The answer in full sentences, the most important first, with the `remarks`."""
         if self.outage == ():
-            return [say("This cluster fails before any event: {}.", self.cause), *self.remarks]
+            return [
+                say("This cluster fails before any event: {}.", self.cause),
+                *filter(None, [self.remedy]),
+                *self.remarks,
+            ]
         findings = [*self._failure_sentences(), *self._interruption_sentences()]
         if self._notable_interruption():  # the remarks explain it
             return [*findings, *self.remarks, *self._survival_sentences()]
@@ -120,15 +133,21 @@ class Survival:
             yield from () if self.violation else [self._no_outage_sentence()]
             return
         rows = [row for row in self.table if self.outage[0] in row.events]
-        stops = any(effect.status == "fails" for row in rows for effect in row.effects.values())
+        effects = [effect for row in rows for effect in row.effects.values()]
+        statuses = {effect.status for effect in effects}
         if len(self.outage) > self.events + 1:
             yield say("These events cause an outage, and fewer may be enough: {}.", self.outage)
         elif len(self.outage) > 1:
             yield say("It takes {} events to cause an outage: {}.", len(self.outage), self.outage)
-        elif stops:
+        elif any(effect.is_total for effect in effects):
             yield say("One failure stops this cluster: {}.", self.outage)
+        elif "fails" in statuses and "down" not in statuses:
+            yield say("One failure makes some requests fail: {}.", self.outage)
         else:
             yield say("One failure causes an outage: {}.", self.outage)
+        yield self.explanation or say("Then {}.", self.cause)
+        if self.remedy:
+            yield self.remedy
 
     def _no_outage_sentence(self) -> str:
         if not self.tolerated or not self.events:
@@ -239,6 +258,8 @@ class Survival:
             "violation": self.violation and self.violation.as_json(),
             "assumptions": list(self.assumptions),
             "remarks": list(self.remarks),
+            "explanation": self.explanation,
+            "remedy": self.remedy,
         }
 
 

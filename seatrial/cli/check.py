@@ -3,9 +3,10 @@
 from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 import click
+from attrs import evolve
 
 from seatrial.checker._route import CheckOptions, Extent, run_check
 from seatrial.checker.further import Run
@@ -31,20 +32,17 @@ from seatrial.cli.options import (
 )
 from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
-from seatrial.cli.screen import progress_line
+from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.further import cut_short_warning
-from seatrial.render.text.next_step import after_check, with_next_step
-from seatrial.render.text.report import render_report
-from seatrial.render.text.summary import summarize
+from seatrial.render.text.summary import render_report, summarize
+from seatrial.support.platform import cpu_count
 from seatrial.support.shrinking import keeping_failure
-
-if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
 
 EXIT_CODES = """\b
 Exit codes:
@@ -104,7 +102,8 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
     "--workers",
     type=WORKERS,
     default="1",
-    help="Search on N CPUs, or all with auto. Not the number of worker nodes. [default: 1]",
+    help="Search on N CPUs, or all with auto. Not the number of worker nodes. "
+    "[default: 1 for each search; independent searches run side by side]",
 )
 @click.option(
     "--cluster",
@@ -181,7 +180,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     )
     advice = quicker_commands(model, given, _search_options())
     with (
-        progress_line() as show_progress,
+        search_progress() as (show_progress, on_search_start),
         mentioning_mutant(scenario, mutant),
         keeping_failure() as shrinking,
     ):
@@ -210,6 +209,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
             may_reduce=not (_is_given("engine") or open_checkpoint or cluster or start_from),
             may_reduce_first=not deepens,
             on_progress=show_progress if is_planned else forecast,
+            processes=workers if _is_given("workers") else cpu_count(),
+            on_search_start=on_search_start,
             on_notice=print_error,
             on_search_end=on_search_end,
         )
@@ -246,16 +247,13 @@ def _publish_report(
     coverage: bool,
     can_resume: bool,
 ) -> None:
-    def text(narrative: "Narrative | None") -> str:
-        rendered = render_report(report, narrative, language or ENGLISH, verbose=verbose)
-        step = None if can_resume else after_check(report, is_saved=output is not None)
-        return with_next_step(rendered, step, language or ENGLISH)
-
-    brief_step = None if can_resume else after_check(report, is_saved=output is not None, is_brief=True)
+    answer = answer_of(report, is_saved=output is not None)
+    if can_resume:  # a notice says how
+        answer = evolve(answer, next_step=None)
+    chosen = language or ENGLISH
+    text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
     summary = (
-        None
-        if verbose or coverage
-        else partial(summarize, report, language=language or ENGLISH, step=brief_step)
+        None if verbose or coverage else partial(summarize, report, language=chosen, step=answer.next_step)
     )
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
 
@@ -268,7 +266,7 @@ def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_res
         )
     if warning := cut_short_warning(report):
         print_error(warning if report.result.method or report.survival else f"{warning}, or pass --no-deepen")
-    if workers > 1 and report.result.method:
+    if workers > 1 and report.result.method and not report.other_searches:
         print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
     if can_resume:
         print_error(

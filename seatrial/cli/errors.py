@@ -5,7 +5,7 @@ traceback shows whether the last call out of the checker went to user code or to
 """
 
 import sys
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from pathlib import Path
 from traceback import walk_tb
@@ -14,8 +14,10 @@ from types import FrameType
 import click
 
 from seatrial.cli.help import help_data
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
+
+MIN_SIMILARITY = 0.7
 
 TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
 """The packages that call a model. An exception that they raise themselves is a bug in seatrial."""
@@ -33,7 +35,8 @@ def format_click_error(error: click.ClickException) -> str:
     scenario = context.obj if context else None
     path = " ".join([context.command_path if context else "seatrial", *([scenario.name] if scenario else [])])
     if isinstance(error, click.NoSuchOption):
-        option, suggestions = error.option_name, error.possibilities
+        option = error.option_name
+        suggestions = _close_options(option, error.possibilities or ())
         if option == "--lang" and context and not context.parent and isinstance(context.command, click.Group):
             return "--lang belongs after the command, as in seatrial show TRACE --lang zh-TW"
         if option == "--lang":
@@ -50,10 +53,20 @@ def format_click_error(error: click.ClickException) -> str:
         if accepting and not scenario:
             named = accepting[0] if len(accepting) == 1 else "SCENARIO"
             return f"{path} has no option {option}; use seatrial check {named} {option}"
-        if suggestions:
-            return f"no such option '{option}'; did you mean {suggestions[0]}?"
+        remedy = f"did you mean {suggestions[0]}?" if suggestions else f"see {path} --help"
+        return f"no such option '{option}'; {remedy}"
     message = error.format_message().rstrip(".")
     return f"{message[0].lower()}{message[1:]}; see {path} --help"
+
+
+def _close_options(option: str, candidates: Sequence[str]) -> list[str]:
+    """Keep those of Click's suggestions that are close without their dashes, or that contain the option."""
+    name = option.lstrip("-")
+    return [
+        candidate
+        for candidate in candidates
+        if name in candidate or closest_match(name, [candidate.lstrip("-")], MIN_SIMILARITY)
+    ]
 
 
 def _synonyms(option: str, context: click.Context) -> list[str]:

@@ -55,7 +55,7 @@ def expand_synonym(synonym: list[str], rest: list[str]) -> list[str]:
 def with_other_use(error: WrongUsage) -> str:
     """Return the message of an error. If its unknown name exists elsewhere, add the command for that."""
     for kind, arguments in uses_of(error.unknown):
-        problem, _, _samples = str(error).partition("; expected one of ")
+        problem = error.without_samples or str(error)
         sentence = problem if problem.endswith("?") else f"{problem}."
         return f"{sentence} For the {kind} {error.unknown}, use seatrial {' '.join(arguments)}"
     return str(error)

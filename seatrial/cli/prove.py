@@ -37,6 +37,7 @@ from seatrial.registry.catalogue import (
     find_table,
     inductions,
     lemmas,
+    tables,
 )
 from seatrial.registry.modules import is_path, split_reference
 from seatrial.render.language import ENGLISH
@@ -184,14 +185,16 @@ def _induction(name: str | None) -> Induction:
 
 
 @click.command("table")
-@click.argument("name")
+@click.argument("name", required=False)
 @language_option
 @report_options(FORMATS)
-def table_command(name: str, language: str | None, form: str | None, output: Path | None) -> int:
+def table_command(name: str | None, language: str | None, form: str | None, output: Path | None) -> int:
     """Print the fault-tolerance table NAME, proving each row with Z3.
 
     Some rows are also confirmed by a search, which can take a minute or more.
     """
+    if name is None:
+        raise WrongUsage(f"name a table: {' or '.join(f'seatrial table {table.name}' for table in tables())}")
     table = find_table(name)
     with task_progress(len(table.rows), format_search_progress) as on_row:
         rows = list(confirm(table, on_row=on_row))

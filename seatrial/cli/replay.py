@@ -300,5 +300,9 @@ def cite(
     remember(whole.as_json())
     if url is not None and citation.link is None:
         print_error(f"warning: the citation has no link, because {citation.why_no_link}")
+    if (file := f"{citation.id}.json") in citation.files and not Path(file).exists():
+        print_error(
+            f"readers need the trace; save it with seatrial show {citation.id} -o {file}, and publish it"
+        )
     report = asdict(citation, filter=lambda field, value: value is not None and field.name != "why_no_link")
     return publish(report, lambda _: citation.bibtex if form == "bibtex" else str(citation), form, output)

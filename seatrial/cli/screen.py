@@ -105,6 +105,20 @@ def progress_line(
 
 
 @contextmanager
+def search_progress() -> Iterator[tuple[Callable[[Progress], None], Callable[[int, int | None], None]]]:
+    """Yield a progress callback, and one that takes the number of the next search and of all, if known."""
+    label = ""
+
+    def start_search(number: int, total: int | None) -> None:
+        nonlocal label
+        if number > 1:
+            label = f"search {number} of {total}, " if total else f"search {number}, "
+
+    with progress_line(lambda progress: label + format_search_progress(progress)) as on_progress:
+        yield on_progress, start_search
+
+
+@contextmanager
 def counted_progress(total: int, unit: str) -> Iterator[Callable[[], None]]:
     """Yield a function to call after each of `total` items. The status line counts the calls."""
     numbers = count(1)

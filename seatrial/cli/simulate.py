@@ -3,9 +3,11 @@
 from collections.abc import Collection, Mapping
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
+from time import monotonic
+from typing import Any
 
 import click
+from attrs import evolve
 
 from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
@@ -32,9 +34,6 @@ from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.render.language import ENGLISH
-
-if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
@@ -117,9 +116,10 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
-    from seatrial.render.text.next_step import after_simulation, with_next_step  # noqa: PLC0415
+    from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415
     from seatrial.render.text.simulation import render_simulation, summarize_simulation  # noqa: PLC0415
 
+    started = monotonic()
     require_text(form, output, verbose=verbose)
     refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
@@ -168,14 +168,13 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     has_run = report.simulation.runs or report.macro_searches  # a limit may prevent building the model
     if has_run and not any(kind.for_message for kind in report.case.system.kinds):
         _warn_unused(["max_delays"], "the model sends no messages; remove it")
-    step = after_simulation(report, is_saved=output is not None)
+    report = evolve(report, total_seconds=monotonic() - started)
+    answer = answer_of(report, is_saved=output is not None)
     chosen = language or ENGLISH
-
-    def text(narrative: "Narrative | None") -> str:
-        rendered = render_simulation(report, narrative, verbose=verbose, language=chosen)
-        return with_next_step(rendered, step, chosen)
-
-    summary = None if verbose else partial(summarize_simulation, report, step=step, language=chosen)
+    text = partial(render_simulation, report, verbose=verbose, language=chosen, answer=answer)
+    summary = (
+        None if verbose else partial(summarize_simulation, report, step=answer.next_step, language=chosen)
+    )
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
     return report.exit_code
 

@@ -29,6 +29,7 @@ class WrongUsage(SeatrialError):  # noqa: N818  # a released name
     """
 
     unknown = ""
+    without_samples = ""
 
 
 class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error
@@ -98,7 +99,9 @@ def unknown_name(
         hint = f"did you mean {' or '.join(similar)}?"
     elif len(names) > MAX_LISTED:
         examples = ", ".join(get_close_matches(name, names, n=3, cutoff=0.0))
-        hint = f"expected one of {len(names)}, such as {examples}: see {see}"
+        error = not_found(name, f"{problem}; expected one of {len(names)}, such as {examples}: see {see}")
+        error.without_samples = problem
+        return error
     else:
         hint = f"expected one of: {', '.join(names)}" if names else "none are defined"
     return not_found(name, f"{problem}; {hint}")

@@ -6,6 +6,7 @@ from typing import Any, ClassVar, Generic, Literal, Protocol, TypeVar
 
 from attrs import field, frozen
 
+from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 
@@ -52,6 +53,7 @@ class Effect:
         seconds: How long it lasts. None if it is ``ok``, or lasts until a repair.
         serving: For a workload, the fewest replicas that serve.
         cause: Why requests fail, in one of the row's failures.
+        is_total: Whether every request fails, reads too.
     """
 
     heading: str
@@ -60,6 +62,16 @@ class Effect:
     seconds: Duration | None = None
     serving: int | None = None
     cause: str | None = field(default=None, eq=False)
+    is_total: bool = field(default=False, eq=False, repr=False)
+
+
+@frozen
+class Diagnosis:
+    """Sentences on the `cause` of an outage, on its `remedy`, and on the `layout` that they refer to."""
+
+    cause: str | None = None
+    remedy: str | None = None
+    layout: tuple[str, ...] = ()
 
 
 @frozen
@@ -124,6 +136,18 @@ class FailureModel(Protocol):
     @staticmethod
     def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
         """Return lines for the report that say what the answer assumes, and what the search leaves out."""
+
+    @classmethod
+    def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Caveat]:
+        """Return the items of `assumptions`."""
+        return [Caveat(CaveatKind.ASSUMPTION, line) for line in cls.assumptions(values, is_new=is_new)]
+
+    @staticmethod
+    def diagnose(
+        _values: Mapping[str, Any], _view: Any, _outage: Sequence[Incident] | None, _goal: str | None, /
+    ) -> Diagnosis:
+        """Explain the state in which a goal fails after the incidents of an outage, or else the first one."""
+        return Diagnosis()
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:  # noqa: ARG004  # a default

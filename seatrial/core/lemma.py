@@ -156,6 +156,7 @@ class Survey:
     plural: str
     description: str
     rows: Callable[[Fraction], Sequence[SurveyRow]] = field(eq=False)
+    conclusions: Callable[[], Sequence[str]] = field(default=tuple, eq=False)
 
 
 Formula = Any

@@ -497,6 +497,18 @@ class Scenario:
         """Return lines for a text report on what is modelled, and then on what is not checked."""
         return ()
 
+    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
+        """Return sentences that keep a check without a violation from being misread."""
+        return ()
+
+    def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
+        """Return the witnesses, properties and action kinds that cannot occur at this size."""
+        return frozenset()
+
+    def liveness_command(self) -> str | None:
+        """Return a command that checks the liveness of the same protocol, if there is one."""
+        return None
+
     def never_received(self, system: System) -> Sequence[str]:
         """Return the names of the message handlers that a search of `system` never ran, if known."""
         return ()
@@ -545,12 +557,13 @@ class Scenario:
         return self.not_required(values)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
-        """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
+        """Return the names in `never` or `impossible`, and those that a parameter has switched off."""
         values = self.with_defaults(values)
         switched_off = (
             p for p in self.parameters if p.enables and values[p.name] == 0 and p.default_value(values) != 0
         )
-        return {*self.never, *(name for parameter in switched_off for name in parameter.enables)}
+        disabled = (name for parameter in switched_off for name in parameter.enables)
+        return {*self.never, *self.impossible(values), *disabled}
 
     def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""

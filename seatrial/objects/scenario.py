@@ -362,6 +362,17 @@ class _Compiled(CoreScenario):
             for kind in self.impossible_kinds
         ]
 
+    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:  # noqa: ARG002  # as above
+        hints = []
+        if not self.action_kinds and not has_moved:
+            hints.append(
+                say("No method is an action. Put @may above each one that a process can start by itself.")
+            )
+        if not self.has_property:
+            decorator = Identifier(f"@{getattr(self.source.make, '__name__', 'SCENARIO')}.always")
+            hints.append(say("To declare a property, put {} above a function.", decorator))
+        return hints
+
     def stored_payload(self, message: Json) -> Json:
         match message:
             case {"destination": str(to), "payload": {"method": str(method), "arguments": list(arguments)}}:

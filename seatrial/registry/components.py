@@ -14,6 +14,8 @@ Role = Literal[
     "examples",
     "notebook",
     "report",
+    "answer",
+    "simulation answer",
     "trace",
     "citation",
     "logs",

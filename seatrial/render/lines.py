@@ -2,7 +2,9 @@
 
 import re
 import sys
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from contextvars import ContextVar
 from io import StringIO
 from itertools import zip_longest
 from shutil import get_terminal_size
@@ -11,14 +13,16 @@ from typing import TYPE_CHECKING
 
 from seatrial.core.scenario import Scenario
 from seatrial.render.language import ENGLISH, localize
-from seatrial.support.printable import printable
-from seatrial.support.text import Series, Text, as_typed
+from seatrial.support.printable import FAILURE_WIDTH, printable
+from seatrial.support.text import as_typed
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
 
 WIDTH = 100
 """The maximum line width. A narrower terminal lowers it, and long words are never split."""
+
+_width: ContextVar[int | None] = ContextVar("width", default=None)
 
 HAN = "[\u3400-\u9fff]"
 _OPENING, _CLOSING = "「『（", "，。、；：！？）」』"  # noqa: RUF001  # Chinese marks
@@ -33,7 +37,17 @@ def terminal_width() -> int | None:
 
 def line_width() -> int:
     """Return the width to which text is wrapped."""
-    return min(WIDTH, terminal_width() or WIDTH)
+    return min(WIDTH, _width.get() or terminal_width() or WIDTH)
+
+
+@contextmanager
+def fitting_failure() -> Iterator[None]:
+    """Wrap the text of a failed test to `FAILURE_WIDTH`."""
+    token = _width.set(FAILURE_WIDTH.get())
+    try:
+        yield
+    finally:
+        _width.reset(token)
 
 
 def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
@@ -79,23 +93,6 @@ def paragraph(
         break_long_words=False,
         break_on_hyphens=False,
     )
-
-
-def itemized(text: str, language: str) -> list[str]:
-    """Wrap an indented line. If it is a label with clauses between semicolons, give each its own line."""
-    clauses = _clauses(text.arguments[0]) if isinstance(text, Text) and len(text.arguments) == 1 else []
-    if not isinstance(text, Text) or len(clauses) < 2 or not text.template.endswith(": {}"):
-        return paragraph(text, "  ", language=language)
-    lines = paragraph(Text(text.template.format(""), text.template, ("",)), "  ", language=language)
-    return lines + [
-        line for clause in clauses for line in paragraph(clause, "    - ", "      ", language=language)
-    ]
-
-
-def _clauses(text: object) -> list[str]:
-    if isinstance(text, Series) and text.template == "; ":
-        return [clause for item in text.arguments for clause in _clauses(item)]
-    return [str(text)]
 
 
 def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:

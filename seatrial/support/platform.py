@@ -343,6 +343,11 @@ class ForkedChild:
                 self._offset += self._HEADER + size
                 yield message
 
+    def is_running(self) -> bool:
+        """Return whether the child may still send a message."""
+        flags = os.WEXITED | os.WNOHANG | os.WNOWAIT
+        return any(os.waitid(os.P_PID, pid, flags) is None for pid in self._pids)
+
     def close(self) -> None:
         """Kill the child, and release its resources."""
         if os.getpid() != self._parent:

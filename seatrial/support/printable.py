@@ -2,6 +2,7 @@
 
 import json
 import re
+from contextvars import ContextVar
 
 _CONTROLS = r"\x00-\x08\x0b-\x1f\x7f-\x9f"
 _BIDIRECTIONAL = r"\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
@@ -11,6 +12,9 @@ UNPRINTABLE = re.compile(f"[{_CONTROLS}{_BIDIRECTIONAL}{_OTHERS}]")
 """Tabs, newlines, right-to-left letters, and the joiners that scripts and emoji need are printable."""
 
 _IN_JSON = re.compile(rf"\\u[0-9a-f]{{4}}|\\.|{UNPRINTABLE.pattern}")
+
+FAILURE_WIDTH: ContextVar[int | None] = ContextVar("failure width", default=None)
+"""The room beside pytest's margin, if it prints to a terminal. A test's own output is captured."""
 
 
 def printable(text: str) -> str:

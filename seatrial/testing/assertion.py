@@ -5,6 +5,8 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
+from attrs import evolve
+
 from seatrial._compat.reports import spelled_as_asked
 from seatrial.checker._route import CheckOptions, Extent, run_check
 from seatrial.checker.added import cause_of
@@ -21,15 +23,23 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import warn_if_outdated
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
+from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage, unknown_name
 from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
 from seatrial.core.view import warn_without_raising
+from seatrial.locale import LANGUAGES
 from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
+from seatrial.render.language import ENGLISH
+from seatrial.render.lines import fitting_failure
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.further import cut_short_warning
-from seatrial.render.text.report import NO_PROPERTY, render_report
+from seatrial.render.text.report import NO_PROPERTY
+from seatrial.render.text.summary import render_report
 from seatrial.support.cleanup import with_cleanup
+from seatrial.support.text import say
+
+SAVE_TRACE = say('report.trace.save("trace.json") saves the trace for seatrial show, replay and cite')
 
 RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The keyword arguments of `check` that are not scenario parameters."""
@@ -140,12 +150,12 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     if target is None and report.verdict != "holds":
         case, violation = report.case, report.result.violation
         cause = cause_of(case.scenario, case.system, violation) if violation else None
-        raise CheckFailed(format_report(report), report) from cause
+        raise CheckFailed(_failure_message(report), report) from cause
     if target is None:
         _warn_of_gaps(report, extent)
     elif not _is_violated(report, target):
         raise CheckFailed(
-            f"{target} is not violated. {format_report(report)}", spelled_as_asked(report, violates)
+            f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
         )
     return spelled_as_asked(report, violates)
 
@@ -203,10 +213,19 @@ def _resolve(scenario: Any, seconds: float) -> Scenario:
     return resolved
 
 
-def format_report(report: Report) -> str:
+def _failure_message(report: Report) -> str:
+    with fitting_failure():
+        return format_report(report)
+
+
+def format_report(report: Report, language: str = ENGLISH, *, verbose: bool = False) -> str:
     """Format a report as the command line does, with a narrative if its trace can be replayed."""
+    if language not in LANGUAGES:
+        raise unknown_name("language", language, LANGUAGES)
+    answer = answer_of(report)
     narrative = None
     if report.trace is not None:
+        answer = evolve(answer, next_step=SAVE_TRACE)
         with suppress(WrongUsage):
             narrative = narrate(replay(report.trace))
-    return render_report(report, narrative)
+    return render_report(report, narrative, language, verbose=verbose, answer=answer)

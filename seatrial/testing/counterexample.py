@@ -20,7 +20,8 @@ from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.local import PREFIX, LocalName
-from seatrial.render.lines import format_pairs
+from seatrial.render.lines import fitting_failure
+from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.support.atomic import write_generated
@@ -44,8 +45,9 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
         origin = "" if found == model.size else f" (first found with {describe(found)})"
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
     if models.is_wide and case.parameters != models.sizes.case(model.size).parameters:
-        notes.append(f"Found with wide values for the unset bounds: {format_pairs(size_bounds(case))}")
-    with until_interrupted(), defer_sigint():
+        bounds = format_bounds(labelled(case, size_bounds(case)))
+        notes.append(f"Found with wide values for the unset bounds: {bounds}")
+    with until_interrupted(), defer_sigint(), fitting_failure():
         notes.append(_describe_run(model, failure, Path(models.fuzz.traces)))
     failure.__notes__ = [*map(printable, notes)]
 

@@ -14,13 +14,14 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from math import inf
 from os import environ
+from shutil import get_terminal_size
 from typing import Any
 
 import pytest
 
 import _seatrial_pytest
 from _seatrial_pytest import OPTION, PROPERTY
-from seatrial.support.printable import printable
+from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.support.text import listed, plural
 from seatrial.testing import pytest_workers
@@ -28,6 +29,11 @@ from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
 from seatrial.testing.pytest_workers import is_fuzz_test
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
+
+MARGIN = 12
+"""The columns that pytest usually puts before the message of an exception."""
+
+MIN_COLUMNS = 60
 
 MAX_GAPS = 3
 
@@ -109,6 +115,10 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Non
 @pytest.hookimpl(hookwrapper=True)
 def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     """Show the progress of a `Fuzz` test, and attach its statistics to its report."""
+    reporter = item.config.pluginmanager.get_plugin("terminalreporter")
+    if reporter is not None and reporter.isatty:
+        width = FAILURE_WIDTH.set(_columns(item.config) - MARGIN)
+        item.addfinalizer(lambda: FAILURE_WIDTH.reset(width))
     test = getattr(item, "instance", None)
     if not isinstance(test, FuzzTest):
         yield
@@ -134,6 +144,12 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
         statistics = json.loads(json.dumps(test.fuzzed))
         item.user_properties.append((PROPERTY, statistics))
         stash[_UNREPORTED] = [statistics]
+
+
+def _columns(config: pytest.Config) -> int:
+    capture = config.pluginmanager.get_plugin("capturemanager")
+    with nullcontext() if capture is None else capture.global_and_fixture_disabled():
+        return max(MIN_COLUMNS, get_terminal_size().columns)
 
 
 def _progress_line(config: pytest.Config) -> ProgressLine | None:

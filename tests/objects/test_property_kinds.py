@@ -11,7 +11,7 @@ from seatrial import InFlight, Process, System, check, may, require, will
 from seatrial.checker.check import check as search
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.scenario import Scenario
-from seatrial.render.text.report import render_report
+from seatrial.render.text.summary import render_report
 
 
 class Lamp(Process):

@@ -13,8 +13,8 @@ from seatrial.checker.check import check
 from seatrial.checker.report import SearchSummary
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.text.next_step import after_check
-from seatrial.render.text.report import headline, render_report, suggest_bounds
-from seatrial.render.text.summary import summarize
+from seatrial.render.text.report import headline, suggest_bounds
+from seatrial.render.text.summary import render_report, summarize
 from seatrial.scenarios.raft.term_search.plan import CONTESTED, UNCONTESTED
 
 SIZES = ("servers", "terms", "entries", "requests", "crashes")

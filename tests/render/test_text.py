@@ -26,7 +26,7 @@ from seatrial.render import lines as text_lines
 from seatrial.render.lines import WIDTH, paragraph
 from seatrial.render.phrases import sentence
 from seatrial.render.text.catalogue import listing_json, render_listing
-from seatrial.render.text.report import render_report
+from seatrial.render.text.summary import render_report
 from seatrial.render.text.tables import proofs_json, render_proof, render_summary
 from seatrial.render.text.trace import render_trace
 

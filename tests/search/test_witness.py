@@ -12,7 +12,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import NAMES, Engine
 from seatrial.checker.trace.file import load
-from seatrial.render.text.report import render_report
+from seatrial.render.text.summary import render_report
 
 Run = Callable[..., CliResult]
 

@@ -5,7 +5,7 @@ from seatrial.checker.check import check
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.trace.replay import replay
-from seatrial.render.text.report import render_report
+from seatrial.render.text.summary import render_report
 
 
 def search(build, *, after=None, engines=(REFERENCE, COMPILED), **properties):

@@ -23,7 +23,7 @@ from seatrial.core.headline import Headline, Importance
 from seatrial.core.scenario import Description
 from seatrial.render.summary import summary_text
 from seatrial.render.svg.panels import summary_svg
-from seatrial.render.text.report import render_report
+from seatrial.render.text.summary import render_report
 from seatrial.render.text.trace import render_trace
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS, TOPOLOGY
 from seatrial.scenarios.raft.scenarios import RAFT

@@ -9,6 +9,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import closing, nullcontext
 from functools import cache, partial
 from math import ceil
+from pkgutil import resolve_name
 from typing import Any
 
 from attrs import evolve, frozen
@@ -54,6 +55,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
+from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
 
@@ -122,6 +124,7 @@ class SimulationReport:
     unexercised: tuple[str, ...] = ()
     is_vacuous: bool = False
     wide: WideRuns | None = None
+    total_seconds: float | None = None
 
     @property
     def rule_calls(self) -> RuleCalls | None:
@@ -220,6 +223,7 @@ class SimulationReport:
             "faults_off": faults_off(self.case),
             "mutant_rule": calls.as_json() if calls else None,
             "trace": self.trace.as_json() if self.trace else None,
+            "answer": resolve_name(COMPONENTS["simulation answer"])(self).as_json(),
         }
         return stored_report(report, self.case.scenario)
 

@@ -4,7 +4,7 @@ A subclass of the protocol intercepts each rule with a descriptor. Unless calls 
 removes itself on first use, so coverage does not slow the search.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from typing import Any
 
 from attrs import evolve
@@ -41,6 +41,12 @@ class RuleCoverage:
     def never_called(self) -> tuple[str, ...]:
         """Name the rules that were not called so far."""
         return tuple(name for name, count in self.called().items() if not count)
+
+    def mark_called_except(self, uncalled: Collection[str]) -> None:
+        """Add the rules that another process has called."""
+        for name in self.never_called():
+            if name not in uncalled:
+                self._calls[name].add(name)
 
     def record_lookup(self, name: str, rule: Callable[..., Any]) -> Callable[..., Any]:
         """Record the lookup of a rule, and return the function to call."""

@@ -29,6 +29,7 @@ from seatrial.core.guard import MeaninglessAnswerError, describe_exception, guar
 from seatrial.core.rule import Mutant, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.support.text import say
 
 MIN_FINAL_CALLS = 1_000
 """Roughly the minimum number of calls in the final check, since a few calls may not reveal randomness."""
@@ -106,7 +107,7 @@ class RuleMonitor:
             for recorder in self._recorders:
                 Budget().call(recorder.repeat_calls)
         except LimitReached as error:
-            self.stopped_by = f"{error}, while checking that the mutated rule is deterministic"
+            self.stopped_by = say("{}, while checking that the mutated rule is deterministic", str(error))
 
     @contextmanager
     def checking_determinism(self) -> Iterator[None]:

@@ -15,6 +15,8 @@ from pathlib import Path
 from threading import get_ident
 from typing import NamedTuple, TypeVar
 
+from seatrial.checker.search._limit import MIB as MIB  # noqa: PLC0414  # exported
+from seatrial.checker.search._limit import Limit, Resource, limit_in
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, describe_exception
@@ -22,8 +24,6 @@ from seatrial.support.clock import clock
 from seatrial.support.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
 T = TypeVar("T")
-
-MIB = 2**20
 
 GRACE_SECONDS, GRACE_FRACTION = 0.1, 0.01
 """An engine has the larger of these, after its deadline, to stop cleanly before it is interrupted."""
@@ -69,7 +69,7 @@ class _Deadline(NamedTuple):
         return max(GRACE_SECONDS, GRACE_FRACTION * self.seconds)
 
     def __str__(self) -> str:
-        return f"the limit of {self.seconds:g} {'second' if self.seconds == 1 else 'seconds'}"
+        return Limit(Resource.SECONDS, self.seconds).reason
 
 
 _NEVER = _Deadline()
@@ -104,18 +104,11 @@ def overtime() -> AbstractContextManager[None]:
     return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
-def _describe_memory(limit: int) -> str:
-    return f"the limit of {limit // MIB:,} MiB of memory"
-
-
 def requested_limit(reason: str, limits: Limits) -> str | None:
     """Name the time or memory limit behind a reason for stopping, or return None unless `limits` sets it."""
-    requested = []
-    if limits.seconds is not None:
-        requested.append(str(_Deadline(seconds=limits.seconds)))
-    if limits.memory is not None:
-        requested.append(_describe_memory(limits.memory))
-    return next((limit for limit in requested if reason.startswith(limit)), None)
+    limit = limit_in(reason)
+    requested = {Resource.SECONDS: limits.seconds, Resource.BYTES: limits.memory}
+    return limit.reason if limit and limit.amount == requested.get(limit.resource) else None
 
 
 class Budget:
@@ -127,7 +120,7 @@ class Budget:
         self._cutoff = deadline.at + deadline.grace + (CHECKPOINT_GRACE_SECONDS if has_checkpoint else 0)
         self.memory = memory_limit(limits.memory)
         self._memory_cutoff = max(self.memory, resident_bytes() + GRACE_BYTES)
-        self._memory_reason = _describe_memory(self.memory)
+        self._memory_reason = Limit(Resource.BYTES, self.memory).reason
         self.interrupted_by: str | None = None
 
     @property

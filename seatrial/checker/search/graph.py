@@ -16,6 +16,7 @@ from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.system import Action, Stutter, System
+from seatrial.support.text import say
 
 Array = npt.NDArray[Any]
 
@@ -81,7 +82,9 @@ def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tu
             return result, budget.call(build)
         except LimitReached as error:
             reason = str(error)
-    return evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=f"{reason}, during liveness analysis"), None
+    return evolve(
+        result, verdict=Verdict.INCOMPLETE, stopped_by=say("{}, during liveness analysis", reason)
+    ), None
 
 
 def explore(system: System) -> Graph:

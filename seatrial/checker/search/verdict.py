@@ -6,10 +6,10 @@ from enum import Enum
 from attrs import Factory, field, frozen
 
 from seatrial._compat.two_names import by_name, comparable, name_set, name_tuple
+from seatrial.checker.search._limit import Limit, Resource
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 from seatrial.support.former import former_fields
-from seatrial.support.text import plural
 
 LIVENESS_VIOLATED = 13
 INTERRUPTED = 130
@@ -64,9 +64,9 @@ class Limits:
     def reached(self, states: int, depth: int) -> str | None:
         """Name the limit on states or depth that is reached, if any. `Budget` adds time and memory."""
         if self.states is not None and states >= self.states:
-            return f"the limit of {plural(self.states, 'state')}"
+            return Limit(Resource.STATES, self.states).reason
         if self.depth is not None and depth >= self.depth:
-            return f"the limit of {plural(self.depth, 'action')}"
+            return Limit(Resource.ACTIONS, self.depth).reason
         return None
 
 

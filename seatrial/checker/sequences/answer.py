@@ -28,6 +28,11 @@ def survival_of(
     is_new = case.start is None
     interrupted = first_outage(graph, [model.interim_goal.name])
     causes = [incident for _, incident in interrupted.run.incidents] if interrupted and is_new else []
+    if outage is None or outage.unmet is None:
+        diagnosis = model.diagnose(values, graph.states[0].run.view, None, None)
+    else:
+        incidents = [incident for _, incident in outage.run.incidents]
+        diagnosis = model.diagnose(values, outage.run.view, incidents, outage.unmet.property)
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
@@ -41,6 +46,10 @@ def survival_of(
         violation=_violation(graph),
         assumptions=tuple(model.assumptions(values, is_new=is_new)),
         remarks=tuple(model.remarks(values, causes)) if outage is None else (),
+        caveats=tuple(model.caveats(values, is_new=is_new)),
+        explanation=None if case.mutant else diagnosis.cause,
+        remedy=diagnosis.remedy if is_new and not case.mutant else None,
+        layout=diagnosis.layout,
     )
 
 

@@ -1,9 +1,8 @@
 """Reports and traces as text for a terminal, with one module for each kind of result.
 
-A report has the verdict first, then any counterexample, then what was covered. By default it shows everything
-that qualifies the verdict: the bounds that were reached, and the properties, actions and rules that were not
-exercised. Figures that only describe the search, such as its speed, need ``verbose``. The command line adds
-`next_step`, which is separate because the same report is also the message of a failed test.
+The reports of ``check`` and ``simulate`` render one record, `_answer.Answer`: the verdict, its cause, what
+was and was not checked, and the next step. Redirected text and failed tests add the labelled lines that
+programs read. Figures that only describe the search, such as its speed, need ``verbose``.
 
 A renderer is a generator of lines, and wraps each through `seatrial.render.lines.paragraph`, which also
 translates it and escapes control characters. A command that the reader may copy is not wrapped.

@@ -1,4 +1,4 @@
-"""The last line of a report on the command line: what to try next.
+"""The last line of a report: what to try next.
 
 It names options to add rather than a whole command, because a report does not record every option given.
 """
@@ -12,10 +12,8 @@ from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, Restriction
-from seatrial.render.language import ENGLISH
-from seatrial.render.lines import paragraph
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.simulate import SimulationReport
@@ -23,20 +21,10 @@ if TYPE_CHECKING:
 SAVE_TRACE = say("add -o trace.json to save the trace for seatrial show, replay and cite")
 
 
-def with_next_step(text: str, step: str | None, language: str = ENGLISH) -> str:
-    """Append a step, if there is one, to the text of a report."""
-    if step is None:
-        return text
-    return "\n".join([text, *paragraph(say("next: {}", step), "  ", language=language)])
-
-
 def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:
     """Return the step after a search, or None if the report or the note on its file already has one."""
-    case, verdict = report.case, report.result.verdict
-    if report.trace is not None and is_brief and report.survival and report.survival.outage and not is_saved:
-        return joined(
-            "; ", (say("change the cluster's design (--help lists its options), and check again"), SAVE_TRACE)
-        )
+    case = report.case
+    verdict = report.result.verdict
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or report.deepened:
@@ -45,26 +33,15 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
-    return (_instead_of_larger_bounds(report) if is_brief else None) or _larger_or_mutant(
-        report, is_brief=is_brief
-    )
-
-
-def _instead_of_larger_bounds(report: Report) -> str | None:
-    case = report.case
-    has_command = any(isinstance(line, Identifier) for line in case.scenario.describe_scope(case.parameters))
-    if has_command and report.survival is None and case.witness is None:
-        return say("run the command that is shown under “not checked”")
-    # With a reduction, the searches already go as far as is quick.
-    if any(search.result.method for search in all_searches(report)):
-        return say("try larger bounds in random runs with seatrial simulate {}", Identifier(quote(case.name)))
-    return None
+    return _larger_or_mutant(report, is_brief=is_brief)
 
 
 def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
     case = report.case
     larger = next(_larger_models(report), None)
     mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
+    if any(search.result.method for search in all_searches(report)):  # they already go as far as is quick
+        larger = Identifier(f"seatrial simulate {quote(case.name)}")
     if larger and mutant and not is_brief:
         return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
     if larger:

@@ -1,8 +1,6 @@
-"""Render the report of a check as text: the verdict, then the counterexample, then statistics."""
+"""The sentences and labelled lines of a check's report. `summary` puts them together."""
 
-import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import partial
 from itertools import groupby
 from typing import TYPE_CHECKING
 
@@ -13,19 +11,18 @@ from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
-from seatrial.render.language import ENGLISH, Glossed, localize
+from seatrial.render.language import ENGLISH, Glossed
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
+from seatrial.render.text._answer import sentence_lines
 from seatrial.render.text.further import (
     all_searches,
     bounds_in_words,
     count_unfinished,
     format_bounds,
-    further_lines,
-    method_lines,
     real_bounds,
 )
-from seatrial.render.text.survival import brief_story, relevant_parameters, survival_lines
-from seatrial.support.text import Identifier, Text, clauses, joined, listed, say
+from seatrial.render.text.survival import brief_story, relevant_parameters
+from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
@@ -49,48 +46,10 @@ NEGLIGIBLE_PROBABILITY = 1e-6
 shows it. The probability grows roughly with the square of the number of states, and is 2e-12 for 200,000."""
 
 
-def render_report(
-    report: Report, narrative: "Narrative | None" = None, language: str = ENGLISH, *, verbose: bool = False
-) -> str:
-    """Return a report as text. A `narrative` explains the trace.
-
-    `verbose` adds every step of the trace, and statistics that have no bearing on the verdict. Anything that
-    qualifies a verdict must be shown without it.
-    """
-    return "\n".join(_report_lines(report, narrative, language, verbose=verbose))
-
-
 def scope_lines(case: Case, language: str = ENGLISH, *, has_trace: bool) -> Iterator[str]:
     """Say what was modelled and, unless there is a trace, what was not checked."""
     for line in case.scenario.describe_scope(case.parameters)[: 1 if has_trace else None]:
-        # A command is not wrapped, so that it can be copied.
-        yield from (
-            [f"    {line}"] if isinstance(line, Identifier) else paragraph(line, "  ", language=language)
-        )
-
-
-def _report_lines(
-    report: Report, narrative: "Narrative | None", language: str, *, verbose: bool
-) -> Iterator[str]:
-    wrap = partial(paragraph, language=language)
-    yield from wrap(headline(report), "", "  ")
-    for line in (*remarks(report), *method_lines(report)):
-        yield from [f"    {line}"] if isinstance(line, Identifier) else wrap(line, "  ")
-    if report.survival is None:
-        yield from scope_lines(report.case, language, has_trace=report.trace is not None)
-    else:
-        yield from survival_lines(report, report.survival, language)
-    if report.trace is None:
-        yield from _statistics(report, language, verbose=verbose)
-        yield from rule_lines(report, language)
-    else:
-        yield from rule_lines(report, language)
-        yield from counterexample_lines(report, narrative, language, verbose=verbose)
-        yield f"\n{localize(say('Statistics:'), language)}"
-        yield from _statistics(report, language, verbose=verbose)
-    yield from further_lines(report, language)
-    for line in deepening_lines(report):
-        yield from wrap(line, "  ")
+        yield from sentence_lines(line, language)
 
 
 def headline(report: Report, verdict: str | None = None) -> str:
@@ -120,6 +79,8 @@ def counterexample_lines(
 
     result = report.result
     if result.verdict is Verdict.VIOLATED and len(result.violated) > 1:
+        if report.survival:
+            yield ""
         shown = Identifier(result.violated[0] if report.survival else report.trace.property)
         yield from paragraph(
             say("shown below: {} (--property selects another)", shown), "  ", language=language
@@ -138,9 +99,10 @@ def counterexample_lines(
     )
 
 
-def _statistics(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
+def statistics(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
+    """Yield the parameters, the size of the search, and the status of each property."""
     statuses = (say("{}: {}", status, names_of(names)) for status, names in _status_groups(report) if names)
-    for line in (*_coverage_lines(report, verbose=verbose), *statuses, *fairness_lines(report)):
+    for line in (*_coverage_lines(report, verbose=verbose), *statuses):
         yield from paragraph(line, "  ", language=language)
 
 
@@ -184,15 +146,11 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
         yield say("symmetry: represents {} states, {} times as many", states, times)
-    yield from collision_lines(result, verbose=verbose)
+    if result.collision_probability < NEGLIGIBLE_PROBABILITY:  # otherwise it is a caveat
+        yield from collision_lines(result, verbose=verbose)
     if result.bounds_reached:
         bounds = (label_of(report.case.scenario, name) for name in result.bounds_reached)
         yield say("bounds reached: {}", names_of(bounds))
-    yield from growth_lines(report)
-    if result.verdict is Verdict.VACUOUS:
-        remedy = suggest_never(report.unexercised)
-        # For a mutant, rule_lines suggests bounds.
-        yield remedy if report.case.mutant else joined("; ", (suggest_bounds(report), remedy))
     if result.taken and verbose and not result.method:
         yield say("actions taken: {}", names_of(f"{kind} {count:,}" for kind, count in result.taken.items()))
     if exempt := untaken_actions(report):
@@ -290,11 +248,6 @@ def deepening_lines(report: Report) -> Iterator[str]:
     if deepened.random_runs:
         widened = say("{}, and {} random runs looked further ahead", widened, f"{deepened.random_runs:,}")
     yield say("{} (--no-deepen ends after the first search)", widened)
-    if report.trace is not None and report.result.stopped_by is not None:
-        yield say(
-            "found by a random run; {} ended the search for a shorter one",
-            describe_limit(report.result.stopped_by),
-        )
 
 
 def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per verdict
@@ -305,7 +258,7 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
     if result.method:
         exhausted = say("Every run within the bounds was covered.")
     partly = _finished_part(report)
-    stop = describe_limit(result.stopped_by or "")
+    stop = result.stopped_by or ""
     violated = listed(map(Glossed, result.violated))
     if witness is not None and report.is_reached is not None:
         name = Glossed(witness.name)
@@ -370,21 +323,6 @@ def _holds(report: Report, exhausted: str, partly: str) -> str:
     return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
 
 
-def describe_limit(reason: str) -> str:
-    """Restore the template of a reason for stopping, which the engines report as plain text."""
-    reason, during, _ = reason.partition(", during liveness analysis")
-    match = re.fullmatch(r"the limit of ([\d.,]+) (.+)", reason)
-    if match is not None:
-        limits = (
-            say("the limit of {} state" if match[1] == "1" else "the limit of {} states", match[1]),
-            say("the limit of {} action" if match[1] == "1" else "the limit of {} actions", match[1]),
-            say("the limit of {} second" if match[1] == "1" else "the limit of {} seconds", match[1]),
-            say("the limit of {} MiB of memory", match[1]),
-        )
-        reason = next((limit for limit in limits if limit == reason), reason)
-    return say("{}, during liveness analysis", reason) if during else reason
-
-
 def _undetermined(report: Report) -> list[str]:
     return [name for name, status in report.result.liveness.items() if status == "undetermined"]
 
@@ -415,15 +353,8 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 # Diagnostics for mutants
 
 
-def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
-    """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
-    for note in rule_notes(report):
-        is_nested = isinstance(note, Text) and note.template == "first difference: {}"
-        yield from paragraph(note, "    " if is_nested else "  ", language=language)
-
-
 def rule_notes(report: Report) -> Iterator[str]:
-    """Yield the sentences of `rule_lines`, the conclusion first."""
+    """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
     calls = _most_informative_calls(report)
     if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return

@@ -8,25 +8,11 @@ from attrs import evolve
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
 from seatrial.core.headline import Importance
-from seatrial.render.lines import grid_lines, paragraph
+from seatrial.render.lines import grid_lines
 from seatrial.support.text import Identifier, joined, say
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
-
-
-def survival_lines(report: Report, survival: Survival, language: str) -> Iterator[str]:
-    """Yield the answer, its table, the cluster, and what the search leaves out."""
-    for line in (*survival.summary, *survival.other_goals()):
-        yield from paragraph(line, "  ", language=language)
-    if survival.table:
-        yield from ("", *table_lines(survival.table, language), "")
-    for note in (
-        *unfinished_lines(report, survival),
-        *survival_scope(report),
-        *survival_caveats(report, survival),
-    ):
-        yield from paragraph(note, "  ", language=language)
 
 
 def table_lines(rows: Sequence[Row], language: str) -> list[str]:
@@ -63,13 +49,12 @@ def survival_scope(report: Report) -> Iterator[str]:
     yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
 
 
-def survival_caveats(report: Report, survival: Survival) -> Iterator[str]:
-    """Yield what the answer assumes and leaves out."""
+def code_caveats(report: Report) -> Iterator[str]:
+    """Yield the limits on checking the user's properties and mutant."""
     if report.case.added:
         yield say("your properties of one state are checked only after the cluster has settled")
     if (report.case.added or report.case.mutant) and report.case.start is None:
         yield say("the first host of each kind leads at first; start from a story to change that")
-    yield from survival.assumptions
 
 
 def relevant_parameters(report: Report) -> Mapping[str, int | None]:

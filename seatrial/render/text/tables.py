@@ -167,7 +167,8 @@ def render_survey(survey: Survey, up: Fraction, language: str = ENGLISH) -> str:
         DIGITS,
     )
     lines = (line for text in (survey.description, note) for line in paragraph(text, "", language=language))
-    return "\n".join([*lines, "", *render_rich(grid)])
+    conclusions = (line for text in survey.conclusions() for line in paragraph(text, "", language=language))
+    return "\n".join([*lines, "", *render_rich(grid), *conclusions])
 
 
 def _cell(value: str | int | Fraction) -> str:

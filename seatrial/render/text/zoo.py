@@ -19,8 +19,8 @@ from seatrial.render.lines import (
     terminal_width,
 )
 from seatrial.render.phrases import cited
-from seatrial.render.text.report import render_report
 from seatrial.render.text.simulation import TABLE_WIDTH, render_simulation
+from seatrial.render.text.summary import render_report
 from seatrial.support.text import plural
 
 

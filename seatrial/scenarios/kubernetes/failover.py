@@ -24,7 +24,7 @@ from seatrial.properties.kubernetes.liveness import BUSY, the_pod_runs
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.clusters import W1
 from seatrial.scenarios.kubernetes.display.description import KUBERNETES_DESCRIPTION
-from seatrial.scenarios.kubernetes.display.scope import modelled
+from seatrial.scenarios.kubernetes.display.scope import modelled, not_checked
 from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS, LABELS
 from seatrial.support.text import say
 
@@ -87,10 +87,12 @@ class FailoverScenario(ClusterScenario):
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         return [
             modelled(self.spec(self.with_defaults(parameters))),
-            say(
-                "not checked: leases that expire and requests that time out while {} is up, "
-                "and retries that are sent to a dead host",
-                LEADER,
+            not_checked(
+                say(
+                    "leases that expire and requests that time out while {} is up, "
+                    "and retries that are sent to a dead host",
+                    LEADER,
+                )
             ),
         ]
 

@@ -14,6 +14,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.model.kubernetes.topology import Kind, Topology, external, single, stacked
 from seatrial.properties.kubernetes.reachability import pod_runs
 from seatrial.properties.lemmas.topology import tolerance_of
+from seatrial.support.text import say
 
 TOPOLOGIES: tuple[Topology, ...] = (
     single(),
@@ -75,6 +76,25 @@ def rows(up: Fraction) -> tuple[Mapping[str, str | int | Fraction], ...]:
     )
 
 
+def conclusions() -> list[str]:
+    """Name the fewest hosts that survive each number of failures."""
+    sentences: list[str] = []
+    for failures in sorted({topology.tolerated for topology in TOPOLOGIES} - {0}):
+        enough = [topology for topology in TOPOLOGIES if topology.tolerated >= failures]
+        fewest = [
+            min(len(item.hosts) for item in enough if item.kind is kind)
+            for kind in (Kind.STACKED, Kind.EXTERNAL)
+        ]
+        lost = say("any {} host" if failures == 1 else "any {} hosts", failures)
+        sentences.append(
+            say("Surviving the loss of {} takes {} stacked hosts, or {} with external etcd.", lost, *fewest)
+        )
+    return [
+        *sentences,
+        say("An even etcd member adds no tolerance (seatrial prove even-member-adds-nothing)."),
+    ]
+
+
 SURVEY = Survey(
     name="topology",
     plural="topologies",
@@ -83,6 +103,7 @@ SURVEY = Survey(
         "number of arbitrary host failures that it survives."
     ),
     rows=rows,
+    conclusions=conclusions,
 )
 
 

@@ -100,8 +100,15 @@ class WholeClusterScenario(ClusterScenario):
         return step_words.former_description(action)
 
     def parameter_hint(self, name: str) -> str | None:
-        if name in {"members", "member-zones"}:
-            return "each control-plane node has one member; for separate ones, use kubernetes-external"
+        is_stacked = all(parameter.name != "members" for parameter in self.parameters)
+        if is_stacked and name in {"members", "etcd-members", "member-zones"}:
+            option = "--control-plane-zones" if name == "member-zones" else "--control-planes"
+            return (
+                f"each control-plane node has one member, so use {option}; "
+                "for separate ones, use kubernetes-external"
+            )
+        if name in {"load-balancer", "load-balancers", "balancers", "lb"}:
+            return "to let the load balancer fail, use --api-endpoint balancer"
         return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
 
     def failure_model(self) -> type[FailureModel]:

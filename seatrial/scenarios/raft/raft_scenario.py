@@ -23,11 +23,25 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
+from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.support.text import Identifier
 
 FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
 
 _CHECK_QUORUM_RULES = frozenset({"quorum_active", "leader_after_timeout", "overrides_lease"})
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
+
+_SERVERS_NEEDED = {
+    2: (
+        *("leader-replaced", "leader-deposed", "split-vote", "log-matching"),
+        *("deliver", "lose", "duplicate", "lease"),
+        *("configuration-changed", "learner-has-entries", "change", "leave", "snapshot-installed"),
+        *("deposed-leader-drops-read", "follower-serves-read", "transferee-is-up-to-date"),
+    ),
+    # Of two servers, a new leader needs the vote of the one with the entry.
+    3: ("entry-overwritten", "snapshot-replaces-conflict"),
+}
+"""The witnesses, properties and action kinds that cannot occur with fewer servers."""
 
 
 @frozen(repr=False)
@@ -74,6 +88,23 @@ class RaftScenario(Scenario):
         if name == "members" and any(parameter.name == "servers" for parameter in self.parameters):
             return f"use --servers for the cluster's size, or {base}+{feature} for membership changes"
         return f"features are part of the scenario's name, as in {base}+{feature}"
+
+    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
+        is_fixed = self.protocol is None or not issubclass(self.protocol, Membership)
+        return size_lesson(_members(parameters)) if is_fixed else ()
+
+    def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
+        servers = parameters.get("servers") or 3
+        return frozenset(
+            name for needed, names in _SERVERS_NEEDED.items() if servers < needed for name in names
+        )
+
+    def liveness_command(self) -> str | None:
+        return (
+            Identifier("seatrial check raft-progress")
+            if self.protocol is Raft and not self.liveness
+            else None
+        )
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         from seatrial.scenarios.raft.recovery import recovery_of  # noqa: PLC0415  # only random runs need it

@@ -39,6 +39,7 @@ from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.liveness import LivenessProperty, TemporalOperator, shortcut_of
+from seatrial.support.text import say
 
 UNDECIDED_ON_QUOTIENT = (
     "{}: fairness to individual messages could not be decided on the quotient of the state space"
@@ -64,7 +65,7 @@ def check_liveness(
             with fast_paths(enabled=graph.has_fast_paths):
                 parts[index] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
-        stopped_by = f"{error}, during liveness analysis"
+        stopped_by = say("{}, during liveness analysis", str(error))
     outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {}
     for prop, part in zip(liveness, parts, strict=True):
         outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=lambda pair: pair[0].rank)

@@ -44,13 +44,19 @@ def omitted_parts(name: str) -> Iterator[str]:
     """Say what ``kubernetes`` leaves out. The names of the other scenarios promise only one subject."""
     if name == "kubernetes":
         parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
-        brief = say("left to other scenarios: partitions, worker failures, Services and more")
+        brief = say("partitions, worker failures, Services and more, which other scenarios check")
         yield say("also left out, and checked by other scenarios: {}", joined(", ", parts), brief=brief)
 
 
 def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> str:
     """Return a sentence on the cluster and its faults."""
-    return say("modelled: {}", joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras)))
+    parts = joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras))
+    return say("modelled: {}", parts, brief=parts)
+
+
+def not_checked(omission: str) -> str:
+    """Return the labelled line for something that a scenario leaves out."""
+    return say("not checked: {}", omission, brief=omission)
 
 
 def scope(
@@ -63,15 +69,20 @@ def scope(
     """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
     yield modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
-        yield say("not checked: other sets of dead hosts, and failures during the run. To compare all sets:")
+        yield not_checked(say("other sets of dead hosts, and failures during the run. To compare all sets:"))
         yield Identifier("seatrial table topology")
         return
-    yield say(
-        "not checked: availability. A cluster that can no longer run a new pod still passes these checks. "
-        "To check that it can:"
-        if not any(prop.source for prop in liveness)
-        else "not checked by the built-in properties: availability. To check that a new pod can run:"
-    )
+    if any(prop.source for prop in liveness):
+        omission = say("availability. To check that a new pod can run:")
+        brief = say("by the built-in properties: {}", omission)
+        yield say("not checked by the built-in properties: {}", omission, brief=brief)
+    else:
+        yield not_checked(
+            say(
+                "availability. A cluster that can no longer run a new pod still passes these checks. "
+                "To check that it can:"
+            )
+        )
     yield Identifier(command or availability_command(spec))
 
 

@@ -63,7 +63,9 @@ def _writes(courses: Courses, wait: Duration) -> Effect:
         text = say("FAIL until repair, but reads work")
     else:
         text = say("some FAIL until repair")
-    return Effect(heading, "fails", text, cause=worst.unmet[writes_succeed.name])
+    return Effect(
+        heading, "fails", text, cause=worst.unmet[writes_succeed.name], is_total=not worst.after.has_api
+    )
 
 
 def _new_pods(courses: Courses, wait: Duration) -> Effect:

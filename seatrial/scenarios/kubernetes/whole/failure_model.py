@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
+from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Course, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
@@ -11,9 +12,10 @@ from seatrial.model.kubernetes.api.objects import Pod, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
-from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.model.kubernetes.whole.network import Network
 from seatrial.scenarios.kubernetes.display.explanation import view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
+from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.scenarios.kubernetes.whole.effects import effects_of
 from seatrial.scenarios.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, Situation, incidents_in
@@ -27,7 +29,7 @@ from seatrial.scenarios.kubernetes.whole.goals import (
 )
 from seatrial.scenarios.kubernetes.whole.health import Health, health_of
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, uses_readyz
+from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS
 from seatrial.scenarios.kubernetes.whole.settled_key import (
     COARSE_FIELDS,
     DETAILED_FIELDS,
@@ -36,11 +38,12 @@ from seatrial.scenarios.kubernetes.whole.settled_key import (
     final_key,
     has_bridge,
 )
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, joined, listed, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 """The budgets with which 0 leaves out some incidents."""
 
+OMISSIONS = (say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS))
 
 EVENTS_TO_BLOCK_A_POD = 3
 """A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
@@ -95,37 +98,26 @@ class ClusterFailures(StagedVerbs):
 
     @staticmethod
     def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
-        endpoint = ENDPOINTS[values["api-endpoint"]]
-        assumed = []
-        if endpoint is Endpoint.RELIABLE:
-            assumed.append(say("the load balancer never fails (--api-endpoint balancer lets it)"))
-        if endpoint is Endpoint.BALANCER:
-            assumed.append(say("API clients reach the load balancer while it is up"))
-        if endpoint is Endpoint.PER_NODE:
-            assumed.append(say("users try every API server, as the nodes do"))
-        if endpoint is not Endpoint.FIXED and uses_readyz(values):
-            assumed.append(say("health checks use /readyz (--health-check tcp does not)"))
-        if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
-            assumed.append(say("pods start spread over nodes, not zones (--spread-zones changes that)"))
-        if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
-            assumed.append(say("the pods of db start on different nodes, if those have room"))
-        assumed.append(say("no new pod is bound to a lost node before it is found unreachable"))
-        assumed.append(say("default timers, {} s toleration (--toleration)", values["toleration"]))
-        assumed.append(say("no DNS failure, overload or client that hangs on a lost server"))
-        omissions = [say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS)]
+        assumed = [
+            say("{} ({})", item.text, item.remedy) if item.remedy else item.text
+            for item in assumptions_of(values, is_new=is_new)
+        ]
+        omissions = list(OMISSIONS)
         omissions += [
             say("{} ({})", kind.omission, Identifier(f"--{kind.name} 1"))
             for kind in KINDS.values()
             if not values[kind.name]
         ]
         options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
-        brief = say(
-            "not checked: failures during a recovery, other partitions, and more that --verbose lists"
-        )
-        omitted = say(
-            "not checked: {}. Try simulate on this cluster with {}", omissions, options, brief=brief
-        )
+        omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
         return say("assumed: {}", joined("; ", assumed)), omitted
+
+    @classmethod
+    def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Caveat]:
+        omissions = [*OMISSIONS, *(kind.omission for kind in KINDS.values() if not values[kind.name])]
+        return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
+
+    diagnose = staticmethod(diagnose)
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:

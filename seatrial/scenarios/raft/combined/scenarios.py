@@ -109,7 +109,7 @@ class _CombinedScenario(RaftScenario):
         features = features_of(self.name)
         lines = [say("features: {}", _names(features))]
         if idle := features & idle_features(parameters):
-            brief = say("not checked in the first search: {}", _names(idle))
+            brief = say("these features, in the first search: {}", _names(idle))
             lines.append(say("features that these parameters leave unused: {}", _names(idle), brief=brief))
         return lines
 

@@ -1,0 +1,161 @@
+"""Run the further searches that use a reduction in forked processes, ahead of their turn.
+
+The results are taken in the usual order, so the report is the same as with one process. If a child fails,
+prints or needs more than its share of memory, the parent runs that search and the remaining ones itself.
+"""
+
+import gc
+import pickle
+import sys
+from collections.abc import Callable, Sequence
+from functools import partial
+from io import StringIO
+from time import sleep
+
+from attrs import Factory, define, evolve
+
+from seatrial.checker.case import Case
+from seatrial.checker.further import Run, summary_of
+from seatrial.checker.report import Report, SearchSummary
+from seatrial.checker.search._limit import Resource, limit_in
+from seatrial.checker.search.budget import memory_limit
+from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict
+from seatrial.support import platform
+from seatrial.support.shrinking import SHOW_STATUS
+
+POLL_SECONDS = 0.01
+
+NO_PROGRESS = Progress(0, 0, 0, 0, 0.0)
+
+GROWTH = 2
+"""A child is started only if it has room for so many times the parent's memory."""
+
+
+@define
+class _Child:
+    run: Run
+    process: platform.ForkedChild = Factory(platform.ForkedChild)
+    progress: Progress = NO_PROGRESS
+    summary: SearchSummary | None = None
+    is_running: bool = True
+
+    def poll(self) -> None:
+        self.is_running = self.process.is_running()
+        for data in self.process.receive():
+            message = pickle.loads(data)  # noqa: S301  # from our own child
+            if isinstance(message, Progress):
+                self.progress = message
+            else:
+                self.summary = message
+
+
+class ParallelSearches:
+    """Runs up to `workers` searches at once. `search` takes a `Run`, and arguments of `check` to replace.
+
+    The plan ends with the largest searches. They start first, so that all processes end together, unless the
+    caller `expects_violation`, which would make them needless.
+    """
+
+    def __init__(self, search: Callable[..., Report], workers: int, *, expects_violation: bool) -> None:
+        self._search = search
+        self._workers = workers
+        self._expects_violation = expects_violation
+        self._plan: list[Run] = []
+        self._children: list[_Child] = []
+
+    def expect(self, runs: Sequence[Run]) -> None:
+        """Note which searches will probably follow, and end the children that run others."""
+        self._plan = [run for run in runs if run.reduction is not None]
+        for child in self._children:
+            if child.run not in self._plan:
+                child.process.close()
+        self._children = [child for child in self._children if child.run in self._plan]
+
+    def search(self, run: Run) -> Report:
+        """Return the report of a search."""
+        if run not in self._plan or (not self._children and self._slots(run.limits) < 2):
+            return self._search(run)
+        report = self._search(run, search=partial(self._wait, run))
+        child = self._child_for(run)
+        if child is None or child.summary is None:
+            return report
+        if report.case.coverage is not None:
+            report.case.coverage.mark_called_except(child.summary.uncalled_rules)
+        return evolve(report, rule_calls=child.summary.rule_calls)
+
+    def _slots(self, limits: Limits) -> int:
+        fitting = _spare_memory(limits) // max(1, GROWTH * platform.resident_bytes())
+        return min(self._workers, len(self._plan), fitting, platform.affordable_forks())
+
+    def _child_for(self, run: Run) -> _Child | None:
+        return next((child for child in self._children if child.run == run), None)
+
+    def _wait(self, run: Run, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
+        if not self._children:
+            self._workers = max(1, self._slots(limits))
+        child = self._child_for(run) or self._start(run)
+        try:
+            while child.is_running:
+                self._start_later_ones()
+                sleep(POLL_SECONDS)
+                for other in self._children:
+                    other.poll()
+                on_progress(child.progress)
+        except KeyboardInterrupt:
+            return _interrupted(child)
+        if child.summary is not None:
+            return child.summary.result
+        self._workers = 1
+        self.expect(())
+        result: Result = run.options["search"](case, limits, on_progress)
+        return result
+
+    def _start_later_ones(self) -> None:
+        order = self._plan if self._expects_violation else reversed(self._plan)
+        for run in order:
+            if any(child.summary and child.summary.result.violated for child in self._children):
+                return
+            is_free = sum(child.is_running for child in self._children) < self._workers
+            if is_free and self._child_for(run) is None:
+                self._start(run)
+
+    def _start(self, run: Run) -> _Child:
+        child = _Child(run)
+        self._children.append(child)
+        limits = evolve(run.limits, memory=_spare_memory(run.limits) // self._workers)
+        child.process.start(partial(self._run_in_child, evolve(run, limits=limits)))
+        return child
+
+    def _run_in_child(self, run: Run, send: Callable[[bytes], None]) -> None:
+        gc.freeze()  # a collection would copy every page
+        SHOW_STATUS.set(None)
+        output = StringIO()
+        sys.stdin = StringIO()
+        sys.stdout = output
+        sys.stderr = output
+        report = self._search(run, on_progress=lambda progress: send(pickle.dumps(progress)))
+        result = report.result
+        limit = limit_in(result.stopped_by)
+        is_own_limit = limit is not None and limit.resource is not Resource.BYTES
+        if not output.getvalue() and (is_own_limit or result.stopped_by in {None, result.doubt}):
+            send(pickle.dumps(summary_of("", report)))
+
+
+def _spare_memory(limits: Limits) -> int:
+    return memory_limit(limits.memory) - platform.resident_bytes()
+
+
+def _interrupted(child: _Child) -> Result:
+    reduction = child.run.reduction
+    assert reduction is not None
+    progress = child.progress
+    counts = (progress.states, progress.transitions, progress.depth, progress.seconds)
+    return Result(
+        Verdict.INCOMPLETE,
+        reduction.engine,
+        *counts,
+        stopped_by="the search was interrupted",
+        interrupted=True,
+        method=reduction.description,
+        bounds=reduction.bounds,
+    )

@@ -1,0 +1,168 @@
+"""The record behind every report of ``check`` and ``simulate``, and its layout."""
+
+from collections.abc import Iterator, Sequence
+
+from attrs import frozen
+
+from seatrial.checker.case import Case
+from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core.encoding import Json
+from seatrial.render.language import localize
+from seatrial.render.lines import paragraph
+from seatrial.support.text import Identifier, Text, say
+
+Line = tuple[str, str | None]
+"""A line of text and its colour on a terminal."""
+
+LABEL_WIDTH = 13
+
+NOT_CHECKED = say("Not checked")
+
+LABELS = {
+    CaveatKind.ASSUMPTION: say("Assumed"),
+    CaveatKind.INAPPLICABLE: say("Impossible"),
+    CaveatKind.SCOPE: NOT_CHECKED,
+    CaveatKind.LIVENESS: NOT_CHECKED,
+    CaveatKind.BOUNDS: NOT_CHECKED,
+    CaveatKind.OTHER_BUGS: NOT_CHECKED,
+    CaveatKind.OTHER_RUNS: NOT_CHECKED,
+    CaveatKind.UNFINISHED: NOT_CHECKED,
+    CaveatKind.SKIPPED_SEARCHES: NOT_CHECKED,
+    CaveatKind.PROPERTIES: NOT_CHECKED,
+    CaveatKind.ACTIONS: NOT_CHECKED,
+    CaveatKind.WITNESSES: NOT_CHECKED,
+    CaveatKind.MESSAGES: NOT_CHECKED,
+    CaveatKind.METHOD: None,
+    CaveatKind.FAIRNESS: None,
+    CaveatKind.COLLISION: None,
+    CaveatKind.RECOVERY: None,
+}
+"""The row of each kind of caveat. Those without one stand alone, below the rows."""
+
+
+@frozen(kw_only=True)
+class Answer:
+    """What a report says. A terminal, a pipe, a failed test and JSON all show the whole of it.
+
+    Attributes:
+        headline: The verdict line.
+        colour: Green for a complete pass, red for a failure, and otherwise yellow.
+        findings: What the verdict means, and its cause. An `Identifier` among them is a command.
+        model: What was modelled, if the scenario describes it.
+        checked: What was searched.
+        caveats: What was assumed or left out.
+        seconds: The time of all searches.
+        next_step: What to try next.
+    """
+
+    headline: str
+    colour: str
+    findings: Sequence[str]
+    model: str | None
+    checked: Sequence[str]
+    caveats: Sequence[Caveat]
+    seconds: float
+    next_step: str | None
+
+    def as_json(self) -> Json:
+        """Return ``answer`` of the JSON report."""
+        return {
+            "headline": _plain(self.headline),
+            "findings": [_plain(finding) for finding in self.findings],
+            "model": _plain(self.model),
+            "checked": [_plain(item) for item in self.checked],
+            "caveats": [
+                {"kind": caveat.kind.value, "text": _plain(caveat.text), "remedy": _plain(caveat.remedy)}
+                for caveat in self.caveats
+            ],
+            "next": _plain(self.next_step),
+        }
+
+
+def _plain(text: str | None) -> str | None:
+    """Drop the template of a text, since serializers such as PyYAML's refuse subclasses."""
+    return None if text is None else str.__str__(text)
+
+
+def brief(line: str) -> str:
+    """Return the form without a label that a scenario offers with ``say(…, brief=…)``, or else the line."""
+    return str(line.named.get("brief", line)) if isinstance(line, Text) else line
+
+
+def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
+    """Return what a scenario says that it models, and what it leaves out."""
+    lines = case.scenario.describe_scope(case.parameters)
+    if not lines:
+        return None, []
+    model, *omissions = lines
+    caveats: list[Caveat] = []
+    for line in omissions:
+        if isinstance(line, Identifier) and caveats:
+            caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=line))
+        else:
+            caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
+    return brief(model), caveats
+
+
+def liveness_caveat(case: Case) -> Caveat:
+    text = say("liveness, that is, whether anything must eventually happen")
+    return Caveat(CaveatKind.LIVENESS, text, None if case.mutant else case.scenario.liveness_command())
+
+
+def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], language: str) -> list[Line]:
+    """Return a report. The `exhibits`, such as a trace, and the `statistics` are finished lines."""
+    lines: list[Line] = [
+        (line, answer.colour) for line in paragraph(answer.headline, "", "  ", language=language)
+    ]
+    for finding in answer.findings:
+        lines += [(line, None) for line in sentence_lines(finding, language)]
+    lines += [(line, None) for line in (*exhibits, "")]
+    lines += _rows(answer, language)
+    for caveat in answer.caveats:
+        if LABELS[caveat.kind] is None:
+            lines += [(line, "yellow") for line in sentence_lines(caveat.text, language)]
+    if statistics:
+        lines += [(line, None) for line in ("", localize(say("Statistics:"), language), *statistics)]
+    if answer.next_step:
+        lines += [(line, "cyan") for line in sentence_lines(say("next: {}", answer.next_step), language)]
+    if not statistics:
+        lines += [(line, None) for line in sentence_lines(say("--verbose shows the full report"), language)]
+    return lines
+
+
+def as_text(lines: Sequence[Line]) -> str:
+    return "\n".join(line for line, _ in lines)
+
+
+def sentence_lines(text: str, language: str) -> list[str]:
+    """Wrap an indented sentence. A command is not wrapped, so that it can be copied."""
+    return [f"    {text}"] if isinstance(text, Identifier) else paragraph(text, "  ", language=language)
+
+
+def _rows(answer: Answer, language: str) -> Iterator[Line]:
+    if answer.model:
+        yield from _row(say("Model"), [answer.model], None, language)
+    yield from _row(say("Checked"), answer.checked, None, language)
+    for label in dict.fromkeys(filter(None, LABELS.values())):
+        items = []
+        for caveat in answer.caveats:
+            if LABELS[caveat.kind] is label:
+                items.append(caveat.text)
+                if isinstance(caveat.remedy, Identifier):
+                    items.append(caveat.remedy)
+        yield from _row(label, items, "yellow" if label is NOT_CHECKED else None, language)
+    yield from _row(say("Time"), [say("{} s", f"{answer.seconds:.2f}")], None, language)
+
+
+def _row(label: str, items: Sequence[str], colour: str | None, language: str) -> Iterator[Line]:
+    """Yield a label with its items. Each begins a line, and its continuation is indented further."""
+    from rich.cells import set_cell_size  # noqa: PLC0415  # slow to import
+
+    margin = " " * (2 + LABEL_WIDTH)
+    start = f"  {set_cell_size(localize(label, language), LABEL_WIDTH)}"
+    for item in items:
+        if isinstance(item, Identifier):
+            yield f"{start}  {item}", colour
+        else:
+            yield from ((line, colour) for line in paragraph(item, start, f"{margin}  ", language=language))
+        start = margin

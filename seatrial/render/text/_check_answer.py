@@ -1,0 +1,194 @@
+"""Build the `Answer` of a check."""
+
+from collections.abc import Iterator, Mapping, Sequence
+
+from seatrial.checker.report import Report
+from seatrial.checker.search.verdict import Verdict
+from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.render.text import report as sentences
+from seatrial.render.text._answer import Answer, brief, liveness_caveat, scope_of
+from seatrial.render.text.further import (
+    NETWORK_PARAMETERS,
+    all_searches,
+    bounds_in_words,
+    count_unfinished,
+    doubt_line,
+    format_bounds,
+    labelled,
+    method_lines,
+    real_bounds,
+)
+from seatrial.render.text.next_step import after_check, restored_defaults
+from seatrial.render.text.survival import code_caveats, survival_scope, unfinished_lines
+from seatrial.support.text import Identifier, clauses, joined, say
+
+MAX_NAMES = 3
+"""More properties than this are counted instead of named."""
+
+
+def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
+    """Return what a report says. If it `is_saved`, the next step is not to save it."""
+    model, _ = scope_of(report.case)
+    if report.survival:
+        model = brief(next(survival_scope(report)))
+    elif model and report.other_searches and not report.trace:
+        model = say("{} (in the first search)", model)
+    return Answer(
+        headline=sentences.headline(report),
+        colour=_colour(report),
+        findings=[*_findings(report)],
+        model=model,
+        checked=[_first_search(report), *_other_searches(report)],
+        caveats=[*_omissions(report), *_method_caveats(report)],
+        seconds=report.total_seconds or report.result.seconds,
+        next_step=_next_step(report, is_saved=is_saved),
+    )
+
+
+def _colour(report: Report) -> str:
+    """Return green for a complete pass, red for a failure, and otherwise yellow."""
+    if report.result.verdict in {Verdict.VACUOUS, Verdict.INCOMPLETE, Verdict.UNDETERMINED}:
+        return "yellow"
+    if report.exit_code:
+        return "red"
+    return "yellow" if count_unfinished(report) or report.case.mutant else "green"
+
+
+def _findings(report: Report) -> Iterator[str]:
+    case = report.case
+    yield from sentences.remarks(report)
+    if report.survival:
+        yield from report.survival.summary
+        yield from report.survival.layout
+    if report.result.verdict is Verdict.VACUOUS:
+        yield say("This is not a pass: too little has happened to test the properties.")
+    if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
+        yield from case.scenario.conclusions(case.parameters, has_moved=report.result.transitions > 0)
+    yield from sentences.rule_notes(report)
+    yield from sentences.growth_lines(report)
+
+
+def _properties(report: Report, status: str) -> str:
+    names = [name for name, own in report.property_statuses().items() if own == status]
+    return sentences.names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
+
+
+def _first_search(report: Report) -> str:
+    count = report.result.states
+    size = say("{} state" if count == 1 else "{} states", f"{count:,}")
+    if holding := _properties(report, "holds"):
+        size = say("{properties} in {states}", properties=holding, states=size)
+    if report.survival:
+        return say("{}, with sequences of events up to length {}", size, report.survival.events)
+    bounds = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
+    return say("{}, with {}", size, bounds) if bounds else size
+
+
+def _other_searches(report: Report) -> Iterator[str]:
+    if report.trace is not None:
+        return
+    finished = [search for search in report.other_searches if not search.result.stopped_by]
+    if finished:
+        count = say("{} further search" if len(finished) == 1 else "{} further searches", len(finished))
+        yield _with_extremes(count, report, [real_bounds(report.case, search) for search in finished])
+    if report.deepened:
+        yield _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
+
+
+def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
+    """Add the highest value of each bound that some searches raise above that of the first."""
+    highest: dict[str, int | None] = {}
+    for name, first in real_bounds(report.case, all_searches(report)[0]).items():
+        if isinstance(first, int):
+            values = [search.get(name, first) for search in searches]
+            largest = max((value for value in values if isinstance(value, int)), default=first)
+            if None in values or largest > first:
+                highest[name] = None if None in values else largest
+    network = ""
+    if all(highest.get(name, 0) is None for name in NETWORK_PARAMETERS):
+        highest = {name: value for name, value in highest.items() if name not in NETWORK_PARAMETERS}
+        network = say("{} {}", say("network faults"), say("any"))
+    extremes = clauses(format_bounds(labelled(report.case, highest)), network)
+    if not extremes:
+        return subject
+    return say("{}, reaching {}, but not all bounds at once", subject, extremes)
+
+
+def _omissions(report: Report) -> Iterator[Caveat]:
+    if report.survival:
+        yield from report.survival.caveats
+    if report.trace is None:
+        yield from _unsearched(report)
+        if report.result.verdict is not Verdict.INCOMPLETE:  # otherwise they may still occur
+            yield from _unexercised(report)
+    elif report.case.witness is None and (report.survival is None or report.survival.violation):
+        text = say("whether there are other bugs, because the search stops at the first")
+        yield Caveat(CaveatKind.OTHER_BUGS, text)
+
+
+def _unsearched(report: Report) -> Iterator[Caveat]:
+    if report.survival is None:
+        _, omissions = scope_of(report.case)
+        yield from omissions
+        if not report.result.liveness:
+            yield liveness_caveat(report.case)
+        yield Caveat(CaveatKind.BOUNDS, say("runs beyond these bounds"))
+    if count := count_unfinished(report):
+        text = say(
+            "the rest of {} UNFINISHED search" if count == 1 else "the rest of {} UNFINISHED searches", count
+        )
+        yield Caveat(CaveatKind.UNFINISHED, text)
+    if count := sum(search.omits_added and not search.result.stopped_by for search in report.other_searches):
+        yield Caveat(CaveatKind.PROPERTIES, say("your properties in {} of the further searches", count))
+    if report.skipped_searches:
+        yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
+    if untriggered := report.result.untriggered:
+        text = say("{} (its condition never occurred)", sentences.names_of(untriggered))
+        yield Caveat(CaveatKind.PROPERTIES, text)
+
+
+def _unexercised(report: Report) -> Iterator[Caveat]:
+    case = report.case
+    names_of = sentences.names_of
+    if unchecked := _properties(report, "unchecked"):
+        yield Caveat(CaveatKind.PROPERTIES, unchecked)
+    impossible = case.scenario.impossible(case.parameters)
+    actions = sentences.untaken_actions(report)
+    witnesses = sentences.unreached_witnesses(report) if report.result.verdict is Verdict.HOLDS else ()
+    if names := [name for name in (*witnesses, *actions) if name in impossible]:
+        yield Caveat(CaveatKind.INAPPLICABLE, say("at this size: {}", names_of(names)))
+    if names := [name for name in actions if name not in impossible]:
+        yield Caveat(CaveatKind.ACTIONS, say("these actions, which never occurred: {}", names_of(names)))
+    if names := [name for name in witnesses if name not in impossible]:
+        yield Caveat(CaveatKind.WITNESSES, say("these situations, which no run reached: {}", names_of(names)))
+    if missed := case.scenario.never_received(case.system):
+        yield Caveat(CaveatKind.MESSAGES, say("the handling of {} (never received)", names_of(missed)))
+
+
+def _method_caveats(report: Report) -> Iterator[Caveat]:
+    lines = [*method_lines(report)]
+    if report.trace is None:
+        lines += [doubt_line(search.result) for search in report.other_searches if search.result.doubt]
+    elif report.deepened and report.result.stopped_by:
+        lines.append(
+            say("found by a random run; {} ended the search for a shorter one", report.result.stopped_by)
+        )
+    if report.survival:
+        lines += [*unfinished_lines(report, report.survival), *code_caveats(report)]
+    for line in dict.fromkeys(lines):
+        yield Caveat(CaveatKind.METHOD, line)
+    for line in sentences.collision_lines(report.result, verbose=False):
+        yield Caveat(CaveatKind.COLLISION, line)
+    for line in sentences.fairness_lines(report):
+        yield Caveat(CaveatKind.FAIRNESS, line)
+
+
+def _next_step(report: Report, *, is_saved: bool) -> str | None:
+    if report.result.verdict is not Verdict.VACUOUS:
+        return after_check(report, is_saved=is_saved)
+    advice = []
+    if report.survival is None and (options := " ".join(restored_defaults(report.case))):
+        advice.append(say("try a larger model with {}", Identifier(options)))
+    if not report.case.mutant:  # the findings about a mutant suggest bounds
+        advice.append(sentences.suggest_bounds(report))
+    return joined("; ", [*advice, sentences.suggest_never(report.unexercised)])

@@ -1,0 +1,129 @@
+"""Explain the answer of a search over failures: the cause of an outage, its remedy, and the assumptions."""
+
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from attrs import evolve
+
+from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core.incidents import Diagnosis, Incident
+from seatrial.core.parameter import Values
+from seatrial.model.kubernetes.whole.conditions import KINDS
+from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.raft.quorum import tolerated
+from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
+from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
+from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, MAX_HOSTS, uses_readyz
+from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.support.text import Identifier, joined, say
+
+
+def diagnose(
+    values: Values, view: KubernetesView, outage: Sequence[Incident] | None, goal: str | None
+) -> Diagnosis:
+    """See `FailureModel.diagnose`."""
+    layout = (*size_lesson(len(view.etcd.members)), *_zones(view))
+    if outage is None:
+        return Diagnosis(layout=layout)
+    if goal != keeps_serving.name and not view.etcd.has_quorum:
+        return evolve(_lost_quorum(values, view, outage), layout=layout)
+    if goal == writes_succeed.name or (view.outage and goal != keeps_serving.name):
+        return Diagnosis(remedy=_api_remedy(values, view), layout=layout)
+    return Diagnosis(remedy=_workload_remedy(view, goal), layout=layout)
+
+
+def _zones(view: KubernetesView) -> Iterator[str]:
+    for zone in sorted({host.zone for host in view.hosts if host.zone}):
+        hosts = [Identifier(host.name) for host in view.hosts if host.zone == zone]
+        yield say("zone {}: {}", Identifier(zone), joined(", ", hosts))
+
+
+def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> Diagnosis:
+    members = len(view.etcd.members)
+    cause = say("etcd needs a quorum of {}, but {}.", view.etcd.quorum, view.etcd.health)
+    option = "--members" if "members" in values else "--control-planes"
+    counts = Counter(view[member.name].zone for member in view.etcd.members)
+    zones = [incident.arguments[0] for incident in outage if incident.category == "zone"]
+    if len(outage) == 1 and zones:
+        cause = say(
+            "Zone {zone} has {count} of the {members} etcd members, and a quorum needs {quorum}.",
+            zone=Identifier(zones[0]),
+            count=counts[zones[0]],
+            members=members,
+            quorum=view.etcd.quorum,
+        )
+        return Diagnosis(cause, _zone_remedy(view, option))
+    needed = 2 * (members - len(view.etcd.connected)) + 1
+    if zones or not members < needed <= MAX_HOSTS:
+        return Diagnosis(cause, say("Repair each failure before the next one occurs."))
+    return Diagnosis(cause, say("To keep a quorum, use {}.", Identifier(f"{option} {needed}")))
+
+
+def _zone_remedy(view: KubernetesView, option: str) -> str:
+    members = len(view.etcd.members)
+    size = "" if 3 * tolerated(members) >= members else f" {option} 3"
+    better = Identifier(f"--zones 3{size}")
+    if len({host.zone for host in view.hosts}) <= 2:
+        return say(
+            "No placement in two zones survives (seatrial prove two-zones-are-not-enough). Try {}.", better
+        )
+    return say(
+        "No zone may have half of the members or more (seatrial prove zone-tolerance-is-exact). Try {}.",
+        better,
+    )
+
+
+def _api_remedy(values: Values, view: KubernetesView) -> str:
+    for condition in view.conditions:
+        if not KINDS[condition.name].is_per_member:
+            return say(
+                "More hosts do not help: it lasts until {}.", KINDS[condition.name].repair(condition.host)
+            )
+    if not view.serving:
+        return say("Run more API servers (--control-planes), on hosts and in zones that fail separately.")
+    if view.outage and ENDPOINTS[values["api-endpoint"]] in {Endpoint.BALANCER, Endpoint.FIXED}:
+        return say("Let the API's address move to another host, as with --api-endpoint vip.")
+    if view.degraded:
+        return say("Stop that member, so that the API servers turn to the others, or use kubernetes-stacked.")
+    if not uses_readyz(values):
+        return say("Use --health-check readyz, which notices an API server that has lost etcd.")
+    return say("Let each client choose an API server that works, as with --api-endpoint per-node.")
+
+
+def _workload_remedy(view: KubernetesView, goal: str | None) -> str:
+    if goal == keeps_serving.name:
+        return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
+    ready = [node for node in view.nodes if node.is_ready and node.capacity]
+    if not ready:
+        return say("No worker is left. Add some that fail separately (--worker-nodes and --worker-zones).")
+    if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
+        return say("No Ready node has room. Add workers (--worker-nodes), or raise --capacity.")
+    if any(pod.phase == "Terminating" for pod in view.pods):
+        return say(
+            "A StatefulSet waits until its old pod is gone. Make sure that its node is off, and then force "
+            "the deletion. If a majority of the pods is enough, add --stateful-quorum."
+        )
+    return say("It lasts until the failure is repaired.")
+
+
+def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
+    """Yield what a search over failures assumes, each with the option that changes it."""
+    assumed = partial(Caveat, CaveatKind.ASSUMPTION)
+    endpoint = ENDPOINTS[values["api-endpoint"]]
+    if endpoint is Endpoint.RELIABLE:
+        yield assumed(say("the load balancer never fails"), say("--api-endpoint balancer lets it"))
+    if endpoint is Endpoint.BALANCER:
+        yield assumed(say("API clients reach the load balancer while it is up"))
+    if endpoint is Endpoint.PER_NODE:
+        yield assumed(say("users try every API server, as the nodes do"))
+    if endpoint is not Endpoint.FIXED and uses_readyz(values):
+        yield assumed(say("health checks use /readyz"), say("--health-check tcp does not"))
+    if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
+        yield assumed(say("pods start spread over nodes, not zones"), say("--spread-zones changes that"))
+    if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
+        yield assumed(say("the pods of db start on different nodes, if those have room"))
+    yield assumed(say("no new pod is bound to a lost node before it is found unreachable"))
+    yield assumed(say("default timers, {} s toleration", values["toleration"]), "--toleration")
+    yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))

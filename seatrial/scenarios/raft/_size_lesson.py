@@ -1,0 +1,22 @@
+"""Tell the reader of a report when a group's size gives less fault tolerance than it seems to."""
+
+from seatrial.model.raft.quorum import majority, tolerated
+from seatrial.support.text import say
+
+
+def size_lesson(members: int) -> list[str]:
+    """Say if a group tolerates no failure, and compare an even count with the odd one below it."""
+    sentences: list[str] = []
+    if not tolerated(members):
+        sentences.append(say("A group of {0} tolerates no failure, because its majority is {0}.", members))
+    if members % 2 == 0:
+        comparison = say(
+            "{even} members tolerate no more failures than {odd}, because the quorum grows from {smaller} to "
+            "{larger} (seatrial prove even-member-adds-nothing).",
+            even=members,
+            odd=members - 1,
+            smaller=majority(members - 1),
+            larger=majority(members),
+        )
+        sentences.append(comparison)
+    return sentences
