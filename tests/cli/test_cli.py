@@ -1185,7 +1185,7 @@ def test_exit_codes_of_table(
         ("prove halves-intersekt", "there is no lemma 'halves-intersekt'; did you mean halves-intersect"),
         ("prove ''", "there is no lemma ''; expected one of "),
         ("table tolerances", "there is no table 'tolerances'; did you mean tolerance?"),
-        ("table", "missing argument 'NAME'; see seatrial table --help"),
+        ("table", "name a table: seatrial table tolerance or seatrial table topology"),
     ],
 )
 def test_unknown_lemma_or_table(run: Run, args: str, message: str) -> None:

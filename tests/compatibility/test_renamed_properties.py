@@ -48,7 +48,8 @@ def test_a_report_answers_to_both_names(asked, name):
 @either_name
 def test_stored_data_has_the_old_name(name):
     report = report_for(name)
-    assert NEW not in json.dumps([report.as_json(), report.trace.as_json()])
+    without_prose = report.as_json() | {"answer": None}
+    assert NEW not in json.dumps([without_prose, report.trace.as_json()])
     assert yaml.safe_load(yaml.safe_dump(report.as_json()["properties"]))[OLD] == "violated"
     assert replay(report.trace).finding == report.trace.finding
 

@@ -58,7 +58,9 @@ def summary(report, language="en"):
 
 
 def table(report, language="en"):
-    return summary(report, language).split("\n\n")[-3].splitlines()[1:]
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(sys.stdout, "isatty", lambda: True)
+        return render_report(report, language=language, verbose=True).split("\n\n")[2].splitlines()[1:]
 
 
 def unwrapped(text):
@@ -74,12 +76,9 @@ def grid():
     return [search(reduction, **dict(zip(SIZES, row, strict=True))) for row, reduction in rows.items()]
 
 
-def test_summary_has_a_sentence_a_table_a_gap_and_a_step():
+def test_verbose_has_the_tables_that_the_summary_abridges():
     reached = dict.fromkeys((prop.name for prop in first_search().case.checked if prop.is_witness), "")
     expected = """\
-raft-election: HOLDS. Every reachable state within the bounds was visited.
-
-  Each row is one search, with its bounds:
                                               network       candidates
   servers  terms  entries  requests  crashes  faults        per term      states
   2        1      0        0         0        none (up to   any           100
@@ -87,17 +86,13 @@ raft-election: HOLDS. Every reachable state within the bounds was visited.
   2        4      2        any       1        any           any           100
   4        2      1        any       0        any           any           100
   5        3      2        4         0        any           1             100
-  in every search: batch 1, down 0
-
-  not checked:
-    - liveness, that is, whether anything must eventually happen
-    - runs that no row of the table covers
-  next: try larger bounds in random runs with seatrial simulate raft-election
-  --verbose shows the full report"""
+  in every search: batch 1, down 0"""
     searches = [evolve(item, result=evolve(item.result, states=100)) for item in grid()]
-    text = summary(report_of(*searches, states=100, witnesses=reached))
-    verdict, properties, rows, legend, end = text.split("\n\n")
-    assert expected == f"{verdict}\n\n{rows}\n\n{end}"
+    report = report_of(*searches, states=100, witnesses=reached)
+    assert expected.splitlines() == table(report)
+    extremes = "servers 5, terms 4, entries 2, requests any, crashes 1, network faults any"
+    assert f"3 further searches, reaching {extremes}, but not all" in unwrapped(summary(report))
+    _, properties, _, legend, *_ = render_report(report, verbose=True).split("\n\n")
     assert "down: servers that start crashed" in legend
     assert "election-safety At most one leader can be elected in a given term." in unwrapped(properties)
 
@@ -136,8 +131,8 @@ def test_rows_and_the_gap_line_keep_the_caveats():
     rows = [line for line in table(report) if re.match(r"  \d", line)]
     assert [False, True, False, False] == [row.endswith("*") for row in rows]
     assert [False, False, False, True] == [row.endswith("UNFINISHED") for row in rows]
-    gaps = unwrapped(summary(report)).partition("not checked:")[2]
-    for caveat in ("each UNFINISHED search", "your properties in the rows with a star", "progress (its"):
+    gaps = unwrapped(summary(report)).partition("Not checked")[2]
+    for caveat in ("1 UNFINISHED search", "your properties in 1 of", "progress (its"):
         assert caveat in gaps
 
 
@@ -191,7 +186,7 @@ def test_what_a_further_search_exercised_is_not_listed_as_missing():
 def test_advice_names_no_bound_that_a_search_has_lifted():
     assert {"--crashes", "--losses"} <= set(re.findall(r"--[\w-]+", suggest_bounds(report_of())))
     assert not re.search("--(crashes|losses|in-flight|requests)", suggest_bounds(report_of(*grid())))
-    report = report_of(search(CONTESTED, terms=4), bounds_reached=("in-flight", "terms"))
+    report = report_of(search(terms=4), bounds_reached=("terms",))
     assert "--terms 5" in after_check(report, is_saved=False)
     report = report_of(search(CONTESTED), bounds_reached=("in-flight",))
     assert "--in-flight" not in after_check(report, is_saved=False)

@@ -1,0 +1,106 @@
+"""Term searches that run side by side give the report of one process, whatever happens to a child."""
+
+import os
+import re
+
+import psutil
+import pytest
+from console import run_in_process
+
+from seatrial.checker import _parallel, deepen
+from seatrial.model.raft.rules import Raft
+from seatrial.support import platform
+
+pytestmark = pytest.mark.skipif(not platform.affordable_forks(), reason="this system cannot fork")
+
+SMALL = "--servers 2 --max-states 200"
+
+
+class Unrecorded(Raft):
+    def vote_recorded(self, voted_for, candidate):
+        return voted_for
+
+
+class Talkative(Raft):
+    def after_restart(self, *arguments):
+        print("restarted")  # noqa: T201  # the subject of the test
+        return super().after_restart(*arguments)
+
+
+@pytest.fixture
+def forks(monkeypatch):
+    started = []
+    start = platform.ForkedChild.start
+
+    def counting(child, function):
+        started.append(child)
+        start(child, function)
+
+    monkeypatch.setattr(platform.ForkedChild, "start", counting)
+    monkeypatch.setattr("seatrial.cli.check.cpu_count", lambda: 2)
+    before = psutil.Process().children()
+    yield started
+    assert before == psutil.Process().children()
+
+
+@pytest.fixture
+def run(capsys):
+    def run(options):
+        result = run_in_process(capsys, "check", "raft", *options.split())
+        return result.code, re.sub(r"\d+\.\d+", "", result.out)
+
+    return run
+
+
+@pytest.mark.parametrize(
+    "options", [SMALL, f"--terms 3 --requests 1 --mutant {__name__}:Unrecorded"], ids=["holds", "violated"]
+)
+@pytest.mark.parametrize("form", ["text", "json"])
+def test_the_report_is_that_of_one_process(run, forks, options, form):
+    alone = run(f"{options} --format {form} --workers 1")
+    assert not forks
+    assert alone == run(f"{options} --format {form}")
+    assert len(forks) >= 2
+
+
+def test_the_parent_takes_over_from_a_child_that_dies(run, forks, monkeypatch):
+    monkeypatch.setattr(_parallel.ParallelSearches, "_run_in_child", lambda *_: os._exit(1))
+    assert run(f"{SMALL} --workers 1") == run(SMALL)
+    assert forks
+
+
+def test_what_a_mutant_prints_is_not_lost(run, forks):
+    _, text = run(f"{SMALL} --mutant {__name__}:Talkative")
+    assert forks
+    assert "restarted" in text
+
+
+def test_no_child_is_started_without_room_for_it(run, forks):
+    code, _ = run(f"{SMALL} --max-memory {3 * platform.resident_bytes() // 2**20}")
+    assert (0, []) == (code, forks)
+
+
+@pytest.mark.usefixtures("forks")
+def test_ctrl_c_is_no_pass(run, monkeypatch):
+    def interrupt(_):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr(_parallel, "sleep", interrupt)
+    code, text = run(SMALL)
+    assert 130 == code
+    assert text.startswith("raft: INCOMPLETE")
+
+
+def test_progress_counts_the_searches(capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.cli.screen.PLAIN_UPDATE_INTERVAL", 0)
+    result = run_in_process(capsys, "check", "raft", "--format", "json")
+    total = len(result.json["other_searches"]) + 1
+    assert {str(total)} == set(re.findall(r"search \d+ of (\d+)", result.err))
+
+
+def test_only_requested_deepening_goes_beyond_the_budget(capsys, monkeypatch):
+    monkeypatch.setattr(deepen, "REFINING_STATES", 10)
+    command = ["check", "raft", "--mutant", f"{__name__}:Unrecorded", "--format", "json"]
+    default = run_in_process(capsys, *command).json
+    assert ("violated", None) == (default["verdict"], default["deepened"])
+    assert run_in_process(capsys, *command, "--deepen").json["deepened"]
