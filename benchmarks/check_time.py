@@ -12,6 +12,7 @@ import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from collections.abc import Iterator, Sequence
 from pathlib import Path
+from statistics import median
 
 import mistakes
 
@@ -20,6 +21,7 @@ from seatrial.model.raft.rules import Raft
 HERE = Path(__file__).parent
 MAX_CPU_RATIO = 1.5
 MAX_WALL_RATIO = 0.65
+TURNS = 3
 
 CHECK = ("-m", "seatrial", "check", "raft")
 CALL = """
@@ -55,8 +57,11 @@ def compare_cores(other: Path) -> Iterator[bool]:
     for checkout in (other, HERE.parent):
         measure([*CHECK, "--no-deepen"], checkout, 0)  # warms the caches
     for options in ([], ["--servers", "5"]):
-        _, old = measure([*CHECK, *options], other, 0)
-        _, new = measure([*CHECK, *options], HERE.parent, 0)
+        times: dict[Path, list[float]] = {other: [], HERE.parent: []}
+        for _ in range(TURNS):
+            for checkout, seconds in times.items():
+                seconds.append(measure([*CHECK, *options], checkout, 0)[1])
+        old, new = map(median, times.values())
         print(f"{' '.join(['check raft', *options])}: {new:.1f} s against {old:.1f} s, {new / old:.2f}")
         yield new / old <= MAX_WALL_RATIO
 

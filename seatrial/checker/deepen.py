@@ -40,7 +40,7 @@ REFINING_SECONDS = 20.0
 
 REFINING_STATES = 400_000
 REFINING_RUNS = 100
-"""The states in all, and the runs of each look-ahead, for default deepening after a violation."""
+"""After a violation, default deepening makes one look-ahead of so many runs, and one search."""
 
 ASSUMED_GROWTH = 8.0
 """Assumed growth in states from raising a bound, until measured. Halved for bounds that start at 0.
@@ -88,27 +88,29 @@ def deepen_after(
         if report.other_searches[0].result.stopped_by:  # the first search, which deepening cannot pass
             return report
         if not is_requested:
-            return _refine(report, search, given, limits)
+            return _refine(report, search, search(given, limits), limits)
         seconds = limits.seconds if report.result.method else REFINING_SECONDS
         deepened = deepen(search, given, evolve(limits, seconds=seconds))
     return deepened if deepened.result.verdict is report.result.verdict else report
 
 
-def _refine(found: Report, search: Search, given: Mapping[str, object], limits: Limits) -> Report:
-    """Deepen within `REFINING_STATES`. Return what a search finds, or else the report at hand."""
-    remaining = REFINING_STATES
-
-    def within_budget(values: Mapping[str, object], limits: Limits) -> Report:
-        nonlocal remaining
-        states = min(limits.states or remaining, remaining)
-        report = search(values, evolve(limits, states=max(1, states)))
-        remaining -= report.result.states
-        return report
-
-    refined = deepen(within_budget, given, limits, first_search=search, batch=REFINING_RUNS)
-    return (
-        refined if refined.result.verdict is found.result.verdict and not refined.result.stopped_by else found
-    )
+def _refine(found: Report, search: Search, first: Report, limits: Limits) -> Report:
+    """Take the first step of `deepen`. Return the violation that it finds, or else the one at hand."""
+    frontier = Frontier(first)
+    increments = frontier.smallest()
+    if increments is None:
+        return found
+    with suppress(KeyboardInterrupt, LimitReached):
+        runs = 0 if first.result.engine == REFERENCE else REFINING_RUNS
+        if runs and (
+            ahead := run_lookahead(first.case, frontier.lookahead_values(0), 0, limits.memory, runs)
+        ):
+            increments = frontier.needed(ahead[0])
+        states = min(limits.states or REFINING_STATES, REFINING_STATES)
+        report = search(frontier.values(increments), evolve(limits, states=states))
+        if report.result.verdict is found.result.verdict and not report.result.stopped_by:
+            return evolve(report, deepened=frontier.summary(None, runs))
+    return found
 
 
 def deepen(
@@ -118,16 +120,13 @@ def deepen(
     *,
     first_search: Search | None = None,
     is_requested: bool = False,
-    batch: int | None = None,
 ) -> Report:
     """Search with the given parameters, then with growing bounds, and report the first violation.
 
     If there is none when time runs out or Ctrl-C is pressed, return the most informative report.
     `first_search` replaces `search` for the given parameters. If deepening `is_requested`, parameters that
-    are not named after their bounds grow too, and the report says if none can. `batch` is the number of runs
-    in a look-ahead.
+    are not named after their bounds grow too, and the report says if none can.
     """
-    batch = batch or LOOKAHEAD.runs
     seconds = limits.seconds or DEFAULT_SECONDS
     deadline, budget = time_limit(seconds), Budget(Limits(seconds=seconds))
     first = (first_search or search)(given, limits)
@@ -143,11 +142,11 @@ def deepen(
             found = None
             is_power_of_two = len(frontier.sizes).bit_count() == 1
             if is_power_of_two and best.result.engine != REFERENCE and frontier.has_only_named_bounds:
-                turn = runs // batch
-                wider = frontier.lookahead_values(turn)
-                found = run_lookahead(best.case, wider, turn * LOOKAHEAD.runs, limits.memory, batch)
+                found = run_lookahead(
+                    best.case, frontier.lookahead_values(runs // LOOKAHEAD.runs), runs, limits.memory
+                )
                 increments = increments if found is None else frontier.needed(found[0])
-                runs += batch
+                runs += LOOKAHEAD.runs
             if shrinking.is_interrupted:  # only build the report
                 limits = evolve(limits, states=1)
             report = search(frontier.values(increments), limits)
@@ -271,7 +270,7 @@ class Frontier:
 
 
 def run_lookahead(
-    case: Case, wider: Values, seed: int, memory: int | None, runs: int = LOOKAHEAD.runs
+    case: Case, wider: Values, seed: int, memory: int | None, runs: int | None = None
 ) -> LookaheadResult | None:
     """Simulate a case with larger bounds, and return a shrunk violation if one is found."""
     wider_case = Budget(Limits(memory=memory)).call(
@@ -279,7 +278,10 @@ def run_lookahead(
     )
     with wider_case.checking_determinism():
         simulation = walk(
-            wider_case.system, case.checked, evolve(LOOKAHEAD, seed=seed, runs=runs), memory=memory
+            wider_case.system,
+            case.checked,
+            evolve(LOOKAHEAD, seed=seed, runs=runs or LOOKAHEAD.runs),
+            memory=memory,
         )
         if simulation.interrupted:
             raise KeyboardInterrupt
