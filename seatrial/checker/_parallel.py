@@ -18,7 +18,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.further import Run, summary_of
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._limit import Resource, limit_in
-from seatrial.checker.search.budget import memory_limit
+from seatrial.checker.search.budget import Budget, LimitReached, memory_limit
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict
 from seatrial.support import platform
 from seatrial.support.shrinking import SHOW_STATUS
@@ -53,13 +53,13 @@ class ParallelSearches:
     """Runs up to `workers` searches at once. `search` takes a `Run`, and arguments of `check` to replace.
 
     The plan ends with the largest searches. They start first, so that all processes end together, unless the
-    caller `expects_violation`, which would make them needless.
+    check `may_end_early`, at a violation or a time limit.
     """
 
-    def __init__(self, search: Callable[..., Report], workers: int, *, expects_violation: bool) -> None:
+    def __init__(self, search: Callable[..., Report], workers: int, *, may_end_early: bool) -> None:
         self._search = search
         self._workers = workers
-        self._expects_violation = expects_violation
+        self._may_end_early = may_end_early
         self._plan: list[Run] = []
         self._children: list[_Child] = []
 
@@ -74,6 +74,7 @@ class ParallelSearches:
     def search(self, run: Run) -> Report:
         """Return the report of a search."""
         if run not in self._plan or (not self._children and self._slots(run.limits) < 2):
+            self.expect(())  # this search may need all the memory
             return self._search(run)
         report = self._search(run, search=partial(self._wait, run))
         child = self._child_for(run)
@@ -95,14 +96,12 @@ class ParallelSearches:
             self._workers = max(1, self._slots(limits))
         child = self._child_for(run) or self._start(run)
         try:
-            while child.is_running:
-                self._start_later_ones()
-                sleep(POLL_SECONDS)
-                for other in self._children:
-                    other.poll()
-                on_progress(child.progress)
+            # A child that is blocked in a system call cannot stop itself.
+            Budget(limits).call(partial(self._poll_until_end, child, on_progress))
         except KeyboardInterrupt:
-            return _interrupted(child)
+            return evolve(_stopped(child, "the search was interrupted"), interrupted=True)
+        except LimitReached as error:
+            return _stopped(child, str(error))
         if child.summary is not None:
             return child.summary.result
         self._workers = 1
@@ -110,8 +109,16 @@ class ParallelSearches:
         result: Result = run.options["search"](case, limits, on_progress)
         return result
 
+    def _poll_until_end(self, child: _Child, on_progress: ProgressCallback) -> None:
+        while child.is_running:
+            self._start_later_ones()
+            sleep(POLL_SECONDS)
+            for other in self._children:
+                other.poll()
+            on_progress(child.progress)
+
     def _start_later_ones(self) -> None:
-        order = self._plan if self._expects_violation else reversed(self._plan)
+        order = self._plan if self._may_end_early else reversed(self._plan)
         for run in order:
             if any(child.summary and child.summary.result.violated for child in self._children):
                 return
@@ -145,7 +152,7 @@ def _spare_memory(limits: Limits) -> int:
     return memory_limit(limits.memory) - platform.resident_bytes()
 
 
-def _interrupted(child: _Child) -> Result:
+def _stopped(child: _Child, reason: str) -> Result:
     reduction = child.run.reduction
     assert reduction is not None
     progress = child.progress
@@ -154,8 +161,7 @@ def _interrupted(child: _Child) -> Result:
         Verdict.INCOMPLETE,
         reduction.engine,
         *counts,
-        stopped_by="the search was interrupted",
-        interrupted=True,
+        stopped_by=reason,
         method=reduction.description,
         bounds=reduction.bounds,
     )

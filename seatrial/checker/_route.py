@@ -98,7 +98,7 @@ class _Searches:
         self._parallel = ParallelSearches(
             partial(_search, options),
             1 if options.coverage else options.processes,  # a child does not send its counts of calls
-            expects_violation=bool(options.mutant or options.properties),
+            may_end_early=bool(options.mutant or options.properties or options.limits.seconds),
         )
 
     def one(self, given: Mapping[str, object], limits: Limits) -> Report:

@@ -230,12 +230,22 @@ def find_unexercised(
         *untriggered,
         *(kind for kind in applicable_kinds(case) if not taken.get(kind)),
     ]
-    exempt = {*never, *case.scenario.excused(case.parameters, taken)}
+    exempt = {*never, *case.scenario.excused(case.parameters, taken), *_excused_by_size(case)}
     if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
         exempt |= {*absent} - {*case.added}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
     exempt |= implied_exemptions(properties, exempt) - {*case.added}
     return tuple(name for name in absent if name not in exempt)
+
+
+def _excused_by_size(case: Case) -> frozenset[str]:
+    """Return what cannot occur at this size, unless that leaves the user's own question untested."""
+    impossible = case.scenario.impossible(case.parameters).difference(case.added)
+    if impossible and (calls := case.rule_calls()) and not calls.calls:
+        return frozenset()
+    checked = {prop.name for prop in case.checked if not prop.is_witness}
+    has_selection = any(prop.name not in checked for prop in case.scenario.properties if not prop.is_witness)
+    return impossible - checked if has_selection else impossible
 
 
 def _unexercised_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:

@@ -19,7 +19,7 @@ from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
-from seatrial.support.text import plural
+from seatrial.support.text import plural, without_templates
 
 
 @frozen
@@ -287,4 +287,4 @@ class Report:
             report["skipped_searches"] = list(self.skipped_searches)
         if self.other_searches:
             report["other_searches"] = [search.as_json() for search in self.other_searches]
-        return stored_report(report, case.scenario)
+        return stored_report(without_templates(report), case.scenario)

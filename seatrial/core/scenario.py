@@ -557,13 +557,13 @@ class Scenario:
         return self.not_required(values)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
-        """Return the names in `never` or `impossible`, and those that a parameter has switched off."""
+        """Return the names in `never`, and those enabled by a parameter that the user has switched off."""
         values = self.with_defaults(values)
         switched_off = (
             p for p in self.parameters if p.enables and values[p.name] == 0 and p.default_value(values) != 0
         )
         disabled = (name for parameter in switched_off for name in parameter.enables)
-        return {*self.never, *self.impossible(values), *disabled}
+        return {*self.never, *disabled}
 
     def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""

@@ -78,6 +78,15 @@ def verbatim(text: str) -> Text:
     return type(text)(text, text.template, arguments, named)
 
 
+def without_templates(value: Any) -> Any:
+    """Replace each `Text` in a JSON value by a plain string, since PyYAML and others refuse subclasses."""
+    if type(value) is dict:
+        return {key: without_templates(item) for key, item in value.items()}
+    if type(value) is list:
+        return [without_templates(item) for item in value]
+    return str.__str__(value) if isinstance(value, Text) else value
+
+
 def say(template: str, /, *arguments: object, **named: object) -> Text:
     """Format a translatable message, like ``str.format``.
 

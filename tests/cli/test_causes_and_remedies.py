@@ -22,6 +22,8 @@ def run(capsys):
         ("stacked --control-planes 2", ["no more failures than 1", "1 of 2 members"], "--control-planes 3"),
         ("stacked --control-planes 4", ["no more failures than 3", "2 of 4 members"], "--control-planes 5"),
         ("stacked --control-planes 4 --zones 3", ["2 of the 4"], "--zones 3 --control-planes 3"),
+        ("stacked --control-plane-zones a,a,b --worker-zones a,b,c", [], "--control-plane-zones a,b,c"),
+        ("stacked --control-plane-zones x,y", [], "--control-planes 3 --control-plane-zones x,y,a"),
         ("external --members 2 --cuts 0", ["even-member-adds-nothing"], "--members 3"),
         ("stacked --api-endpoint balancer", ["the load balancer is down"], "--api-endpoint vip"),
         ("stacked --api-endpoint fixed", ["clients use only cp1"], "--api-endpoint vip"),
@@ -56,6 +58,12 @@ def test_a_small_group_is_still_vacuous_if_a_possible_witness_is_missed():
     with pytest.raises(CheckFailed) as failure:
         check("raft", servers=2, terms=1, deepen=False)
     assert ("leader-replaced",) == failure.value.report.unexercised
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("question", ["--property log-matching", "--mutant vote-twice"])
+def test_a_question_that_one_server_cannot_answer_is_vacuous(run, question):
+    assert 14 == run(f"check raft --servers 1 --no-deepen {question}").code
 
 
 @pytest.mark.parametrize(

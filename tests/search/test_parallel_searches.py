@@ -2,12 +2,16 @@
 
 import os
 import re
+import signal
 
 import psutil
 import pytest
+import yaml
 from console import run_in_process
 
 from seatrial.checker import _parallel, deepen
+from seatrial.checker.check import check
+from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.rules import Raft
 from seatrial.support import platform
 
@@ -89,6 +93,18 @@ def test_ctrl_c_is_no_pass(run, monkeypatch):
     code, text = run(SMALL)
     assert 130 == code
     assert text.startswith("raft: INCOMPLETE")
+
+
+@pytest.mark.usefixtures("forks")
+def test_a_time_limit_ends_the_wait_for_a_blocked_child(run, monkeypatch):
+    monkeypatch.setattr(_parallel.ParallelSearches, "_run_in_child", lambda *_: signal.pause())
+    _, text = run(f"{SMALL} --time-limit 2")
+    assert "UNFINISHED" in text
+
+
+def test_a_reason_for_stopping_is_plain_in_json():
+    report = check("lease-lock", limits=Limits(states=5))
+    assert "stopped_by: the limit of 5 states" in yaml.safe_dump(report.as_json())
 
 
 def test_progress_counts_the_searches(capsys, monkeypatch):

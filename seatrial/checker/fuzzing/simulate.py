@@ -58,6 +58,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
+from seatrial.support.text import without_templates
 
 MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
 """Limits for each macro-step search when no time limit is given."""
@@ -225,7 +226,7 @@ class SimulationReport:
             "trace": self.trace.as_json() if self.trace else None,
             "answer": resolve_name(COMPONENTS["simulation answer"])(self).as_json(),
         }
-        return stored_report(report, self.case.scenario)
+        return stored_report(without_templates(report), self.case.scenario)
 
 
 def simulate(

@@ -106,9 +106,12 @@ def overtime() -> AbstractContextManager[None]:
 
 def requested_limit(reason: str, limits: Limits) -> str | None:
     """Name the time or memory limit behind a reason for stopping, or return None unless `limits` sets it."""
-    limit = limit_in(reason)
-    requested = {Resource.SECONDS: limits.seconds, Resource.BYTES: limits.memory}
-    return limit.reason if limit and limit.amount == requested.get(limit.resource) else None
+    amounts = {Resource.SECONDS: limits.seconds, Resource.BYTES: limits.memory}
+    requested = [Limit(resource, amount) for resource, amount in amounts.items() if amount is not None]
+    # A reason that was read back from JSON is a plain string.
+    return next(
+        (limit.reason for limit in requested if limit == limit_in(reason) or limit.reason == reason), None
+    )
 
 
 class Budget:

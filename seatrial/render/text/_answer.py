@@ -67,21 +67,16 @@ class Answer:
     def as_json(self) -> Json:
         """Return ``answer`` of the JSON report."""
         return {
-            "headline": _plain(self.headline),
-            "findings": [_plain(finding) for finding in self.findings],
-            "model": _plain(self.model),
-            "checked": [_plain(item) for item in self.checked],
+            "headline": self.headline,
+            "findings": list(self.findings),
+            "model": self.model,
+            "checked": list(self.checked),
             "caveats": [
-                {"kind": caveat.kind.value, "text": _plain(caveat.text), "remedy": _plain(caveat.remedy)}
+                {"kind": caveat.kind.value, "text": caveat.text, "remedy": caveat.remedy}
                 for caveat in self.caveats
             ],
-            "next": _plain(self.next_step),
+            "next": self.next_step,
         }
-
-
-def _plain(text: str | None) -> str | None:
-    """Drop the template of a text, since serializers such as PyYAML's refuse subclasses."""
-    return None if text is None else str.__str__(text)
 
 
 def brief(line: str) -> str:

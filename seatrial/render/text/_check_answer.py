@@ -68,15 +68,18 @@ def _findings(report: Report) -> Iterator[str]:
     yield from sentences.growth_lines(report)
 
 
-def _properties(report: Report, status: str) -> str:
-    names = [name for name, own in report.property_statuses().items() if own == status]
+def _with_status(report: Report, status: str) -> list[str]:
+    return [name for name, own in report.property_statuses().items() if own == status]
+
+
+def _properties(names: Sequence[str]) -> str:
     return sentences.names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
 
 def _first_search(report: Report) -> str:
     count = report.result.states
     size = say("{} state" if count == 1 else "{} states", f"{count:,}")
-    if holding := _properties(report, "holds"):
+    if holding := _properties(_with_status(report, "holds")):
         size = say("{properties} in {states}", properties=holding, states=size)
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
@@ -150,12 +153,13 @@ def _unsearched(report: Report) -> Iterator[Caveat]:
 def _unexercised(report: Report) -> Iterator[Caveat]:
     case = report.case
     names_of = sentences.names_of
-    if unchecked := _properties(report, "unchecked"):
-        yield Caveat(CaveatKind.PROPERTIES, unchecked)
     impossible = case.scenario.impossible(case.parameters)
+    unchecked = _with_status(report, "unchecked")
+    if names := [name for name in unchecked if name not in impossible]:
+        yield Caveat(CaveatKind.PROPERTIES, _properties(names))
     actions = sentences.untaken_actions(report)
     witnesses = sentences.unreached_witnesses(report) if report.result.verdict is Verdict.HOLDS else ()
-    if names := [name for name in (*witnesses, *actions) if name in impossible]:
+    if names := [name for name in (*unchecked, *witnesses, *actions) if name in impossible]:
         yield Caveat(CaveatKind.INAPPLICABLE, say("at this size: {}", names_of(names)))
     if names := [name for name in actions if name not in impossible]:
         yield Caveat(CaveatKind.ACTIONS, say("these actions, which never occurred: {}", names_of(names)))

@@ -41,7 +41,14 @@ def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
     larger = next(_larger_models(report), None)
     mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
     if any(search.result.method for search in all_searches(report)):  # they already go as far as is quick
-        larger = Identifier(f"seatrial simulate {quote(case.name)}")
+        values = case.scenario.with_defaults(case.parameters)
+        sizes = (item for item in case.scenario.parameters if item.wide == 0 and item.metavar == "N")
+        options = [
+            format_option(item, values[item.name])
+            for item in sizes
+            if values[item.name] != item.default_value(values)
+        ]
+        larger = Identifier(" ".join(["seatrial simulate", quote(case.name), *options]))
     if larger and mutant and not is_brief:
         return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
     if larger:

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import partial
+from shlex import quote
 
 from attrs import evolve
 
@@ -15,7 +16,8 @@ from seatrial.model.raft.quorum import tolerated
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, MAX_HOSTS, uses_readyz
+from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, MAX_HOSTS, ZONES, uses_readyz, zones_in
+from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier, joined, say
 
@@ -31,7 +33,7 @@ def diagnose(
         return evolve(_lost_quorum(values, view, outage), layout=layout)
     if goal == writes_succeed.name or (view.outage and goal != keeps_serving.name):
         return Diagnosis(remedy=_api_remedy(values, view), layout=layout)
-    return Diagnosis(remedy=_workload_remedy(view, goal), layout=layout)
+    return Diagnosis(remedy=_workload_remedy(values, view, goal), layout=layout)
 
 
 def _zones(view: KubernetesView) -> Iterator[str]:
@@ -43,7 +45,6 @@ def _zones(view: KubernetesView) -> Iterator[str]:
 def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> Diagnosis:
     members = len(view.etcd.members)
     cause = say("etcd needs a quorum of {}, but {}.", view.etcd.quorum, view.etcd.health)
-    option = "--members" if "members" in values else "--control-planes"
     counts = Counter(view[member.name].zone for member in view.etcd.members)
     zones = [incident.arguments[0] for incident in outage if incident.category == "zone"]
     if len(outage) == 1 and zones:
@@ -54,17 +55,32 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
             members=members,
             quorum=view.etcd.quorum,
         )
-        return Diagnosis(cause, _zone_remedy(view, option))
+        return Diagnosis(cause, _zone_remedy(values, view))
     needed = 2 * (members - len(view.etcd.connected)) + 1
     if zones or not members < needed <= MAX_HOSTS:
         return Diagnosis(cause, say("Repair each failure before the next one occurs."))
-    return Diagnosis(cause, say("To keep a quorum, use {}.", Identifier(f"{option} {needed}")))
+    return Diagnosis(cause, say("To keep a quorum, use {}.", _design(values, needed)))
 
 
-def _zone_remedy(view: KubernetesView, option: str) -> str:
+def _design(values: Values, members: int, *, spreads: bool = False) -> str:
+    """Return the options for a number of members, in three zones if it `spreads` them or they are listed."""
+    size = "members" if "members" in values else "control-planes"
+    placement = "member-zones" if "members" in values else "control-plane-zones"
+    options = [] if values[size] == members else [f"--{size} {members}"]
+    listed = [
+        zone for name in (placement, "control-plane-zones", "worker-zones") for zone in zones_in(values[name])
+    ]
+    if values[placement] or (spreads and listed):
+        zones = [*dict.fromkeys([*listed, *ZONES])]
+        options.append(f"--{placement} {quote(write_zones([zones[index % 3] for index in range(members)]))}")
+    elif spreads:
+        options.insert(0, "--zones 3")
+    return Identifier(" ".join(options))
+
+
+def _zone_remedy(values: Values, view: KubernetesView) -> str:
     members = len(view.etcd.members)
-    size = "" if 3 * tolerated(members) >= members else f" {option} 3"
-    better = Identifier(f"--zones 3{size}")
+    better = _design(values, members if members % 2 and members > 1 else max(3, members - 1), spreads=True)
     if len({host.zone for host in view.hosts}) <= 2:
         return say(
             "No placement in two zones survives (seatrial prove two-zones-are-not-enough). Try {}.", better
@@ -92,7 +108,7 @@ def _api_remedy(values: Values, view: KubernetesView) -> str:
     return say("Let each client choose an API server that works, as with --api-endpoint per-node.")
 
 
-def _workload_remedy(view: KubernetesView, goal: str | None) -> str:
+def _workload_remedy(values: Values, view: KubernetesView, goal: str | None) -> str:
     if goal == keeps_serving.name:
         return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
     ready = [node for node in view.nodes if node.is_ready and node.capacity]
@@ -101,10 +117,12 @@ def _workload_remedy(view: KubernetesView, goal: str | None) -> str:
     if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
         return say("No Ready node has room. Add workers (--worker-nodes), or raise --capacity.")
     if any(pod.phase == "Terminating" for pod in view.pods):
-        return say(
-            "A StatefulSet waits until its old pod is gone. Make sure that its node is off, and then force "
-            "the deletion. If a majority of the pods is enough, add --stateful-quorum."
+        remedy = say(
+            "A StatefulSet waits until its old pod is gone. Turn its node off, and force the deletion."
         )
+        if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
+            return remedy
+        return say("{} {}", remedy, say("If a majority of the pods is enough, add --stateful-quorum."))
     return say("It lasts until the failure is repaired.")
 
 
