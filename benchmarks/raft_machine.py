@@ -1,4 +1,4 @@
-"""Count the mutants of ``raft`` that the state machine in tests/fuzz/test_raft_machine.py finds.
+"""Count the mutants of ``raft`` that tests/scripting/test_tuned_raft_machine.py finds.
 
     python benchmarks/raft_machine.py [--seeds N] [--examples N]
 
@@ -16,7 +16,7 @@ from hypothesis.stateful import run_state_machine_as_test
 from seatrial import CheckFailed, Cluster
 from seatrial.registry.catalogue import find_scenario
 
-SOURCE = Path(__file__).parents[1] / "tests" / "fuzz" / "test_raft_machine.py"
+SOURCE = Path(__file__).parents[1] / "tests" / "scripting" / "test_tuned_raft_machine.py"
 MODULE = runpy.run_path(str(SOURCE))
 MACHINE = MODULE["RaftMachine"]
 

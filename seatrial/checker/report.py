@@ -276,7 +276,7 @@ class Report:
             "trace": self.trace.as_json() if self.trace else None,
             **_reduction_keys(result),
         }
-        report["answer"] = resolve_name(COMPONENTS["answer"])(self).as_json()
+        report["answer"] = resolve_name(COMPONENTS["answer"])(self, is_saved=True).as_json()
         if self.total_seconds is not None and (self.other_searches or self.deepened):
             report["total_seconds"] = round(self.total_seconds, 3)
         if self.survival:

@@ -174,7 +174,11 @@ class Survival:
             yield say("The cluster survives the loss of {}.", joined(" or ", losses))
         isolated = self.tolerated.get("partition")
         if isolated == 1:
-            yield say("It survives the isolation of any one host.")
+            yield say(
+                "It survives the isolation of any one host."
+                if losses
+                else "The cluster survives the isolation of any one host."
+            )
         elif isolated:
             yield say("It survives the isolation of any {} hosts.", isolated)
 

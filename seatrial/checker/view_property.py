@@ -19,7 +19,7 @@ from typing import Any
 
 from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
 from seatrial.checker.view_yaml import register_representers
-from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
@@ -30,6 +30,7 @@ from seatrial.core.view import (
     ClusterView,
     NeedsMessages,
     NetworkView,
+    Part,
     with_messages,
 )
 from seatrial.objects.guard.external import ExternalState
@@ -216,11 +217,22 @@ class ViewCheck:
         """Raise WrongUsage for an exception that says nothing about the state."""
         if isinstance(error, AttributeError) and self._test is not None and error.obj is self._test:
             problem = f"self.{error.name} is not set; an attribute from a fixture exists only under pytest"
+            if error.name in _fields_of(self.view):
+                problem = f"{type(self._test).__name__} has no {error.name}; write self.cluster.{error.name}"
+            else:
+                problem += ", and the state is in self.cluster"
+        elif isinstance(error, AttributeError) and self._is_part_of_view(error.obj):
+            hint = suggest_name(str(error.name), _fields_of(type(error.obj)))
+            problem = f"a {type(error.obj).__name__} has no {error.name} ({hint})"
         elif type(error).__module__ == "hypothesis.errors":
             problem = _NOT_IN_HYPOTHESIS
         else:
             return
         raise WrongUsage(located(self.name, self.function, problem)) from None
+
+    def _is_part_of_view(self, value: object) -> bool:
+        """Return whether a value has the same fields in every state, unlike None or a message."""
+        return isinstance(value, Part | ClusterView) or type(value).__module__ == self.view.__module__
 
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
@@ -286,6 +298,10 @@ class ViewCheck:
                     "cannot keep a history. To compare two states, put a function of (before, after) in "
                     "properties; to record something, use print()"
                 )
+
+
+def _fields_of(view: type) -> list[str]:
+    return [name for name in dir(view) if not name.startswith("_")]
 
 
 def _without_proxies(function: Callable[..., Any]) -> Callable[..., Any]:

@@ -365,6 +365,7 @@ class Scenario:
         further_searches: Given the scenario, or one derived from it, returns a tuple of `FurtherSearch`.
         random_parameters: Default parameter values for `Fuzz` and ``seatrial simulate``.
         recovery_steps: Their default length of a recovery check, or 0 for none.
+        fuzz_runs: The examples of a `Fuzz` test, unless the user chooses a number.
 
     Raises:
         WrongUsage: If `parameters`, `properties` or `liveness` is not a tuple.
@@ -404,6 +405,7 @@ class Scenario:
     )
     random_parameters: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     recovery_steps: int = field(default=0, kw_only=True)
+    fuzz_runs: int = field(default=100, kw_only=True)
 
     def __attrs_post_init__(self) -> None:
         questions = with_current_keys(self.independent_properties, self.properties)

@@ -89,7 +89,7 @@ class Script(Protocol):
         """Undo all steps but the first `length`."""
 
     def impossible(self, what: str, reason: str) -> WrongUsage:
-        """Return the error "cannot `what`: `reason`", which also lists the possible steps."""
+        """Return the error "cannot `what`: `reason`" for a verb."""
 
 
 class Verbs:

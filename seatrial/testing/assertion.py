@@ -39,8 +39,6 @@ from seatrial.render.text.summary import render_report
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.text import say
 
-SAVE_TRACE = say('report.trace.save("trace.json") saves the trace for seatrial show, replay and cite')
-
 RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The keyword arguments of `check` that are not scenario parameters."""
 
@@ -225,7 +223,8 @@ def format_report(report: Report, language: str = ENGLISH, *, verbose: bool = Fa
     answer = answer_of(report)
     narrative = None
     if report.trace is not None:
-        answer = evolve(answer, next_step=SAVE_TRACE)
+        step = say('to show or cite the trace, catch CheckFailed, and call error.report.trace.save("a.json")')
+        answer = evolve(answer, next_step=step)
         with suppress(WrongUsage):
             narrative = narrate(replay(report.trace))
     return render_report(report, narrative, language, verbose=verbose, answer=answer)

@@ -35,12 +35,14 @@ from seatrial.testing.sizes import Size, describe
 
 def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size]) -> None:
     """Replace a failure's run by a shrunk one, and Hypothesis's notes by a description of that."""
+    notes = [
+        note for note in getattr(failure, "__notes__", ()) if "@reproduce_failure(" in note
+    ]  # print_blob
     shrink_run(model, failure)
     found = model.size
     model, smallest = shrink_size(models, model, failure, tried)
     case, failure.args = model.case, smallest.args
     vars(failure).update(vars(smallest))
-    notes = []
     if found:
         origin = "" if found == model.size else f" (first found with {describe(found)})"
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")

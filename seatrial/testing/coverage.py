@@ -82,10 +82,13 @@ class Coverage:
         """The number of runs at each size."""
         return self.first.sizes + self.wide.sizes + self.steered.sizes
 
-    def progress(self) -> str:
-        """Describe the runs so far."""
-        stage = " (wide bounds)" if self.wide.sizes else ""
-        return f"{plural(self.sizes.total(), 'run')}{stage}, {plural(self._taken.total(), 'step')}"
+    def progress(self, series: Series, planned: int | None) -> str:
+        """Describe how far the current series is."""
+        runs = (
+            f"run {series.sizes.total():,} of {planned:,}" if planned else plural(self.sizes.total(), "run")
+        )
+        stage = "" if series is self.first else " (wide bounds)"
+        return f"{runs}{stage}, {plural(self._taken.total(), 'step')}"
 
     def add(self, model: Model, run: Run, series: Series) -> None:
         """Count an example."""
@@ -138,6 +141,10 @@ class Coverage:
             raise CheckFailed(
                 f"vacuous: no run violated a property, but this never occurred: {listed(missing)}; "
                 f"{self._how_to_allow(missing)}"
+            )
+        if not self._taken:
+            raise CheckFailed(
+                "vacuous: no run took a step; check the weights, the bounds and the conditions of the actions"
             )
 
     def _how_to_allow(self, names: list[str]) -> str:

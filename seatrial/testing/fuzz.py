@@ -49,6 +49,7 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
+from seatrial.testing._default_runs import is_chosen, mark_default
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
@@ -59,7 +60,7 @@ from seatrial.testing.progress import show_progress
 from seatrial.testing.settings import FuzzSettings, gather_settings
 from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
-from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
+from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked, warn_of_stray_checks
 from seatrial.testing.validation import check_spelling, check_stray_parameters, check_types
 
 if TYPE_CHECKING:
@@ -96,6 +97,11 @@ EXAMPLES_PER_SECOND = 2
 PRELUDE = 3
 """The examples before the wide and steered ones. They find shallow bugs with the default bounds."""
 
+MIN_RULES = 2
+"""Hypothesis counts ``start`` as a rule, so an example with fewer would take no step."""
+
+mark_default()
+
 
 class Fuzz(FuzzTest):
     """Base class for a pytest test that fuzzes a scenario with Hypothesis.
@@ -124,7 +130,8 @@ class Fuzz(FuzzTest):
             it is on for a whole cluster and for combined Raft features.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
-        settings: Hypothesis settings. Defaults to the active profile.
+        settings: Hypothesis settings. Defaults to the active profile. Unless one of them sets
+            ``max_examples``, the scenario chooses it.
         fuzzed: Coverage statistics, set by the test and shown in pytest's summary.
         cluster: In an invariant, the view of the state. For your editor, annotate it with the scenario's
             view, as in ``cluster: RaftView``.
@@ -197,6 +204,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         refuse_unchecked(
             test, read, listed, lambda: sizes.scenario if sizes.strategy else sizes.case().scenario
         )
+        warn_of_stray_checks(test, listed)
         check_types(fuzz)
         check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
         models = Models(fuzz, sizes)
@@ -220,12 +228,13 @@ class _Runner:
         self._shrinking = shrinking
         self._models = models
         self._coverage = Coverage(models)
-        self._settings = example_settings(models.fuzz.settings, seconds)
+        self._settings = example_settings(_settings_of(models), seconds)
         self._name = _database_name(test)
         self._seconds = inf if seconds is None else seconds
         self._started = clock.now()
         self._series = self._coverage.first
         self._max_runs = inf
+        self._planned: int | None = None
         self._failed: dict[BaseException, Model] = {}
         self._has_wide_values: dict[Size, bool] = {}
         self._sizes_with_messages: set[Size] = set()
@@ -349,6 +358,7 @@ class _Runner:
     def _run_series(self, models: Models, settings: Settings, effort: int = 0) -> None:
         """Run a series. With an `effort`, it is steered by searches of that many states."""
         __tracebackhide__ = True
+        self._planned = settings.max_examples if self._seconds == inf else None
         strategy = models.sizes.strategy
         members: dict[str, object] = {
             # Hypothesis derives the key of stored examples from the machine's name and signature.
@@ -408,7 +418,7 @@ class _Runner:
             raise KeyboardInterrupt
         if self._failed or isinstance(error, KeyboardInterrupt):
             return  # neither may give way to OutOfTime: Hypothesis still has to replay a failure
-        show_progress(self._coverage.progress())
+        show_progress(self._coverage.progress(self._series, self._planned))
         if not models.is_wide and model.size not in self._has_wide_values:
             self._has_wide_values[model.size] = bool(models.sizes.wide_values(model.size, model.case))
         if self._series.sizes.total() >= self._max_runs:
@@ -439,6 +449,16 @@ class _Runner:
                 explain(found, models, self._failed.get(found, models.current), [*self._coverage.sizes])
                 self._coverage.add_failure(found)
             raise
+
+
+def _settings_of(models: Models) -> Settings:
+    """Return the test's settings, with the scenario's number of examples unless the user has chosen one."""
+    settings = models.fuzz.settings or Settings()
+    return Settings(
+        settings,
+        max_examples=settings.max_examples if is_chosen(settings) else models.sizes.scenario.fuzz_runs,
+        stateful_step_count=max(settings.stateful_step_count, MIN_RULES),
+    )
 
 
 def _steered_runs(models: Models, guide: Guide, effort: int, random: Random) -> Iterator[Sequence[Action]]:

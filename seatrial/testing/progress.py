@@ -10,6 +10,8 @@ DELAY = 2.0
 INTERVAL = 0.5
 """The least seconds between two updates."""
 
+LOG_INTERVAL = 15.0
+
 
 class ProgressLine:
     """A text to the right of the cursor, which stays where pytest will write the test's outcome."""
@@ -35,8 +37,23 @@ class ProgressLine:
             self._write("\x1b[K")
 
 
+class ProgressLog(ProgressLine):
+    """Whole lines at long intervals, for a pipe."""
+
+    def __init__(self, write: Callable[[str], None], test: str) -> None:
+        super().__init__(write)
+        self._test = test
+        self._due = self._started + LOG_INTERVAL
+
+    def update(self, text: str) -> None:
+        now = monotonic()
+        if now >= self._due:
+            self._due = now + LOG_INTERVAL
+            self._write(f"{self._test}: {text}, {now - self._started:.0f} s\n")
+
+
 PROGRESS_LINE: ContextVar[ProgressLine | None] = ContextVar("progress line", default=None)
-"""The line of the current test, if pytest writes to a terminal."""
+"""The line of the current test, under pytest."""
 
 
 def show_progress(text: str) -> None:

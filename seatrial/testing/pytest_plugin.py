@@ -8,14 +8,12 @@ Statistics are attached to test reports, so they also arrive from pytest-xdist w
 from __future__ import annotations
 
 import json
-import re
 import sys
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import nullcontext
-from math import inf
 from os import environ
 from shutil import get_terminal_size
-from typing import Any
+from typing import Any, NamedTuple
 
 import pytest
 
@@ -23,10 +21,11 @@ import _seatrial_pytest
 from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
-from seatrial.support.text import listed, plural
 from seatrial.testing import pytest_workers
+from seatrial.testing._summary import ASYNCIO_ROW, ROW, detail_lines, name_of, row_of, table_lines, wrapped
+from seatrial.testing._summary import summary as summary  # noqa: PLC0414  # exported
 from seatrial.testing.isolation import save_settings
-from seatrial.testing.progress import PROGRESS_LINE, ProgressLine
+from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
 from seatrial.testing.pytest_workers import is_fuzz_test
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
 
@@ -34,28 +33,6 @@ MARGIN = 12
 """The columns that pytest usually puts before the message of an exception."""
 
 MIN_COLUMNS = 60
-
-MAX_GAPS = 3
-
-_FAULTS_OFF = ("faults that were off", "faults that are off")
-
-_GAPS = frozenset(
-    {
-        *_FAULTS_OFF,
-        *("never injected", "never taken", "not reached"),
-        *("not checked without recovery_steps", "recovery goals that were never checked"),
-    }
-)
-"""The labels of the names that a short line lists as not covered."""
-
-_ALWAYS_SHOWN = re.compile(
-    r"  (the mutated rule|violated only in|NOT |still waiting|0 faults|uncaught but tolerated|"
-    r"succeeded: .* 0 of |(recovery checks|linearizable histories): .*\([1-9])"
-)
-"""The facts that qualify a pass, and so keep their own lines."""
-
-MAX_LISTED = 10
-"""The summary gives only the range of a parameter that took more values than this."""
 
 _STARTED = pytest.StashKey[int]()
 """The number of `Fuzz` tests that this process has started."""
@@ -65,6 +42,12 @@ _UNREPORTED = pytest.StashKey[list[Any]]()
 
 _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
+
+
+class _Test(NamedTuple):
+    name: str
+    has_failed: bool
+    properties: Mapping[str, Any]
 
 
 def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
@@ -128,22 +111,22 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))
     earlier = test.fuzzed
-    line = _progress_line(item.config)
+    line = _progress_line(item)
     token = PROGRESS_LINE.set(line)
-    status = SHOW_STATUS.set(None if line is None else line.update)
+    status = SHOW_STATUS.set(line.update)
     with keeping_failure() as shrinking:
         yield
     SHOW_STATUS.reset(status)
     PROGRESS_LINE.reset(token)
     if shrinking.is_interrupted:  # pytest reports the failure, and then ends as it does after Ctrl-C
         item.session.shouldstop = "KeyboardInterrupt while shrinking, so the run may be longer than necessary"
-    if line is not None:
-        line.clear()
+    line.clear()
     if test.fuzzed is not None and test.fuzzed is not earlier:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
-        statistics = json.loads(json.dumps(test.fuzzed))
-        item.user_properties.append((PROPERTY, statistics))
-        stash[_UNREPORTED] = [statistics]
+        row = ASYNCIO_ROW.get() if isinstance(test.fuzzed, str) else row_of(test.fuzzed)
+        properties = json.loads(json.dumps({PROPERTY: test.fuzzed, ROW: row}))
+        item.user_properties.extend(properties.items())
+        stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
 
 
 def _columns(config: pytest.Config) -> int:
@@ -152,19 +135,19 @@ def _columns(config: pytest.Config) -> int:
         return max(MIN_COLUMNS, get_terminal_size().columns)
 
 
-def _progress_line(config: pytest.Config) -> ProgressLine | None:
-    reporter = config.pluginmanager.get_plugin("terminalreporter")
-    capture = config.pluginmanager.get_plugin("capturemanager")
-    if reporter is None or not reporter.isatty or environ.get("TERM") == "dumb":
-        return None
+def _progress_line(item: pytest.Item) -> ProgressLine:
+    reporter = item.config.pluginmanager.get_plugin("terminalreporter")
+    capture = item.config.pluginmanager.get_plugin("capturemanager")
+    is_terminal = reporter is not None and reporter.isatty and environ.get("TERM") != "dumb"
 
     def write(text: str) -> None:
         # The reporter would count the text towards the width of its line.
         with nullcontext() if capture is None else capture.global_and_fixture_disabled():
-            sys.stdout.write(text)
-            sys.stdout.flush()
+            stream = sys.stdout if is_terminal else sys.stderr
+            stream.write(text)
+            stream.flush()
 
-    return ProgressLine(write)
+    return ProgressLine(write) if is_terminal else ProgressLog(write, printable(name_of(item.nodeid)))
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -174,166 +157,49 @@ def pytest_runtest_makereport(item: pytest.Item) -> None:
 
 
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a short line for each fuzz test. With ``-v`` or without a terminal, write all that it covered."""
+    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details."""
     reports = (report for group in terminalreporter.stats.values() for report in group)
-    by_test: dict[str, list[Any]] = {}
-    for report in reports:
-        if isinstance(report, pytest.TestReport) and report.when == "call":
-            for name, value in report.user_properties:
-                if name == PROPERTY:
-                    by_test.setdefault(report.nodeid, []).append(value)
-    if unreported := terminalreporter.config.stash.get(_UNREPORTED, []):
-        by_test[""] = unreported
-    if not by_test:
+    tests = [
+        _Test(name_of(report.nodeid), report.failed, dict(report.user_properties))
+        for report in reports
+        if isinstance(report, pytest.TestReport) and report.when == "call"
+    ]
+    tests += terminalreporter.config.stash.get(_UNREPORTED, [])
+    tests = [test for test in tests if PROPERTY in test.properties or ROW in test.properties]
+    if tests:
+        terminalreporter.section("fuzzed by seatrial")
+        details = _details(
+            tests, is_terminal=bool(terminalreporter.isatty), verbose=terminalreporter.verbosity > 0
+        )
+        for line in (*details, *_table(tests)):
+            terminalreporter.write_line(printable(line))
+
+
+def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Iterator[str]:
+    described = [test for test in tests if PROPERTY in test.properties]
+    if not is_terminal:  # programs may read the labels
+        yield from detail_lines([test.properties[PROPERTY] for test in described])
+        yield ""
         return
-    terminalreporter.section("fuzzed by seatrial")
-    if terminalreporter.isatty:
-        failed = {report.nodeid for report in terminalreporter.stats.get("failed", ())}
-        lines = [*_terminal_lines(by_test, failed, verbose=terminalreporter.verbosity > 0)]
-    else:  # programs may read the labels
-        lines = _joined_lines([value for values in by_test.values() for value in values])
-    for line in lines:
-        terminalreporter.write_line(printable(line))
-
-
-def _terminal_lines(
-    by_test: Mapping[str, Sequence[Any]], failed: set[str], *, verbose: bool
-) -> Iterator[str]:
-    """Describe each test by itself, since its bounds say nothing about another. End with the next steps."""
-    has_faults_off = False
-    for test, values in by_test.items():
-        lines = _full_lines(values)
-        has_faults_off |= any(line.strip().startswith(_FAULTS_OFF) for line in lines)
-        if verbose:
-            yield from (line if line.startswith(" ") else _with_test_name(line, test) for line in lines)
+    for test in described:
+        if verbose or ROW not in test.properties:
+            yield test.name
+            yield from (f"  {line}" for line in detail_lines([test.properties[PROPERTY]]))
         else:
-            yield from short_lines(test, lines)
-        if test in failed:
-            yield "  This test FAILED."
-    if by_test.keys() - failed:
-        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
-    if not verbose:
-        yield "Add -v for any further details of each test."
-    if has_faults_off:
+            for note in test.properties[ROW]["notes"]:
+                yield from wrapped(f"{test.name}: {note}")
+
+
+def _table(tests: Sequence[_Test]) -> Iterator[str]:
+    rows = [
+        (f"{test.name} FAILED" if test.has_failed else test.name, test.properties[ROW])
+        for test in tests
+        if ROW in test.properties
+    ]
+    yield from table_lines(rows)
+    if any(isinstance(test.properties.get(PROPERTY), str) for test in tests):
+        yield "The hosts of an asyncio test share one interpreter, so a shared object can hide a bug."
+    if any(row["faults_off"] for _, row in rows):
         yield "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
-
-
-def _with_test_name(head: str, test: str) -> str:
-    name = test.removesuffix("::test_keeps_its_properties").rpartition("::")[2]
-    return f"{head} in {name}" if name and not head.startswith(f"{name}:") else head
-
-
-def _joined_lines(fuzzed: Sequence[Any]) -> list[str]:
-    scenarios = [value for value in fuzzed if isinstance(value, dict)]
-    programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
-    return [*summary(scenarios), *programs]
-
-
-def _full_lines(fuzzed: Sequence[Any]) -> list[str]:
-    """Return a line for each scenario or asyncio program, and an indented one for each fact about it."""
-    lines = []
-    for text in _joined_lines(fuzzed):
-        first, *others = [text] if text.startswith(" ") else text.split("; ")
-        lines += [first, *(f"  {fact}" for fact in others)]
-    return lines
-
-
-def short_lines(test: str, lines: Sequence[str]) -> Iterator[str]:
-    """Abridge the full lines of a test, but keep what qualifies its pass."""
-    facts = [line.strip().partition(": ") for line in lines if line.startswith(" ")]
-    gaps = [*dict.fromkeys(name for label, _, names in facts if label in _GAPS for name in names.split(", "))]
-    if len(gaps) > MAX_GAPS + 1:
-        gaps[MAX_GAPS:] = [f"{len(gaps) - MAX_GAPS} more"]
-    for head in (_with_test_name(line, test) for line in lines if not line.startswith(" ")):
-        yield f"{head}. Not covered: {listed(gaps)}." if gaps else f"{head}."
-    yield from (line for line in lines if _ALWAYS_SHOWN.match(line))
-
-
-def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
-    """Merge the statistics of each scenario into one line and its details, in order of first appearance."""
-    by_scenario: dict[str, list[Mapping[str, Any]]] = {}
-    for stats in fuzzed:
-        by_scenario.setdefault(stats["scenario"], []).append(stats)
-    for scenario, group in by_scenario.items():
-        runs, steps = (sum(stats[key] for stats in group) for key in ("runs", "steps"))
-        reached, taken = ({name for stats in group for name in stats[key]} for key in ("reached", "taken"))
-        missed = {name for stats in group for name in stats["not reached"]} - reached
-        never_taken = {name for stats in group for name in stats["never taken"]} - taken
-        parts = [f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"]
-        parts += _describe_sizes(group)
-        own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
-        parts += [f"own properties: {', '.join(own)}"] if own else []
-        parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
-        parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
-        parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
-        checks, unclear = (
-            sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
-        )
-        parts += [f"recovery checks: {checks:,} ({unclear:,} inconclusive)"] if checks else []
-        if unchecked := [] if checks else group[0].get("not checked"):
-            parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
-        yield "; ".join(parts)
-        yield from (f"  {line}" for line in _describe_scope(group))
-
-
-def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield the bounds of the runs, the faults that none allowed, and why a mutant survived."""
-    if bounds := _describe_bounds(group):
-        yield f"bounds: {bounds}"
-    for key, label in (("wide", "wide bounds"), ("steered", "steered to deep states")):
-        if series := [stats[key] for stats in group if key in stats]:
-            runs = plural(sum(stats["runs"] for stats in series), "more run")
-            steps = plural(sum(stats["steps"] for stats in series), "step")
-            yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
-    faults = [stats.get("faults off", ()) for stats in group]
-    if off := [name for name in faults[0] if all(name in names for names in faults)]:
-        yield f"faults that were off: {', '.join(off)}"
-    yield from _describe_recoveries(group)
-    yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
-
-
-def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield what the recovery checks could not judge."""
-    failed = {name for stats in group for name in stats.get("violated", ())}
-
-    def names(key: str) -> set[str]:
-        return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())} - failed
-
-    if unchecked := names("never_owed") - names("met") - names("triggered"):
-        yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
-    if violated := names("violated_beyond_bounds"):
-        yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
-
-
-def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
-    """Return the value or the range of each size bound."""
-    bounds: dict[str, list[float]] = {}
-    for stats in group:
-        for name, values in stats.get("bounds", {}).items():
-            bounds.setdefault(name, []).extend(inf if value is None else value for value in values)
-    texts = []
-    for name, values in bounds.items():
-        ends = ("unlimited" if end == inf else str(end) for end in sorted({min(values), max(values)}))
-        texts.append(f"{name} {' to '.join(ends)}")
-    return ", ".join(texts)
-
-
-def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield the values of the drawn parameters, and the number of invalid combinations."""
-    sizes: dict[str, list[Any]] = {}
-    for stats in group:
-        for name, values in stats.get("sizes", {}).items():
-            sizes[name] = [*dict.fromkeys([*sizes.get(name, ()), *values])]
-    texts = []
-    for name, values in sizes.items():
-        numbers = sorted(value for value in values if isinstance(value, int))
-        shown = (
-            [f"{len(numbers)} values from {numbers[0]} to {numbers[-1]}"] if numbers[MAX_LISTED:] else numbers
-        )
-        others = [value for value in values if not isinstance(value, int)]
-        texts.append(f"{name} = {', '.join(map(str, [*shown, *others]))}")
-    if texts:
-        yield f"sizes tried: {' and '.join(texts)}"
-    if rejected := [stats for stats in group if stats.get("rejected")]:
-        count = sum(stats["rejected"] for stats in rejected)
-        yield f"draws rejected: {count:,}, such as {rejected[0]['first rejected']}"
+    if not all(test.has_failed for test in tests):
+        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m. For details, add -v."

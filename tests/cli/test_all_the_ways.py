@@ -21,6 +21,9 @@ from seatrial import Process, System, may, require, scenario
 class Counter(Process):
     value = 0
 
+    def __init__(self, limit):
+        self.limit = limit
+
     @may
     def add(self):
         require(self.value < self.limit)
@@ -160,7 +163,7 @@ def test_the_answer_for_raft_has_fifteen_lines(run):
     "options",
     [
         "--control-planes 1 --cuts 0 --property new-pod-runs",
-        "--control-plane-zones north,north,south --capacity 2",
+        "--control-plane-zones north,north,south --worker-zones north,south --capacity 2",
         "--zones 3 --worker-nodes 4 --property keeps-serving",
         "--quota-alarms 1 --cuts 0 --host-failures 0",
     ],

@@ -412,6 +412,7 @@ def test_symmetry_reduces_state_count(run: Run) -> None:
 
 
 REPORT_KEYS = {
+    "answer",
     "verdict", "scenario", "parameters", "mutant", "engine", "states", "transitions", "depth", "seconds",
     "stopped_by", "collision_probability", "properties", "fairness", "bounds_reached", "witnesses", "trace",
     "never_called_for", "never_occurred", "actions", "workers", "symmetry", "stands_for", "mutant_rule",
@@ -1048,7 +1049,7 @@ def test_show(run: Run, report: Path) -> None:
         flags=re.MULTILINE,
     )
     assert without_proof != shown.out
-    assert f"\n\n{without_proof}\nStatistics:\n" in checked.out
+    assert f"\n\n{without_proof}\n  Checked " in checked.out
 
 
 def test_show_as_json_equals_trace_in_report(run: Run, report: Path) -> None:

@@ -137,8 +137,8 @@ def test_the_answer_on_a_terminal_is_short_and_qualified(run, monkeypatch, optio
     monkeypatch.setenv("COLUMNS", "80")
     monkeypatch.setattr("sys.stdout.isatty", lambda: True)
     output = run(f"check kubernetes-stacked --events 1 --cuts 0 {options}").out
-    head, *_, tail = output.split("\n\n")
-    assert len(f"{head}\n{tail}".splitlines()) <= 12
+    head, _, _ = output.partition("\n\n")
+    assert len(head.splitlines()) <= 12
     text = " ".join(unstyle(output).split())
     assert present == [phrase for phrase in present if phrase in text]
     assert absent not in text

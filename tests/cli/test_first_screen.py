@@ -36,7 +36,9 @@ def test_statistics_need_verbose(capsys):
     brief, verbose = (
         run_in_process(capsys, "check", "lease-lock", *flag).out for flag in ((), ["--verbose"])
     )
-    added = [line for line in verbose.splitlines() if line not in brief.splitlines()]
+    added = [
+        line for line in verbose.partition("Statistics:")[2].splitlines() if line not in brief.splitlines()
+    ]
     assert re.fullmatch(
         r"3,388 distinct states, [^:]* \(compiled engine\) probability of a missed state [^:]*: \S+ "
         r"actions taken: [^:]*",

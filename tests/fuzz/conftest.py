@@ -1,4 +1,4 @@
-"""Run these tests first, and give the plain state machine a share of ``--fuzz-time`` and a summary."""
+"""Run these tests first, and give each plain state machine a share of ``--fuzz-time`` and a row."""
 
 from pathlib import Path
 from time import monotonic
@@ -7,14 +7,14 @@ import pytest
 from hypothesis import settings
 from hypothesis.stateful import run_state_machine_as_test
 
-from _seatrial_pytest import PROPERTY
+from seatrial.testing._summary import ROW, Row
 from seatrial.testing.pytest_workers import is_fuzz_test
 
 MACHINE_SECONDS = pytest.StashKey[float]()
 
 
 def is_machine(item):
-    return item.path == Path(__file__).with_name("test_raft_machine.py")
+    return item.path.parent == Path(__file__).parent and not is_fuzz_test(item)
 
 
 def pytest_collection_modifyitems(items):
@@ -23,24 +23,30 @@ def pytest_collection_modifyitems(items):
 
 def pytest_collection_finish(session):
     option = session.config.option
-    if option.seatrial_fuzz_time and any(map(is_machine, session.items)):
-        share = option.seatrial_fuzz_time / (1 + sum(map(is_fuzz_test, session.items)))
+    machines = sum(map(is_machine, session.items))
+    if option.seatrial_fuzz_time and machines:
+        share = option.seatrial_fuzz_time / (machines + sum(map(is_fuzz_test, session.items)))
         session.config.stash[MACHINE_SECONDS] = share
-        option.seatrial_fuzz_time -= share
+        option.seatrial_fuzz_time -= share * machines
 
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item):
     if not is_machine(item):
         return (yield)
-    machine = item.module.RaftMachine
+    machine = getattr(item.module, item.parent.name.removeprefix("Test"))
     deadline = monotonic() + item.config.stash.get(MACHINE_SECONDS, 0)
     lengths = []
+
+    def count_steps(state):
+        if hasattr(state, "cluster"):
+            lengths.append(len(state.cluster.steps))
+
     with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(machine, "teardown", lambda self: lengths.append(len(self.cluster.steps)))
+        patch.setattr(machine, "teardown", count_steps)
         while monotonic() < deadline:
             run_state_machine_as_test(machine, settings=settings(item.cls.settings, derandomize=False))
         result = yield
-    summary = f"raft, as a plain state machine: {len(lengths):,} runs, {sum(lengths):,} steps"
-    item.user_properties.append((PROPERTY, summary))
+    row = Row(runs=len(lengths), steps=sum(lengths), situations=[0, 0], gaps=[], faults_off=[], notes=[])
+    item.user_properties.append((ROW, row))
     return result

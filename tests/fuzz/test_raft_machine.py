@@ -1,110 +1,100 @@
-"""Raft as a plain Hypothesis state machine. `Cluster` checks every safety property after each step.
+"""Raft as a plain Hypothesis state machine, compared with an oracle that only counts servers.
 
-Pass ``mutant="commit-quorum-half"`` to `Cluster` to see a failure shrink to a story that you can paste.
+`Cluster` also checks Raft's safety properties after each step. Set ``mutant = "commit-quorum-half"`` to see
+a failure shrink to a few lines that you can paste.
 """
-
-from contextlib import suppress
 
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
+from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
 from seatrial import Cluster, NotPossible
 
-SERVERS = st.sampled_from(["n1", "n2", "n3"])
-GROUPS = st.sampled_from([[], ["n1"], ["n2"], ["n3"], ["n1", "n2", "n3"]])
-ROLES = st.permutations(["n1", "n2", "n3"])
-WRITES = st.integers(0, 2)
+# Unlike st.data(), these appear as plain arguments in the story of a failure.
+RUNNING = st.runner().flatmap(lambda machine: st.sampled_from(sorted(machine.up)))
+CRASHED = st.runner().flatmap(lambda machine: st.sampled_from(sorted(machine.servers - machine.up)))
+SIDES = st.runner().flatmap(
+    lambda machine: st.sets(
+        st.sampled_from(sorted(machine.servers)), min_size=1, max_size=len(machine.servers) // 2
+    )
+)
 
 # Bounds grow as a story needs, but each increase rebuilds the model.
-BOUNDS = {"terms": 100, "entries": 50, "requests": 50, "crashes": 50, "losses": 500, "duplicates": 500}
+BOUNDS = {"terms": 500, "entries": 100, "requests": 100, "crashes": 50}
 
 
 class RaftMachine(RuleBasedStateMachine):
-    """Each rule combines several verbs, because Hypothesis turns some rules off in every example.
+    scenario = "raft"
+    mutant = None
 
-    A rule that is not possible just ends, so that Hypothesis can delete any line of a story.
-    """
+    @initialize(size=st.integers(1, 5))
+    def build(self, size):
+        self.cluster = Cluster(self.scenario, mutant=self.mutant, servers=size, **BOUNDS)
+        self.servers = {f"n{number}" for number in range(1, size + 1)}
+        self.up = set(self.servers)
+        self.side = set()
+        self.acknowledged = []
 
-    start = Cluster("raft", **BOUNDS)
+    def is_majority(self, servers):
+        return 2 * len(servers) > len(self.servers)
 
-    def __init__(self):
-        super().__init__()
-        self.cluster = self.start.copy()
-
-    def elect(self, server, voters=None):
-        """A leader keeps its term, even if it has not heard of a later one."""
-        if not self.cluster[server].is_leader:
-            self.cluster.elect(server, voters)
-
-    @rule(server=SERVERS, writes=WRITES, to=GROUPS)
-    def lead(self, server, writes, to):
-        """A server wins an election, accepts writes, and replicates them to some peers."""
-        with suppress(NotPossible):
-            self.elect(server)
-            for _ in range(writes):
-                self.cluster.request(server)
-            self.cluster.replicate(server, to)
-
-    @rule(servers=ROLES, writes=WRITES)
-    def take_over(self, servers, writes):
-        """A leader is deposed while its write is in flight. Its successor's first heartbeat is delayed."""
-        old, new, voter = servers
-        with suppress(NotPossible):
-            self.elect(old)
-            self.cluster.request(old)
-            self.cluster.send(old)
-            self.elect(new, voters=[voter])
-            self.cluster.send(new, to=[old])
-            self.lead(new, writes, to=[voter])
-
-    @rule(servers=ROLES)
-    def compete(self, servers):
-        """A candidate tries again before its votes arrive, and a rival enters the same election."""
-        candidate, rival, voter = servers
-        with suppress(NotPossible):
-            self.cluster.time_out(candidate)
-            self.cluster.deliver(source=candidate)
-            self.cluster.time_out(candidate)
-            self.elect(rival, voters=[voter])
-            self.cluster.deliver(to=candidate)
-
-    @rule(server=SERVERS)
-    def reorder(self, server):
-        """A leader sends twice, and its first messages arrive again after the second are acknowledged."""
-        with suppress(NotPossible):
-            self.elect(server)
-            self.cluster.send(server)
-            self.cluster.request(server)
-            self.cluster.send(server)
-            for _ in range(2):
-                self.cluster.duplicate(source=server)
-                self.cluster.deliver(to=server)
-
-    @rule(to=SERVERS)
-    def deliver(self, to):
-        with suppress(NotPossible):
-            self.cluster.deliver(to=to)
-
-    @rule(server=SERVERS)
-    def reboot(self, server):
-        """A server restarts, and the messages to it are lost."""
+    @precondition(lambda self: self.up)
+    @rule(server=RUNNING)
+    def crash(self, server):
         self.cluster.crash(server)
+        self.up.remove(server)
+
+    @precondition(lambda self: self.up != self.servers)
+    @rule(server=CRASHED)
+    def restart(self, server):
         self.cluster.restart(server)
-        with suppress(NotPossible):
-            self.cluster.drop(to=server)
+        self.up.add(server)
+
+    @precondition(lambda self: len(self.servers) > 1 and not self.side)
+    @rule(side=SIDES)
+    def partition(self, side):
+        self.cluster.partition(sorted(side))
+        self.side = side
+
+    @precondition(lambda self: self.side)
+    @rule()
+    def heal(self):
+        self.cluster.heal()
+        self.side = set()
+
+    @rule()
+    def write(self):
+        """A write can succeed exactly if a majority is up and connected."""
+        # In the first round, a former leader may only learn that it has been replaced.
+        succeeded = any(self.write_at(server) for server in 2 * sorted(self.up))
+        has_majority = self.is_majority(self.up & self.side) or self.is_majority(self.up - self.side)
+        assert succeeded == has_majority
+
+    def write_at(self, server):
+        """Let a server campaign if it must. Return whether it commits a new value."""
+        self.cluster.settle()
+        if not self.cluster[server].is_leader:
+            try:
+                self.cluster.elect(server)
+            except NotPossible:  # it has lost the election
+                return False
+        value = self.cluster.request(server)
+        self.cluster.settle()
+        leader = self.cluster[server]
+        if value not in [entry.value for entry in leader.log[: leader.commit_index]]:
+            return False
+        self.acknowledged.append(value)
+        return True
 
     @invariant()
-    def commits_are_in_the_log(self):
-        for server in self.cluster.view.servers:
-            assert server.commit_index <= len(server.log)
+    def acknowledged_writes_are_never_lost(self):
+        logs = [[entry.value for entry in server.log] for server in self.cluster.servers]
+        for value in self.acknowledged:
+            assert self.is_majority([log for log in logs if value in log])
 
 
 TestRaftMachine = RaftMachine.TestCase
+# The explain phase repeats a failing run hundreds of times, and adds nothing to a story.
 TestRaftMachine.settings = settings(
-    TestRaftMachine.settings,
-    deadline=None,
-    max_examples=50,
-    stateful_step_count=15,
-    phases=set(Phase) - {Phase.explain},
+    deadline=None, max_examples=25, stateful_step_count=12, phases=set(Phase) - {Phase.explain}
 )

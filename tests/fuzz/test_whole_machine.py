@@ -1,96 +1,92 @@
-"""A whole cluster as a plain Hypothesis state machine. `Cluster` checks its safety after each step.
+"""A Kubernetes cluster as a plain Hypothesis state machine, compared with an oracle that only counts hosts.
 
-Pass ``mutant="leave-what-failed"`` to `Cluster` to see a failure shrink to a story of a few verbs.
+`Cluster` also checks the cluster's safety properties after each step. Set ``mutant = "stop-when-cut-off"``
+to see a failure shrink to a few lines that you can paste.
 """
-
-from contextlib import suppress
 
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
-from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
+from hypothesis.stateful import RuleBasedStateMachine, initialize, invariant, precondition, rule
 
-from seatrial import Cluster, NotPossible
+from seatrial import Cluster
 
-CONTROL_PLANES = st.sampled_from(["cp1", "cp2", "cp3"])
-WORKERS = st.sampled_from(["w1", "w2"])
-HOSTS = WORKERS | CONTROL_PLANES
-PROGRAMS = st.sampled_from(["kube-proxy", "runtime", "kubelet"])
+# Unlike st.data(), these appear as plain arguments in the story of a failure.
+RUNNING = st.runner().flatmap(lambda machine: st.sampled_from(sorted(machine.up)))
+CRASHED = st.runner().flatmap(lambda machine: st.sampled_from(sorted(machine.hosts - machine.up)))
+SIDES = st.runner().flatmap(
+    lambda machine: st.sets(
+        st.sampled_from(sorted(machine.hosts)), min_size=1, max_size=len(machine.hosts) // 2
+    )
+)
 
-# A story turns these on as it needs them, but each change rebuilds the model.
-PARAMETERS = {"workers": 2, "containers": 2, "quota_alarms": 1, "disk_stalls": 1, "expired_certificates": 1}
-BOUNDS = {"stops": 50, "failures": 50, "intrusions": 50}
+# Bounds grow as a story needs, but each increase rebuilds the model.
+BOUNDS = {"writes": 12, "terms": 50}
 
 
 class WholeMachine(RuleBasedStateMachine):
-    """A rule that is not possible does nothing, so that Hypothesis can delete any line of a story."""
+    """Each control-plane host has one etcd member. The workers never fail."""
 
-    start = Cluster("kubernetes-stacked", **PARAMETERS, **BOUNDS)
+    scenario = "kubernetes-stacked"
+    mutant = None
 
-    def __init__(self):
-        super().__init__()
-        self.cluster = self.start.copy()
-        self.settled = None
+    @initialize(size=st.integers(1, 5))
+    def build(self, size):
+        self.cluster = Cluster(self.scenario, mutant=self.mutant, control_planes=size, workers=2, **BOUNDS)
+        self.hosts = {f"cp{number}" for number in range(1, size + 1)}
+        self.up = set(self.hosts)
+        self.side = set()
+        self.acknowledged = set()
 
-    def attempt(self, verb, *arguments):
-        with suppress(NotPossible):
-            getattr(self.cluster, verb)(*arguments)
+    def is_majority(self, hosts):
+        return 2 * len(hosts) > len(self.hosts)
 
-    @rule(verb=st.sampled_from(["crash", "isolate", "restart"]), host=HOSTS)
-    def host(self, verb, host):
-        self.attempt(verb, host)
+    @precondition(lambda self: self.up)
+    @rule(host=RUNNING)
+    def crash(self, host):
+        self.cluster.crash(host)
+        self.up.remove(host)
 
-    @rule(verb=st.sampled_from(["stop", "start"]), worker=WORKERS, program=PROGRAMS)
-    def program(self, verb, worker, program):
-        self.attempt(verb, worker, program)
+    @precondition(lambda self: self.up != self.hosts)
+    @rule(host=CRASHED)
+    def restart(self, host):
+        self.cluster.restart(host)
+        self.up.add(host)
 
-    @rule(verb=st.sampled_from(["stall_disk", "recover_disk"]), host=CONTROL_PLANES)
-    def disk(self, verb, host):
-        self.attempt(verb, host)
+    @precondition(lambda self: len(self.hosts) > 1 and not self.side)
+    @rule(side=SIDES)
+    def partition(self, side):
+        self.cluster.partition(sorted(side))
+        self.side = side
 
-    @rule(verb=st.sampled_from(["create_pod", "heal", "free_space", "renew_certificates"]))
-    def operate(self, verb):
-        self.attempt(verb)
-
-    @rule(verb=st.sampled_from(["exceed_quota", "expire_certificates"]))
-    def neglect(self, verb):
-        self.attempt(verb)
-
-    @rule(number=st.integers(1, 2))
-    def fail_container(self, number):
-        for pod in self.cluster.running[:1]:
-            self.attempt("fail_container", pod, number)
-
-    @rule(user=st.sampled_from(["anonymous", "viewer"]))
-    def intrude(self, user):
-        assert self.cluster.write_as(user) != "acknowledged"
+    @precondition(lambda self: self.side)
+    @rule()
+    def heal(self):
+        self.cluster.heal()
+        self.side = set()
 
     @rule()
-    def settle(self):
+    def write(self):
+        """After settling, a write succeeds exactly if a majority is up and connected."""
         self.cluster.settle()
-        self.settled = self.cluster.view
+        before = set(self.cluster.objects)
+        succeeded = self.cluster.write() == "acknowledged"
+        has_majority = self.is_majority(self.up & self.side) or self.is_majority(self.up - self.side)
+        assert succeeded == has_majority
+        if succeeded:
+            (created,) = set(self.cluster.objects) - before
+            self.acknowledged.add(created)
 
     @invariant()
-    def a_working_node_runs_all_its_containers(self):
-        view = self.cluster.view
-        for worker in view.workers if view == self.settled else ():
-            if worker.runs("kubelet") and worker.runs("runtime"):
-                assert all(sandbox.state == "running" for sandbox in worker.sandboxes)
+    def acknowledged_writes_are_never_lost(self):
+        assert self.acknowledged <= set(self.cluster.objects)
 
     @invariant()
-    def the_service_answers_from_a_node_with_current_routes(self):
-        view = self.cluster.view
-        if view != self.settled or view.outage or view.cut_links or not view.endpoints:
-            return
-        for sandbox in view.sandboxes:
-            if sandbox.state == "running" and view[sandbox.host].runs("kube-proxy"):
-                assert None not in view.responders(sandbox.pod, "web")
+    def pods_keep_running(self):
+        assert list(self.cluster.running) == ["p1", "p2"]
 
 
 TestWholeMachine = WholeMachine.TestCase
+# The explain phase repeats a failing run hundreds of times, and adds nothing to a story.
 TestWholeMachine.settings = settings(
-    TestWholeMachine.settings,
-    deadline=None,
-    max_examples=10,
-    stateful_step_count=15,
-    phases=set(Phase) - {Phase.explain},
+    deadline=None, max_examples=12, stateful_step_count=12, phases=set(Phase) - {Phase.explain}
 )

@@ -1,4 +1,4 @@
-"""The state machine in tests/fuzz/ finds planted bugs, and prints stories that reproduce them."""
+"""The tuned state machines find planted bugs, and print stories that reproduce them."""
 
 import runpy
 from pathlib import Path
@@ -11,7 +11,7 @@ from seatrial import CheckFailed, Cluster
 
 
 def machine_with(mutant):
-    module = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / "test_raft_machine.py"))
+    module = runpy.run_path(str(Path(__file__).with_name("test_tuned_raft_machine.py")))
     machine = module["RaftMachine"]
     machine.start = Cluster("raft", mutant=mutant, **module["BOUNDS"])
     return machine
@@ -54,7 +54,7 @@ def test_the_printed_story_reproduces_the_failure(mutant):
     ("mutant", "verbs"), [("leave-what-failed", 2), ("keep-old-backends", 2), ("stop-when-cut-off", 2)]
 )
 def test_the_whole_clusters_machine_shrinks_a_bug_to_a_few_verbs(mutant, verbs):
-    module = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / "test_whole_machine.py"))
+    module = runpy.run_path(str(Path(__file__).with_name("test_all_faults_machine.py")))
     machine = module["WholeMachine"]
     machine.start = Cluster("kubernetes-stacked", mutant=mutant, **module["PARAMETERS"], **module["BOUNDS"])
     phases = (Phase.generate, Phase.shrink)

@@ -166,7 +166,8 @@ def test_an_impossible_verb_says_why_and_changes_nothing(verb, message):
     with pytest.raises(NotPossible, match=message) as caught:
         verb(cluster)
     assert before == (cluster.view, cluster.steps)
-    assert "Possible steps:\n  n1 sends AppendEntries to n2" in str(caught.value)
+    selects_step = str(caught.value).startswith(("cannot take", "cannot deliver", "cannot drop"))
+    assert selects_step == ("Possible steps:\n  n1 sends AppendEntries to n2" in str(caught.value))
 
 
 @pytest.mark.parametrize(

@@ -187,7 +187,7 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> No
     assert "VIOLATED: election-safety." in result.out
     assert "in-flight 3" in result.out
     assert "smaller bounds without a violation: in-flight 2 (other parameters as above)\n" in result.out
-    assert "500 random runs looked further ahead" in result.out
+    assert "100 random runs looked further ahead" in result.out
 
 
 @pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1", "--in-flight", "2")])

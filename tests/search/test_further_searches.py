@@ -46,7 +46,8 @@ def test_the_first_search_keeps_its_figures(capsys):
     single = run_json(capsys, SMALL, "--no-deepen")
     (further,) = plain.pop("other_searches")
     assert ("holds", 27, 1) == (further["verdict"], further["states"], further["parameters"]["tainted"])
-    assert single | {"seconds": 0} == plain | {"seconds": 0}
+    ignored = dict.fromkeys(("seconds", "total_seconds", "answer"))
+    assert single | ignored == plain | ignored
 
 
 def test_each_search_has_a_line(capsys):
@@ -281,7 +282,7 @@ def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
 def test_searches_that_never_began_are_listed():
     with pytest.warns(ModelWarning, match="cut short"):
         report = check("raft", seconds=9)
-    assert 10 == str(report).count("UNFINISHED")
+    assert 10 == str(report).partition("Statistics:")[2].count("UNFINISHED")
     assert all(search.result.method for search in report.other_searches)
 
 

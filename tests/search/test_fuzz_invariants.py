@@ -175,7 +175,7 @@ def test_an_invariant_that_is_never_evaluated_is_vacuous():
 
 def test_the_remedy_for_a_vacuous_test_is_complete():
     """It lists everything that is missing, and keeps what the class already excuses."""
-    members = {"parameters": {"servers": 1, "terms": 1}, "settings": QUICK}
+    members = {"parameters": {"servers": 2, "terms": 1, "down": 1}, "settings": QUICK}
     failure = failure_of(never=["entry-overwritten"], **members)
     never = literal_eval(str(failure).partition("set never = ")[2])
     assert "entry-overwritten" == never[0]

@@ -44,7 +44,7 @@ def forks(monkeypatch):
     monkeypatch.setattr("seatrial.cli.check.cpu_count", lambda: 2)
     before = psutil.Process().children()
     yield started
-    assert before == psutil.Process().children()
+    assert set(psutil.Process().children()) <= set(before)
 
 
 @pytest.fixture

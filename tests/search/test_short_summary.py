@@ -1,9 +1,10 @@
-"""Without ``-v``, pytest prints one short line for each fuzz test, and whatever qualifies its pass."""
+"""Without ``-v``, pytest prints one row for each fuzz test, and whatever qualifies its pass."""
 
 from unittest.mock import Mock
 
 import pytest
 
+from seatrial.testing._summary import ROW, row_of
 from seatrial.testing.pytest_plugin import PROPERTY, pytest_terminal_summary, short_lines
 
 TEST = "test_a.py::TestRaft::test_keeps_its_properties"
@@ -41,7 +42,7 @@ def test_a_caveat_keeps_its_line(caveat):
 
 
 def report_of(statistics, test=TEST, outcome="passed"):
-    properties = [(PROPERTY, statistics)]
+    properties = [(PROPERTY, statistics), (ROW, row_of(statistics))]
     return pytest.TestReport(test, ("", 0, ""), {}, outcome, None, "call", user_properties=properties)
 
 
@@ -55,40 +56,51 @@ def summary_of(*reports, is_terminal=True, verbosity=0):
     return [call.args[0] for call in reporter.write_line.call_args_list]
 
 
-LONGER = "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
-DETAILS = "Add -v for any further details of each test."
-FAULTS = "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
+LONGER = "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m. For details, add -v."
+
+COMMON = {
+    "scenario": "shop",
+    "steps": 9,
+    "reached": ["paid"],
+    "not reached": [],
+    "taken": [],
+    "never taken": [],
+}
+SMALL = report_of({**COMMON, "runs": 1000, "not reached": ["a", "b", "c"]}, "test_a.py::TestSmall")
+LARGE = report_of({**COMMON, "runs": 2, "sizes": {"n": [3]}}, "test_a.py::TestLarge", "failed")
+
+TABLE = [
+    "test               runs  steps  situations  not covered",
+    "TestSmall         1,000      9      1 of 4  a, b and 1 more",
+    "TestLarge FAILED      2      9      1 of 1",
+    LONGER,
+]
 
 
-@pytest.mark.parametrize(
-    ("is_terminal", "verbosity", "expected"),
-    [
-        (True, 0, ["TestRaft: 2 runs. Not covered: power.", LONGER, DETAILS, FAULTS]),
-        (True, 1, ["TestRaft: 2 runs", "  9 faults", "  faults that are off: power", LONGER, FAULTS]),
-        (False, 0, ["TestRaft: 2 runs; 9 faults; faults that are off: power"]),
-    ],
-)
-def test_only_a_terminal_gets_the_short_form(is_terminal, verbosity, expected):
-    report = report_of("TestRaft: 2 runs; 9 faults; faults that are off: power")
-    assert expected == summary_of(report, is_terminal=is_terminal, verbosity=verbosity)
+def test_a_terminal_gets_only_the_table():
+    assert summary_of(SMALL, LARGE) == TABLE
+    assert LONGER not in summary_of(LARGE)
+
+
+def test_a_pipe_gets_the_labels_too():
+    labelled = "shop: 1,002 runs, 18 steps; sizes tried: n = 3; witnesses reached: paid; not reached: a, b, c"
+    assert [labelled, "", *TABLE] == summary_of(SMALL, LARGE, is_terminal=False)
+
+
+def test_no_line_is_long():
+    report = report_of({**COMMON, "runs": 1, "not reached": [f"witness-{number}" for number in range(50)]})
+    assert max(map(len, summary_of(report, is_terminal=False))) <= 100
 
 
 def test_the_details_of_one_test_are_not_credited_to_another():
-    common = {
-        "scenario": "shop",
-        "steps": 9,
-        "reached": [],
-        "not reached": [],
-        "taken": [],
-        "never taken": [],
-    }
-    small = report_of({**common, "runs": 100}, "test_a.py::TestSmall")
-    large = report_of({**common, "runs": 2, "sizes": {"n": [3]}}, "test_a.py::TestLarge", "failed")
+    lines = summary_of(SMALL, LARGE, verbosity=1)
     assert [
-        "shop: 100 runs, 9 steps in TestSmall",
-        "shop: 2 runs, 9 steps in TestLarge",
-        "  sizes tried: n = 3",
-        "  This test FAILED.",
-        LONGER,
-    ] == summary_of(small, large, verbosity=1)
-    assert LONGER not in summary_of(large)
+        "TestLarge",
+        "  shop: 2 runs, 9 steps; sizes tried: n = 3; witnesses reached: paid",
+        *TABLE,
+    ] == lines[2:]
+
+
+def test_what_qualifies_a_pass_is_shown_with_the_table():
+    report = report_of({**COMMON, "runs": 1, "recoveries": 50, "inconclusive": 49})
+    assert "TestRaft: recovery checks: 50 (49 inconclusive)" in summary_of(report)

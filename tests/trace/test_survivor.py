@@ -110,9 +110,8 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     """The unexplored states may still expose the mutant."""
     result = run("check", "raft", "--mutant", "match-index-regress", "--max-states", 200)
     assert result.code == 20
-    assert "with the correct rule the unvisited states may expose the bug next: allow a longer" in output_of(
-        result
-    )
+    assert "with the correct rule the unvisited states may expose the bug Checked" in output_of(result)
+    assert "next: allow a longer" in output_of(result)
 
 
 def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -> None:

@@ -24,6 +24,7 @@ from seatrial.aio.checking.raft_monitor import RaftMonitor
 from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
 from seatrial.aio.definition import Definition
+from seatrial.aio.execution._held_attributes import HeldAttributes
 from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
 from seatrial.aio.execution.messages import decoded_text
@@ -181,6 +182,7 @@ class _Run:
         world, random = self._world, self._world.random("boot")
         randomness = self._randomness()
         self._context.run(self._observer.call_as_host, self._test.before_run)
+        self._held = HeldAttributes(self._definition, self._test)
         self._observer.process.context = self._context.copy()
         self._context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
         module_state(self._definition).keep_setup(
@@ -208,6 +210,7 @@ class _Run:
         for check in self._definition.recovery_checks:
             for subject in self._hosts.values() if check.takes_host else (None,):
                 self._checks.check_recovery(check, subject)
+        self._result.warnings.update(self._held.warnings())
         self._report_hidden_exceptions()
 
     # Steps
@@ -222,6 +225,7 @@ class _Run:
                 self._on_exit(loop, error)
             else:
                 host.app = host.app if app is None else app
+                self._held.add(host.name, loop.process.app)
                 values = attributes(loop.process.app).items()
                 loop.process.settings = {name: item for name, item in values if type(item) in _SETTING_TYPES}
 

@@ -4,6 +4,7 @@ import sys
 from collections.abc import Mapping, Sequence
 from dataclasses import is_dataclass
 from enum import Enum
+from inspect import getmembers, isbuiltin, isdatadescriptor
 from types import SimpleNamespace
 from typing import Any
 
@@ -40,11 +41,34 @@ def _content(value: Any) -> object:
         return {**value._asdict(), CLASS: type(value).__name__} if hasattr(value, "_asdict") else list(value)
     if fields := _fields(value):
         return fields
+    return _text(value)
+
+
+def _text(value: object) -> str:
+    """Return the description of an object without attributes. Only a marker, such as NoOp(), may lack one."""
     text = repr(value)
-    return type(value).__name__ if text == object.__repr__(value) else text  # a marker, such as NoOp()
+    if text != object.__repr__(value):
+        return text
+    if _is_native(value):
+        raise WrongUsage(f"the content of a {type(value).__name__} in its log cannot be read. {ENTRY_FORM}")
+    return type(value).__name__
 
 
-def _fields(value: object) -> dict[str, object]:
+def _is_native(value: object) -> bool:
+    """Return whether an object is implemented in C, where it may have data besides its attributes."""
+    return any(base is not object and isbuiltin(vars(base).get("__new__")) for base in type(value).__mro__)
+
+
+def _computed_fields(value: object) -> dict[str, object]:
+    """Return the public properties of an object, or else its description."""
+    members = getmembers(type(value), isdatadescriptor)
+    fields = {
+        name: getattr(value, name, None) for name, _ in members if not name.startswith("_") and name != "term"
+    }
+    return {"content": _text(value)} if not fields and _is_native(value) else fields
+
+
+def _fields(value: Any) -> dict[str, object]:
     """Return the attributes of an object of the program or a library."""
     is_standard = type(value).__module__.partition(".")[0] in sys.stdlib_module_names
     if is_standard and not (isinstance(value, SimpleNamespace) or is_dataclass(value)):
@@ -53,6 +77,10 @@ def _fields(value: object) -> dict[str, object]:
     variables, slots = state if isinstance(state, tuple) else (state, None)
     fields = {**(variables or {}), **(slots or {})}
     own = {name: item for name, item in fields.items() if not name.startswith("__")}
+    if hasattr(type(value), "ListFields"):  # a protobuf message
+        own = {field.name: item for field, item in value.ListFields()}
+    elif not is_standard and own.keys() <= {"term"} and hasattr(value, "term"):
+        own |= _computed_fields(value)
     if hasattr(value, "term"):  # it may be a property
         own["term"] = value.term
     return {**own, CLASS: type(value).__name__} if own else {}

@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Iterator
 from itertools import chain
+from typing import NamedTuple
 from warnings import warn
 
 from seatrial.aio.checking.outcome import Result
@@ -11,6 +12,7 @@ from seatrial.aio.plan import CRASHES, OPTIONAL_FAULTS, Plan
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.core.errors import CheckFailed, ModelWarning
 from seatrial.support.text import plural
+from seatrial.testing._summary import Row
 
 MAX_UNDECIDED = 0.1
 """The share of histories that may be too hard to check."""
@@ -20,6 +22,11 @@ DECLINE = 10
 
 MIN_LATER_RUNS = 4
 """The average of fewer runs depends too much on their faults."""
+
+
+class _Fact(NamedTuple):
+    text: str
+    is_caveat: bool = False
 
 
 class Coverage:
@@ -38,6 +45,7 @@ class Coverage:
         self._errors: dict[str, str] = {}
         self._warnings: dict[str, str] = {}
         self._first_counts = Counter[tuple[str, str]]()
+        self._faults_off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
         self.shared = ""
         self.unchecked = ""
         self.advice: list[str] = []
@@ -143,17 +151,21 @@ class Coverage:
                 "the index of the last committed entry. If indexes start at 0, that is -1 while there is none"
             )
 
-    def _raft_summary(self) -> Iterator[str]:
+    def _unreached(self) -> list[str]:
+        witnesses = WITNESSES if self._definition.has_raft_view else ()
+        return [prop.name for prop in witnesses if not self._counts[prop.name, "reached"]]
+
+    def _raft_facts(self) -> Iterator[_Fact]:
         unchecked = {*self._definition.raft_unchecked}
         if not self._counts["", "votes"]:
             unchecked.add("one-vote-per-term")
-        yield f"Raft properties checked: {len(SAFETY) - len(unchecked)}"
+        yield _Fact(f"Raft properties checked: {len(SAFETY) - len(unchecked)}")
         if self._counts["", "snapshots"]:
             unchecked.add("the content of snapshots")
         if unchecked:
-            yield f"NOT checked: {', '.join(sorted(unchecked))}"
-        if unreached := [prop.name for prop in WITNESSES if not self._counts[prop.name, "reached"]]:
-            yield f"not reached: {', '.join(unreached)}"
+            yield _Fact(f"NOT checked: {', '.join(sorted(unchecked))}", is_caveat=True)
+        if unreached := self._unreached():
+            yield _Fact(f"not reached: {', '.join(unreached)}")
 
     def _exemption(self, name: str) -> str:
         return f"set never = {sorted({*self._definition.never, name})}"
@@ -165,39 +177,63 @@ class Coverage:
 
     def summary(self) -> str:
         """Return the line for pytest's summary."""
-        definition, counts = self._definition, self._counts
-        operations = (
-            f"{name} {counts[name, 'succeeded']:,} of {counts[name, 'started']:,}"
-            for name in definition.operations
+        return "; ".join(fact.text for fact in self._facts() if fact.text)
+
+    def row(self) -> Row:
+        """Return the row for pytest's table. A step is an operation, a message or a fault."""
+        witnesses = len(WITNESSES) if self._definition.has_raft_view else 0
+        operations = sum(self._counts[name, "started"] for name in self._definition.operations)
+        return Row(
+            runs=self.runs,
+            steps=operations + self._counts["", "messages"] + self._faults.total(),
+            situations=[witnesses - len(self._unreached()), witnesses],
+            gaps=[*self._unreached(), *self._untried()],
+            faults_off=self._faults_off,
+            notes=[fact.text for fact in self._facts() if fact.text and fact.is_caveat],
         )
-        untried = [kind for kind in definition.faults if not self._faults[kind]]
-        off = [kind for kind in OPTIONAL_FAULTS if kind not in definition.faults]
-        waiting = counts["", "unfinished"]
+
+    def _untried(self) -> list[str]:
+        return [kind for kind in self._definition.faults if not self._faults[kind]]
+
+    def _facts(self) -> Iterator[_Fact]:
+        definition = self._definition
+        counts = self._counts
         duration = plural(round(self.seconds), "simulated second")
-        parts = [
-            f"{definition.name}: {plural(self.runs, 'run')}, {duration}",
-            f"{plural(self._faults.total(), 'fault')}, {plural(counts['', 'messages'], 'message')}",
-            f"succeeded: {', '.join(operations)}" if definition.operations else "",
-            f"still waiting after recovery: {plural(waiting, 'operation')}" if waiting else "",
-            f"never injected: {', '.join(untried)}" if untried else "",
-            f"faults that are off: {', '.join(off)}" if off else "",
-            "NOT tested under power: files that C code such as sqlite3 writes"
-            if counts["", "native files"]
-            else "",
-            self.shared,
-            self.unchecked,
-        ]
+        yield _Fact(f"{definition.name}: {plural(self.runs, 'run')}, {duration}")
+        faults = self._faults.total()
+        yield _Fact(
+            f"{plural(faults, 'fault')}, {plural(counts['', 'messages'], 'message')}", is_caveat=not faults
+        )
+        yield from self._operation_facts()
+        if untried := self._untried():
+            yield _Fact(f"never injected: {', '.join(untried)}")
+        if self._faults_off:
+            yield _Fact(f"faults that are off: {', '.join(self._faults_off)}")
+        if counts["", "native files"]:
+            yield _Fact("NOT tested under power: files that C code such as sqlite3 writes", is_caveat=True)
+        yield _Fact(self.shared)
+        yield _Fact(self.unchecked, is_caveat=True)
         if definition.has_raft_view:
-            parts += self._raft_summary()
+            yield from self._raft_facts()
         if definition.specification is not None:
             undecided = counts["history", "incomplete"]
             note = f" ({undecided:,} more undecided)" if undecided else ""
             if empty := counts["history", "vacuous"]:
                 note += f" ({empty:,} more in which no operation returned)"
-            parts.append(f"linearizable histories: {counts['history', 'holds']:,}{note}")
-        if counts["", "tolerated"]:
-            parts.append(f"uncaught but tolerated: {counts['', 'tolerated']:,}, such as {self._errors['']}")
+            yield _Fact(f"linearizable histories: {counts['history', 'holds']:,}{note}", is_caveat=bool(note))
+        if tolerated := counts["", "tolerated"]:
+            yield _Fact(f"uncaught but tolerated: {tolerated:,}, such as {self._errors['']}", is_caveat=True)
         if self._warnings:
             first = next(iter(self._warnings))
-            parts.append(f"{plural(len(self._warnings), 'warning')}, such as {first}")
-        return "; ".join(filter(None, parts))
+            yield _Fact(f"{plural(len(self._warnings), 'warning')}, such as {first}")
+
+    def _operation_facts(self) -> Iterator[_Fact]:
+        counts = self._counts
+        if names := self._definition.operations:
+            shares = (
+                f"{name} {counts[name, 'succeeded']:,} of {counts[name, 'started']:,}" for name in names
+            )
+            has_idle = not all(counts[name, "succeeded"] for name in names)
+            yield _Fact(f"succeeded: {', '.join(shares)}", is_caveat=has_idle)
+        if waiting := counts["", "unfinished"]:
+            yield _Fact(f"still waiting after recovery: {plural(waiting, 'operation')}", is_caveat=True)

@@ -17,6 +17,7 @@ from warnings import warn
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
+from seatrial.aio.execution._held_attributes import PREFIX
 from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
@@ -181,8 +182,7 @@ class SharedGlobals:
 
         Returns the part of the summary that names the variables that could not be judged.
         """
-        for path in self._definition.shared_globals:
-            _require_variable(self._definition.name, path)
+        self._check_shared_globals()
         self._setup.repair()
         if environment.is_shared:
             warn(
@@ -240,6 +240,22 @@ class SharedGlobals:
         changes = self._all_changes()
         unchecked = self._judge_opaque_stores().union(*(changes[path] for path in self._unchecked))
         return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
+
+    def _check_shared_globals(self) -> None:
+        """Refuse an unknown item, and warn of a private package that needs one."""
+        listed = self._definition.shared_globals
+        for path in listed:
+            if path not in imports.private and not path.startswith(PREFIX):
+                _require_variable(self._definition.name, path)
+        for package in sorted(imports.private.difference(imports.registries, listed) & sys.modules.keys()):
+            warn(
+                f"{self._definition.name}: {package} is also imported outside the hosts, which use private "
+                "copies. Its classes and enums differ from theirs, and patching it has no effect. Use the "
+                "result of host.import_private. If the test does not rely on it, "
+                f"set shared_globals = {[package]!r}",
+                ModelWarning,
+                stacklevel=1,
+            )
 
     def _judge_opaque_stores(self) -> set[str]:
         """Return the unchecked stores. Other variables are separate too, as a cache can replace its store."""
@@ -325,7 +341,24 @@ class SharedGlobals:
         named = {path for name, path in self._aliases if self._records.may_check(name or "app")}
         of_program = [path for path in records if split_path(path)[0] not in self._records.modules]
         warnings += [warning for path in of_program if (warning := comparison.judge_record(path, named))]
-        return warnings or self._judge_successes(of_program, with_records=True)
+        return (
+            warnings
+            or self._judge_successes(of_program, with_records=True)
+            or self._judge_checked(of_program)
+        )
+
+    def _judge_checked(self, paths: list[str]) -> list[str]:
+        """Return a warning if several hosts change variables of the program that a check names."""
+        changed = {name for path in paths for name in self._changed.get(path, ())} & self._shared
+        names = sorted(
+            name for name in changed if self._records.has(name) and not is_within(name, self._excused)
+        )
+        message = (
+            f"A check reads {_listed(names)}, which several hosts change and which survives their crashes. "
+            "Load the program in boot with host.import_private. If it is a record or stands for an external "
+            f"service, set shared_globals = {names!r}"
+        )
+        return [message] if names else []
 
     def _all_changes(self) -> dict[str, set[str]]:
         """Return the changed variables by their cells, including those that were soon changed back."""

@@ -23,7 +23,7 @@ MAX_TABLE_SIZE = MAX_SIZE // 8
 
 
 class Impossible(NotPossible):
-    """A verb cannot be carried out. `Cluster` undoes its steps, and then adds the possible ones."""
+    """A verb cannot be carried out. `Cluster` undoes its steps."""
 
 
 def without_bounds(system: System) -> System:

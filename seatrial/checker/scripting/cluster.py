@@ -19,6 +19,7 @@ from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
+from seatrial.checker.trace.replay import NotPossible
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
@@ -28,6 +29,7 @@ from seatrial.registry.components import COMPONENTS
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.registry.scripts import outside_main
 from seatrial.support.cleanup import with_cleanup
+from seatrial.support.printable import printable
 
 T = TypeVar("T")
 
@@ -284,7 +286,13 @@ class Cluster:
         except WrongUsage as error:
             if self._run.violation is None:
                 self._run.rewind(length)
-            error = self._run.with_possible_steps(error) if isinstance(error, Impossible) else error
+            if isinstance(error, Impossible):
+                selects_step = verb in (self._take, self._verbs.deliver, self._verbs.drop)
+                error = (
+                    self._run.with_possible_steps(error)
+                    if selects_step
+                    else NotPossible(printable(f"{error}."))
+                )
             raise error.with_traceback(None) from None
 
     # The trace

@@ -1,5 +1,6 @@
 """The record behind every report of ``check`` and ``simulate``, and its layout."""
 
+import re
 from collections.abc import Iterator, Sequence
 
 from attrs import frozen
@@ -8,7 +9,7 @@ from seatrial.checker.case import Case
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
-from seatrial.render.lines import paragraph
+from seatrial.render.lines import HAN, paragraph
 from seatrial.support.text import Identifier, Text, say
 
 Line = tuple[str, str | None]
@@ -101,7 +102,8 @@ def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
 
 def liveness_caveat(case: Case) -> Caveat:
     text = say("liveness, that is, whether anything must eventually happen")
-    return Caveat(CaveatKind.LIVENESS, text, None if case.mutant else case.scenario.liveness_command())
+    command = None if case.mutant else case.scenario.liveness_command()
+    return Caveat(CaveatKind.LIVENESS, say("{}. For that, run:", text) if command else text, command)
 
 
 def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], language: str) -> list[Line]:
@@ -151,10 +153,10 @@ def _rows(answer: Answer, language: str) -> Iterator[Line]:
 
 def _row(label: str, items: Sequence[str], colour: str | None, language: str) -> Iterator[Line]:
     """Yield a label with its items. Each begins a line, and its continuation is indented further."""
-    from rich.cells import set_cell_size  # noqa: PLC0415  # slow to import
-
     margin = " " * (2 + LABEL_WIDTH)
-    start = f"  {set_cell_size(localize(label, language), LABEL_WIDTH)}"
+    label = localize(label, language)
+    wide_characters = len(re.findall(HAN, label))
+    start = f"  {label.ljust(LABEL_WIDTH - wide_characters)}"
     for item in items:
         if isinstance(item, Identifier):
             yield f"{start}  {item}", colour

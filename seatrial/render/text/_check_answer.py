@@ -94,7 +94,8 @@ def _other_searches(report: Report) -> Iterator[str]:
     if finished:
         count = say("{} further search" if len(finished) == 1 else "{} further searches", len(finished))
         yield _with_extremes(count, report, [real_bounds(report.case, search) for search in finished])
-    if report.deepened:
+    first = report.case.scenario.display_values(report.case.parameters)
+    if report.deepened and any(bounds != first for bounds in report.deepened.clean):
         yield _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
 
 

@@ -131,6 +131,8 @@ def restored_defaults(case: Case) -> Iterator[str]:
 
 def _mutant(case: Case) -> str | None:
     """Return the option for the scenario's first mutant that violates one of the checked properties."""
+    if case.scenario.impossible(case.parameters):  # it may need a larger group
+        return None
     checked = {prop.name for prop in case.checked} | {prop.name for prop in case.liveness}
     tests = (test for test in case.scenario.mutation_tests if not test.needs_fuzzing)
     names = (test.mutant.name for test in tests if test.killed_by in checked)

@@ -91,7 +91,7 @@ def conclusions() -> list[str]:
         )
     return [
         *sentences,
-        say("An even etcd member adds no tolerance (seatrial prove even-member-adds-nothing)."),
+        say("An even number of etcd members tolerates no more than the odd number below it."),
     ]
 
 

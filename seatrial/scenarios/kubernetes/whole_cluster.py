@@ -41,6 +41,9 @@ from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVE
 OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
 """The action kinds that need a mutant, or a fault at the right moment."""
 
+FUZZ_RUNS = 6
+"""Each run has up to 50 failures and ten recoveries, and takes seconds."""
+
 MUTATION_TESTS = (
     evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),
     evolve(mutation_test(RequestsOutliveHost, requests_die_with_their_host, {}), needs_fuzzing=True),
@@ -111,6 +114,11 @@ class WholeClusterScenario(ClusterScenario):
             return "to let the load balancer fail, use --api-endpoint balancer"
         return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
 
+    def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
+        values = self.with_defaults(parameters)
+        servers = values.get("members", values["control-planes"]) + values["spare-hosts"]
+        return frozenset({"log-matching"} if servers == 1 else ())
+
     def failure_model(self) -> type[FailureModel]:
         return ClusterFailures
 
@@ -153,6 +161,7 @@ def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
         description=FullClusterDescription("db" if is_external else "cp"),
         never=OCCASIONAL_KINDS,
         recovery_steps=RECOVERY_STEPS,
+        fuzz_runs=FUZZ_RUNS,
     )
     return scenario
 

@@ -59,7 +59,13 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
     needed = 2 * (members - len(view.etcd.connected)) + 1
     if zones or not members < needed <= MAX_HOSTS:
         return Diagnosis(cause, say("Repair each failure before the next one occurs."))
-    return Diagnosis(cause, say("To keep a quorum, use {}.", _design(values, needed)))
+    return Diagnosis(
+        cause,
+        say(
+            "To keep a quorum, use {}.",
+            _design(values, needed, spreads=len({host.zone for host in view.hosts}) == 2),
+        ),
+    )
 
 
 def _design(values: Values, members: int, *, spreads: bool = False) -> str:

@@ -57,6 +57,9 @@ BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-no
 RECOVERY_STEPS = 5_000
 """Far more than a correct cluster needs to recover. A recovery that can do nothing more ends sooner."""
 
+FUZZ_RUNS = 20
+"""With its recoveries, a run takes about ten times as long as one of plain Raft."""
+
 RECOVERY_INTERVAL = 3
 """The runs for each recovery check. With background work, a run is much shorter than a recovery."""
 
@@ -136,6 +139,7 @@ def combined_scenario(name: str) -> Scenario:
         further_searches=further_searches,
         random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
         recovery_steps=RECOVERY_STEPS,
+        fuzz_runs=FUZZ_RUNS,
         play_parameters={key: value for key, value in PLAY.items() if key in names},
     )
 

@@ -1,0 +1,73 @@
+"""Notice that several hosts hold one mutable attribute of the test, and that it changes."""
+
+from collections import defaultdict, deque
+from collections.abc import Iterator
+from typing import Any
+
+from seatrial.aio.definition import Definition
+from seatrial.aio.restoring.cells import attributes
+from seatrial.objects.inspection.origin import is_user_class
+
+PREFIX = "self."
+"""In ``shared_globals``, this marks an attribute of the test."""
+
+DEPTH = 2
+
+_COLLECTIONS = (list, set, dict, defaultdict, deque)
+
+
+class HeldAttributes:
+    """The attributes of the test in one run, from just after ``before_run``.
+
+    An object that ``before_run`` creates is left out, because that is the documented place for a fake.
+    """
+
+    def __init__(self, definition: Definition, test: Any) -> None:
+        inherited = {
+            name: value for base in reversed(type(test).__mro__) for name, value in vars(base).items()
+        }
+        earlier = inherited | vars(definition.test)
+        self._values = {
+            name: value
+            for name, value in (inherited | vars(test)).items()
+            if type(value) in _COLLECTIONS or (is_user_class(type(value)) and earlier.get(name) is value)
+            if f"{PREFIX}{name}" not in definition.shared_globals and not name.startswith("__")
+            if name not in definition.settings
+        }
+        self._initial = {name: list(_parts(value, DEPTH)) for name, value in self._values.items()}
+        self._holders = defaultdict[str, set[str]](set)
+
+    def add(self, host: str, app: object) -> None:
+        """Note the attributes that a host's app holds after its boot."""
+        held = {id(part) for part in _parts(app, DEPTH)} if self._values else set()
+        for name, value in self._values.items():
+            if id(value) in held:
+                self._holders[name].add(host)
+
+    def warnings(self) -> Iterator[tuple[str, str]]:
+        """Yield the short description and the message of each warning."""
+        for name, hosts in self._holders.items():
+            has_changed = [*map(id, _parts(self._values[name], DEPTH))] != [*map(id, self._initial[name])]
+            if len(hosts) > 1 and has_changed:
+                path = f"{PREFIX}{name}"
+                message = (
+                    f"several hosts hold {path}, which changes, so they agree without a message. Give each a "
+                    f"copy. If it is a record or fakes a service, set shared_globals = {[path]!r}"
+                )
+                yield f"{path}, which hosts share", message
+
+
+def _parts(value: Any, depth: int) -> Iterator[object]:
+    """Yield a value and what it holds, without running any code of the program."""
+    yield value
+    if not depth:
+        return
+    items: list[object] = []
+    if type(value) in {dict, defaultdict}:
+        items = [*value, *value.values()]
+    elif type(value) in _COLLECTIONS:
+        items = list(value)
+    elif is_user_class(type(value)):
+        items = list(attributes(value).values())
+    for item in items:
+        yield from _parts(item, depth - 1)

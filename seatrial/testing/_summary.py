@@ -1,0 +1,184 @@
+"""What pytest's summary says of the fuzz tests: a table, and labelled details that programs may read."""
+
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextvars import ContextVar
+from math import inf
+from textwrap import wrap
+from typing import Any, TypedDict
+
+from seatrial.support.text import plural
+
+ROW = "seatrial row"
+"""The user property of a test report that holds its `Row`."""
+
+WIDTH = 100
+MAX_GAPS = 2
+
+MAX_LISTED = 10
+"""The summary gives only the range of a parameter that took more values than this."""
+
+
+class Row(TypedDict):
+    """A test's row. pytest-xdist sends only built-in types.
+
+    Attributes:
+        situations: How many witnesses were reached, and how many there are.
+        gaps: The witnesses, actions and goals that no run has covered.
+        notes: What else qualifies a pass.
+    """
+
+    runs: int
+    steps: int
+    situations: list[int]
+    gaps: list[str]
+    faults_off: list[str]
+    notes: list[str]
+
+
+ASYNCIO_ROW: ContextVar[Row] = ContextVar("asyncio row")
+"""The row of the latest `FuzzAsyncio` test, whose ``fuzzed`` is only text."""
+
+
+def row_of(stats: Mapping[str, Any]) -> Row:
+    """Return the row for the statistics of a `Fuzz` test."""
+    series = [stats, *(stats[key] for key in ("wide", "steered") if key in stats)]
+    notes = [*_describe_recoveries([stats]), *filter(None, [stats.get("mutated rule")])]
+    if stats.get("inconclusive"):
+        notes.append(f"recovery checks: {stats['recoveries']:,} ({stats['inconclusive']:,} inconclusive)")
+    unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
+    return Row(
+        runs=sum(item["runs"] for item in series),
+        steps=sum(item["steps"] for item in series),
+        situations=[len(stats["reached"]), len(stats["reached"]) + len(stats["not reached"])],
+        gaps=[*unchecked, *stats["not reached"], *stats["never taken"]],
+        faults_off=list(stats.get("faults off", ())),
+        notes=notes,
+    )
+
+
+def name_of(test: str) -> str:
+    """Shorten a test's id to its class, with any parameters."""
+    path, bracket, parameters = test.partition("[")
+    name = path.removesuffix("::test_keeps_its_properties").removesuffix("::runTest").rpartition("::")[2]
+    return f"{name}{bracket}{parameters}"
+
+
+def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
+    """Yield a table with a row for each named test."""
+    cells = [("test", "runs", "steps", "situations", "not covered")]
+    for name, row in rows:
+        reached, total = row["situations"]
+        gaps = [*dict.fromkeys([*row["gaps"], *row["faults_off"]])]
+        named = ", ".join(gaps[:MAX_GAPS])
+        if len(gaps) > MAX_GAPS:
+            named += f" and {len(gaps) - MAX_GAPS} more"
+        cells.append(
+            (name, f"{row['runs']:,}", f"{row['steps']:,}", f"{reached} of {total}" if total else "", named)
+        )
+    widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
+    for name, *numbers, named in cells:
+        aligned = (number.rjust(width) for number, width in zip(numbers, widths[1:], strict=False))
+        yield "  ".join([name.ljust(widths[0]), *aligned, named]).rstrip()
+
+
+def wrapped(line: str) -> list[str]:
+    return wrap(line, WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False)
+
+
+def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
+    """Yield all that some tests have covered. A long line is broken before each label, to keep that whole."""
+    scenarios = [value for value in fuzzed if isinstance(value, dict)]
+    programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
+    for text in (*summary(scenarios), *programs):
+        for line in text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]:
+            yield from wrapped(line)
+
+
+def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
+    """Merge the statistics of each scenario into one line and its details, in order of first appearance."""
+    by_scenario: dict[str, list[Mapping[str, Any]]] = {}
+    for stats in fuzzed:
+        by_scenario.setdefault(stats["scenario"], []).append(stats)
+    for scenario, group in by_scenario.items():
+        runs, steps = (sum(stats[key] for stats in group) for key in ("runs", "steps"))
+        reached, taken = ({name for stats in group for name in stats[key]} for key in ("reached", "taken"))
+        missed = {name for stats in group for name in stats["not reached"]} - reached
+        never_taken = {name for stats in group for name in stats["never taken"]} - taken
+        parts = [f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"]
+        parts += _describe_sizes(group)
+        own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
+        parts += [f"own properties: {', '.join(own)}"] if own else []
+        parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
+        parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
+        parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
+        checks, unclear = (
+            sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
+        )
+        parts += [f"recovery checks: {checks:,} ({unclear:,} inconclusive)"] if checks else []
+        if unchecked := [] if checks else group[0].get("not checked"):
+            parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
+        yield "; ".join(parts)
+        yield from (f"  {line}" for line in _describe_scope(group))
+
+
+def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the bounds of the runs, the faults that none allowed, and why a mutant survived."""
+    if bounds := _describe_bounds(group):
+        yield f"bounds: {bounds}"
+    for key, label in (("wide", "wide bounds"), ("steered", "steered to deep states")):
+        if series := [stats[key] for stats in group if key in stats]:
+            runs = plural(sum(stats["runs"] for stats in series), "more run")
+            steps = plural(sum(stats["steps"] for stats in series), "step")
+            yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
+    faults = [stats.get("faults off", ()) for stats in group]
+    if off := [name for name in faults[0] if all(name in names for names in faults)]:
+        yield f"faults that were off: {', '.join(off)}"
+    yield from _describe_recoveries(group)
+    yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
+
+
+def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield what the recovery checks could not judge."""
+    failed = {name for stats in group for name in stats.get("violated", ())}
+
+    def names(key: str) -> set[str]:
+        return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())} - failed
+
+    if unchecked := names("never_owed") - names("met") - names("triggered"):
+        yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
+    if violated := names("violated_beyond_bounds"):
+        yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
+
+
+def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
+    """Return the value or the range of each size bound."""
+    bounds: dict[str, list[float]] = {}
+    for stats in group:
+        for name, values in stats.get("bounds", {}).items():
+            bounds.setdefault(name, []).extend(inf if value is None else value for value in values)
+    texts = []
+    for name, values in bounds.items():
+        ends = ("unlimited" if end == inf else str(end) for end in sorted({min(values), max(values)}))
+        texts.append(f"{name} {' to '.join(ends)}")
+    return ", ".join(texts)
+
+
+def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+    """Yield the values of the drawn parameters, and the number of invalid combinations."""
+    sizes: dict[str, list[Any]] = {}
+    for stats in group:
+        for name, values in stats.get("sizes", {}).items():
+            sizes[name] = [*dict.fromkeys([*sizes.get(name, ()), *values])]
+    texts = []
+    for name, values in sizes.items():
+        numbers = sorted(value for value in values if isinstance(value, int))
+        shown = (
+            [f"{len(numbers)} values from {numbers[0]} to {numbers[-1]}"] if numbers[MAX_LISTED:] else numbers
+        )
+        others = [value for value in values if not isinstance(value, int)]
+        texts.append(f"{name} = {', '.join(map(str, [*shown, *others]))}")
+    if texts:
+        yield f"sizes tried: {' and '.join(texts)}"
+    if rejected := [stats for stats in group if stats.get("rejected")]:
+        count = sum(stats["rejected"] for stats in rejected)
+        yield f"draws rejected: {count:,}, such as {rejected[0]['first rejected']}"

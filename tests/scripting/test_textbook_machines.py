@@ -1,0 +1,76 @@
+"""Each claim of the state machines in tests/fuzz can fail, and a failure shrinks to a story."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+from hypothesis import Phase, seed, settings
+from hypothesis.stateful import run_state_machine_as_test
+
+from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.raft.rules import Raft
+from seatrial.registry.catalogue import find_scenario
+
+FILES = {"RaftMachine": "test_raft_machine.py", "WholeMachine": "test_whole_machine.py"}
+
+
+class WaitsForAll(Raft):
+    def commit_quorum(self):
+        return super().commit_quorum() + 1
+
+
+class LosesItsLog(Raft):
+    def persisted_state(self, durable):
+        return evolve(durable, log=())
+
+
+class ForwardsNothing(WholeCluster):
+    def select_backend(self, pool, last):
+        return None
+
+
+def machine_with(name, mutant):
+    """Return a machine without the built-in properties, so that only its oracle can fail."""
+    machine = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / FILES[name]))[name]
+    scenario = find_scenario(machine.scenario)
+    machine.scenario = evolve(
+        scenario, properties=tuple(prop for prop in scenario.properties if prop.is_witness)
+    )
+    machine.mutant = mutant
+    return machine
+
+
+@pytest.mark.parametrize(
+    ("name", "mutant", "claim"),
+    [
+        ("RaftMachine", WaitsForAll, "write"),
+        ("RaftMachine", LosesItsLog, "acknowledged_writes_are_never_lost"),
+        ("WholeMachine", ForwardsNothing, "write"),
+        ("WholeMachine", "stop-when-cut-off", "pods_keep_running"),
+    ],
+)
+def test_a_mutant_breaks_a_claim_in_a_story_that_can_be_pasted(name, mutant, claim):
+    machine = machine_with(name, mutant)
+    phases = (Phase.generate, Phase.shrink)
+    options = settings(machine.TestCase.settings, max_examples=100, phases=phases, report_multiple_bugs=False)
+    with pytest.raises(AssertionError) as failure:
+        run_state_machine_as_test(seed(0)(machine), settings=options)
+    assert claim == failure.traceback[-1].name
+    lines = [line for line in "\n".join(failure.value.__notes__).splitlines() if line.startswith("state")]
+    assert len(lines) <= 14
+    with pytest.raises(AssertionError):
+        exec("\n".join(lines), {name: machine})  # noqa: S102  # as if pasted
+    exec("\n".join(lines), {name: machine_with(name, None)})  # noqa: S102
+
+
+def test_the_clusters_oracle_notices_a_lost_write():
+    """No rule of the cluster decides what etcd keeps in a crash, so an old backup stands in for a mutant."""
+    state = machine_with("WholeMachine", None)()
+    state.build(size=1)
+    state.cluster.backup()
+    state.write()
+    state.acknowledged_writes_are_never_lost()
+    state.cluster.restore()
+    with pytest.raises(AssertionError):
+        state.acknowledged_writes_are_never_lost()

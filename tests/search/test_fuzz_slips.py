@@ -1,0 +1,151 @@
+"""Ordinary mistakes in a `Fuzz` test do not pass silently, and its settings mean what they say."""
+
+import os
+import re
+import subprocess
+import sys
+from importlib import import_module
+
+import pytest
+from hypothesis import reproduce_failure, settings
+
+from seatrial import CheckFailed, Fuzz, ModelWarning, WrongUsage
+from seatrial.testing import progress
+
+QUICK = settings(max_examples=1, stateful_step_count=5, derandomize=True, database=None)
+
+SOURCE = """
+from hypothesis.stateful import invariant
+
+class Mine:
+    @invariant()
+    def mine(self):
+        servers = self.cluster.servers
+        {}
+"""
+
+
+def fuzz(*bases, **members):
+    test = type("TestMine", (*bases, Fuzz), {"scenario": "raft-election", "settings": QUICK} | members)
+    test().test_keeps_its_properties()
+    return test.fuzzed
+
+
+@pytest.fixture(autouse=True)
+def run(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+
+    def run(line):
+        (tmp_path / "slips.py").write_text(SOURCE.format(line))
+        monkeypatch.syspath_prepend(tmp_path)
+        fuzz(import_module("slips").Mine, __module__="slips")
+
+    yield run
+    sys.modules.pop("slips", None)
+
+
+@pytest.mark.parametrize(
+    "test",
+    [
+        pytest.param("(s.term < 0 for s in servers)", marks=pytest.mark.quick),
+        "[s.term < 0 for s in servers], 'a message'",
+        "not servers or (s.term < 0 for s in servers)",
+        "all((a.term < b.term for a in servers) for b in servers)",
+        "map(lambda s: s.term < 0, servers)",
+    ],
+)
+def test_an_assertion_without_all_warns(run, test):
+    with pytest.warns(ModelWarning, match=r"slips.py:8: .* put all"):
+        run(f"assert {test}")
+
+
+@pytest.mark.filterwarnings("error")
+@pytest.mark.parametrize("test", ["[s for s in servers if s.term >= 0]", "not [s.term < 0 for s in ()]"])
+def test_a_list_may_be_tested_for_items(run, test):
+    run(f"assert {test}")
+
+
+@pytest.mark.quick
+def test_an_invariant_outside_its_class_warns(run):
+    with pytest.warns(ModelWarning, match="slips.py:9: stray is in no class"):
+        run("assert servers\n@invariant()\ndef stray(self): assert False")
+
+
+@pytest.mark.parametrize(
+    ("value", "hint"),
+    [
+        ("servers[0].rol", "did you mean role"),
+        ("self.cluster.server", "did you mean servers"),
+        ("self.servers", "write self.cluster.servers"),
+    ],
+)
+def test_a_misspelt_field_is_no_counterexample(run, tmp_path, value, hint):
+    with pytest.raises(WrongUsage, match=hint):
+        run(f"assert {value}")
+    assert not (tmp_path / "seatrial-traces").exists()
+
+
+def test_one_rule_takes_steps():
+    assert fuzz(settings=settings(QUICK, stateful_step_count=1, max_examples=3))["steps"]
+
+
+@pytest.mark.quick
+def test_a_test_without_a_step_fails():
+    with pytest.raises(CheckFailed, match="no run took a step"):
+        fuzz(weights={"time-out": 0})
+
+
+@pytest.mark.parametrize("examples", [5, 100])
+def test_the_printed_blob_reproduces_the_failure(examples):
+    class Test(Fuzz):
+        scenario = "raft"
+        mutant = "quorum-half"
+        settings = settings(QUICK, max_examples=examples, print_blob=True)
+
+    with pytest.raises(CheckFailed) as first:
+        Test().test_keeps_its_properties()
+    version, blob = re.search(
+        r"@reproduce_failure\('(.*)', b'(.*)'\)", "".join(first.value.__notes__)
+    ).groups()
+    with pytest.raises(CheckFailed) as second:
+        reproduce_failure(version, blob.encode())(Test)().test_keeps_its_properties()
+    assert first.value.trace.id == second.value.trace.id
+
+
+COUNTS = """
+from attrs import evolve
+from hypothesis import settings
+from seatrial import Fuzz
+from seatrial.registry.catalogue import find_scenario
+
+def count(**options):
+    class Test(Fuzz):
+        scenario = evolve(find_scenario("raft-election"), fuzz_runs=3)
+        parameters = {"servers": 2}
+        settings = settings(**options) if options else None
+    Test().test_keeps_its_properties()
+    print(Test.fuzzed["runs"])
+
+count()
+count(stateful_step_count=3)
+count(stateful_step_count=3, max_examples=100)
+settings.register_profile("mine", max_examples=100, stateful_step_count=3)
+settings.load_profile("mine")
+count()
+"""
+
+
+@pytest.mark.parametrize("variables", [{}, {"CI": "true"}], ids=["default", "ci"])
+def test_the_scenario_supplies_a_count_unless_the_user_has(variables):
+    environment = {name: value for name, value in os.environ.items() if name != "CI"} | variables
+    counts = subprocess.check_output([sys.executable, "-c", COUNTS], env=environment, text=True).split()
+    assert [False, False, True, True] == [int(count) >= 100 for count in counts]
+
+
+def test_a_pipe_gets_whole_lines_of_progress(monkeypatch):
+    monkeypatch.setattr(progress, "LOG_INTERVAL", 0)
+    lines = []
+    token = progress.PROGRESS_LINE.set(progress.ProgressLog(lines.append, "TestMine"))
+    fuzz(settings=settings(QUICK, max_examples=2))
+    progress.PROGRESS_LINE.reset(token)
+    assert re.fullmatch(r"TestMine: run 1 of 2, \d+ steps?, \d+ s\n", lines[0])
