@@ -8,6 +8,7 @@ from urllib.parse import quote
 from attrs import evolve, frozen
 
 from seatrial._compat.migrations import is_former_wording, released_model
+from seatrial.checker._event_command import event_command
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.reproduction import command_and_files, options_of, reproducing_command, search_command
 from seatrial.checker.search.checkpoint import version
@@ -94,7 +95,7 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     for difference in (*steps_differ, *contradictions):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
     title = _title(trace, replayed)
-    command, files = command_and_files(replayed, path)
+    command, files = command_and_files(replayed, path, event_command)
     needs = f"Readers need {listed(files)}. " if files else ""
     is_story = trace.property == SCRIPTED or trace.title is not None
     has_user_code = bool(trust_options(trace.scenario, trace.mutant, trace.property_source))

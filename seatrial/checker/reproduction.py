@@ -4,15 +4,13 @@ A trace does not record how it was found, so the candidates are tried in turn: a
 for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 """
 
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from contextlib import suppress
-from itertools import product
 from pathlib import Path
 from shlex import quote
 from typing import Any
 
 from seatrial.checker.case import recorded_case
-from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
@@ -32,9 +30,7 @@ MAX_STATES, MAX_SECONDS = 20_000, 20.0
 They are arbitrary, and keep citing quick. Beyond them, the citation gives another command.
 """
 
-MAX_EVENTS = 2
-MAX_EVENTS_SECONDS = 60.0
-"""The same for a search over failures."""
+FindCommand = Callable[[Trace, Scenario], str | None]
 
 
 def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
@@ -46,13 +42,15 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
     return command
 
 
-def command_and_files(replayed: Replay, path: Path | None) -> tuple[str, list[str]]:
+def command_and_files(
+    replayed: Replay, path: Path | None, for_outage: FindCommand | None = None
+) -> tuple[str, list[str]]:
     """Return `reproducing_command`, and the files that someone else needs to run it."""
     trace = replayed.trace
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
     special = replayed.scenario.reproduce_command()
-    if not special and (command := _without_file(trace, replayed.scenario)):
+    if not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)
     if not is_built_in(trace.as_json()) and not is_link(str(path)):
@@ -70,7 +68,7 @@ def _file_of(module: str) -> str:
     return typed if is_path(typed) else f"{module.replace('.', '/')}.py"
 
 
-def _without_file(trace: Trace, scenario: Scenario) -> str | None:
+def _without_file(trace: Trace, scenario: Scenario, for_outage: FindCommand | None) -> str | None:
     is_users_own = trace.property == SCRIPTED or trace.title or trace.property_source
     is_from_script = any(str(name).startswith(f"{MAIN}:") for name in (trace.scenario, trace.mutant))
     if is_users_own or is_from_script:
@@ -78,8 +76,8 @@ def _without_file(trace: Trace, scenario: Scenario) -> str | None:
     with suppress(WrongUsage):  # today's commands no longer accept the trace's names or parameters
         if not trace.captions:
             return _as_search(trace, scenario) or _as_link(trace, scenario)
-        if not is_built_in(trace.as_json()):
-            return _as_events(trace, scenario)
+        if for_outage and not is_built_in(trace.as_json()):
+            return for_outage(trace, scenario)
     return None
 
 
@@ -129,54 +127,6 @@ def _is_found_by_search(trace: Trace, parameters: Mapping[str, Any]) -> bool:
     if found is None or report.result.stopped_by:  # without the limits, it might have found another
         return False
     return (found.id, found.property, found.loop) == (trace.id, trace.property, trace.loop)
-
-
-def _as_events(trace: Trace, scenario: Scenario) -> str | None:
-    """Return the ``check --events`` command that finds the trace, if there is one."""
-    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads the engines
-
-    with time_limit(MAX_EVENTS_SECONDS):
-        for (given, events), selected in product(_event_settings(trace, scenario), (None, trace.property)):
-            report = check_sequences(
-                trace.scenario, given, events=events, mutant=trace.mutant, property=selected
-            )
-            if report.result.interrupted:
-                raise KeyboardInterrupt
-            if report.result.stopped_by:
-                break
-            if report.trace and (report.trace.id, report.trace.property) == (trace.id, trace.property):
-                options = [*options_of(scenario, given, trace.mutant, always=given), "--events", str(events)]
-                options += ["--property", selected] if selected else []
-                return command_line("check", trace.scenario, trace.mutant, *options)
-    return None
-
-
-def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str, Any], int]]:
-    """Yield the fewest parameters, and the number of events, from which a search derives those of a trace."""
-    model = scenario.failure_model()
-    stored = scenario.with_defaults(scenario.from_stored(trace.parameters))
-    if model is None or scenario.is_outdated(stored):
-        return
-
-    def leads_to_trace(given: Mapping[str, Any], events: int) -> bool:
-        with suppress(WrongUsage):
-            changed = model.parameters_for(scenario.with_defaults(scenario.complete(given)), given, events)
-            return scenario.with_defaults(scenario.complete({**given, **changed})) == stored
-        return False
-
-    switched_off = {
-        item.name for item in scenario.parameters if not stored[item.name] and item.default_value(stored)
-    }
-    given = {
-        name: value for name, value in stored.items() if name not in model.budgets or name in switched_off
-    }
-    for events in range(1, MAX_EVENTS + 1):
-        if leads_to_trace(given, events):
-            for name in reversed(list(given)):
-                fewer = {other: value for other, value in given.items() if other != name}
-                if leads_to_trace(fewer, events):
-                    given = fewer
-            yield given, events
 
 
 def _as_link(trace: Trace, scenario: Scenario) -> str | None:

@@ -164,7 +164,8 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         for report in reports
         if isinstance(report, pytest.TestReport) and report.when == "call"
     ]
-    tests += terminalreporter.config.stash.get(_UNREPORTED, [])
+    unreported = terminalreporter.config.stash.get(_UNREPORTED, [])
+    tests += unreported
     tests = [test for test in tests if PROPERTY in test.properties or ROW in test.properties]
     if tests:
         terminalreporter.section("fuzzed by seatrial")

@@ -191,7 +191,7 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
 def _next_step(report: Report, *, is_saved: bool) -> str | None:
     if report.result.verdict is not Verdict.VACUOUS:
         return after_check(report, is_saved=is_saved)
-    advice = []
+    advice: list[str] = []
     if report.survival is None and (options := " ".join(restored_defaults(report.case))):
         advice.append(say("try a larger model with {}", Identifier(options)))
     if not report.case.mutant:  # the findings about a mutant suggest bounds

@@ -5,7 +5,7 @@ from typing import Any, ClassVar
 
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core.errors import WrongUsage
-from seatrial.core.incidents import Course, Effect, FieldKind, Incident, Merging
+from seatrial.core.incidents import Course, Diagnosis, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, StatefulPod
@@ -117,7 +117,11 @@ class ClusterFailures(StagedVerbs):
         omissions = [*OMISSIONS, *(kind.omission for kind in KINDS.values() if not values[kind.name])]
         return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
 
-    diagnose = staticmethod(diagnose)
+    @staticmethod
+    def diagnose(
+        values: Mapping[str, Any], view: Any, outage: Sequence[Incident] | None, goal: str | None
+    ) -> Diagnosis:
+        return diagnose(values, view, outage, goal)
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:

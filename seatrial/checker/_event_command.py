@@ -1,0 +1,64 @@
+"""Find the search over failures that reproduces an outage. That takes seconds, so only a citation does it."""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+from itertools import product
+from typing import Any
+
+from seatrial.checker.reproduction import command_line, options_of
+from seatrial.checker.search.budget import time_limit
+from seatrial.checker.trace.file import Trace
+from seatrial.core.errors import WrongUsage
+from seatrial.core.scenario import Scenario
+
+MAX_EVENTS = 2
+MAX_SECONDS = 60.0
+"""Beyond these limits, the citation names the trace's file."""
+
+
+def event_command(trace: Trace, scenario: Scenario) -> str | None:
+    """Return the ``check --events`` command that finds the trace, if there is one."""
+    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads the engines
+
+    with time_limit(MAX_SECONDS):
+        for (given, events), selected in product(_event_settings(trace, scenario), (None, trace.property)):
+            report = check_sequences(
+                trace.scenario, given, events=events, mutant=trace.mutant, property=selected
+            )
+            if report.result.interrupted:
+                raise KeyboardInterrupt
+            if report.result.stopped_by:
+                break
+            if report.trace and (report.trace.id, report.trace.property) == (trace.id, trace.property):
+                options = [*options_of(scenario, given, trace.mutant, always=given), "--events", str(events)]
+                options += ["--property", selected] if selected else []
+                return command_line("check", trace.scenario, trace.mutant, *options)
+    return None
+
+
+def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str, Any], int]]:
+    """Yield the fewest parameters, and the number of events, from which a search derives those of a trace."""
+    model = scenario.failure_model()
+    stored = scenario.with_defaults(scenario.from_stored(trace.parameters))
+    if model is None or scenario.is_outdated(stored):
+        return
+
+    def leads_to_trace(given: Mapping[str, Any], events: int) -> bool:
+        with suppress(WrongUsage):
+            changed = model.parameters_for(scenario.with_defaults(scenario.complete(given)), given, events)
+            return scenario.with_defaults(scenario.complete({**given, **changed})) == stored
+        return False
+
+    switched_off = {
+        item.name for item in scenario.parameters if not stored[item.name] and item.default_value(stored)
+    }
+    given = {
+        name: value for name, value in stored.items() if name not in model.budgets or name in switched_off
+    }
+    for events in range(1, MAX_EVENTS + 1):
+        if leads_to_trace(given, events):
+            for name in reversed(list(given)):
+                fewer = {other: value for other, value in given.items() if other != name}
+                if leads_to_trace(fewer, events):
+                    given = fewer
+            yield given, events
