@@ -9,7 +9,15 @@ from unittest.mock import Mock
 
 import pytest
 from costs import Costs, seconds_by_case
-from tiers import CHEAP_SECONDS, QUICK_SECONDS, SAMPLE_PERIOD, SLOW_STATES, marks_for, outside_sample
+from tiers import (
+    CHEAP_SECONDS,
+    QUICK_SECONDS,
+    ROTATION,
+    SAMPLE_PERIOD,
+    SLOW_STATES,
+    marks_for,
+    outside_sample,
+)
 
 ROOT = Path(__file__).parents[1]
 
@@ -116,9 +124,9 @@ def test_the_recorded_cost_decides_the_tier(folder, arguments, expected, tmp_pat
 def test_each_sample_has_the_cheap_cases_and_its_own_costly_ones(tmp_path):
     write_priced_suite(tmp_path, "tests/test_it.py")
     runs = Counter()
-    for sample in range(100, 100 + SAMPLE_PERIOD):
+    for sample in range(100, 100 + ROTATION):
         runs.update(names_in(collect(tmp_path, PRICED, "-m", "slow", f"--sample={sample}")))
-    assert {"cheap": SAMPLE_PERIOD, **dict.fromkeys(COSTLY, 1)} == runs
+    assert {"cheap": ROTATION, **dict.fromkeys(COSTLY, 1)} == runs
 
 
 def test_a_sample_has_all_of_a_changed_file(tmp_path):

@@ -38,7 +38,7 @@ from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.support.clock import clock
 from seatrial.support.shrinking import keeping_failure, skip_shrinking
-from seatrial.testing._summary import ASYNCIO_ROW
+from seatrial.testing._summary import ASYNCIO_ROWS
 from seatrial.testing.attributes import assigned_in, is_read
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
 from seatrial.testing.isolation import dict_per_class
@@ -207,7 +207,7 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
         skip_shrinking()
     finally:
         type(definition.test).fuzzed = coverage.summary() if coverage.runs else None
-        ASYNCIO_ROW.set(coverage.row())
+        ASYNCIO_ROWS[type(definition.test)] = coverage.row()
     if message is not None:
         causes = [f"The cause may be {coverage.shared}."] if coverage.shared else []
         raise CheckFailed("\n".join([message, *coverage.advice, *causes]))

@@ -241,11 +241,12 @@ def find_unexercised(
 def _excused_by_size(case: Case) -> frozenset[str]:
     """Return what cannot occur at this size, unless that leaves the user's own question untested."""
     impossible = case.scenario.impossible(case.parameters).difference(case.added)
-    if impossible and (calls := case.rule_calls()) and not calls.calls:
+    if impossible and (calls := case.rule_calls()) and not calls.deviations:
         return frozenset()
-    checked = {prop.name for prop in case.checked if not prop.is_witness}
-    has_selection = any(prop.name not in checked for prop in case.scenario.properties if not prop.is_witness)
-    return impossible - checked if has_selection else impossible
+    properties = {prop.name for prop in case.scenario.properties if not prop.is_witness}
+    has_selection = not properties <= {prop.name for prop in case.checked}
+    # In a group that is too small for one property, the selected one may be trivial too.
+    return frozenset() if has_selection and impossible & properties else impossible
 
 
 def _unexercised_in_search(case: Case, result: Result, never: Collection[str]) -> tuple[str, ...]:

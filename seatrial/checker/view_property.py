@@ -28,6 +28,7 @@ from seatrial.core.view import (
     LATE_FIELDS,
     SLOT_USE,
     ClusterView,
+    Items,
     NeedsMessages,
     NetworkView,
     Part,
@@ -223,7 +224,9 @@ class ViewCheck:
                 problem += ", and the state is in self.cluster"
         elif isinstance(error, AttributeError) and self._is_part_of_view(error.obj):
             hint = suggest_name(str(error.name), _fields_of(type(error.obj)))
-            problem = f"a {type(error.obj).__name__} has no {error.name} ({hint})"
+            problem = f"{type(error.obj).__name__} has no {error.name} ({hint})"
+        elif type(error) is NameError and self._test is not None:
+            problem = f"{error}; the state is in self.cluster"
         elif type(error).__module__ == "hypothesis.errors":
             problem = _NOT_IN_HYPOTHESIS
         else:
@@ -232,7 +235,7 @@ class ViewCheck:
 
     def _is_part_of_view(self, value: object) -> bool:
         """Return whether a value has the same fields in every state, unlike None or a message."""
-        return isinstance(value, Part | ClusterView) or type(value).__module__ == self.view.__module__
+        return isinstance(value, Part | ClusterView | Items) or type(value).__module__ == self.view.__module__
 
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
@@ -243,6 +246,7 @@ class ViewCheck:
             except ModelError as error:
                 problem = str(error)
             except Exception as error:  # noqa: BLE001  # the user's code
+                self._refuse_misuse(error)
                 problem = f"its precondition raised {describe_exception(error)}; make it return a bool"
             raise WrongUsage(located(self.name, self.function, problem))
 

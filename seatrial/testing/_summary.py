@@ -1,10 +1,10 @@
 """What pytest's summary says of the fuzz tests: a table, and labelled details that programs may read."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from contextvars import ContextVar
 from math import inf
 from textwrap import wrap
 from typing import Any, TypedDict
+from weakref import WeakKeyDictionary
 
 from seatrial.support.text import plural
 
@@ -35,8 +35,8 @@ class Row(TypedDict):
     notes: list[str]
 
 
-ASYNCIO_ROW: ContextVar[Row] = ContextVar("asyncio row")
-"""The row of the latest `FuzzAsyncio` test, whose ``fuzzed`` is only text."""
+ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
+"""The latest row of each `FuzzAsyncio` class, whose ``fuzzed`` is only text."""
 
 
 def row_of(stats: Mapping[str, Any]) -> Row:
@@ -70,7 +70,9 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
         reached, total = row["situations"]
         gaps = [*dict.fromkeys([*row["gaps"], *row["faults_off"]])]
         named = ", ".join(gaps[:MAX_GAPS])
-        if len(gaps) > MAX_GAPS:
+        if not row["steps"]:
+            named = "everything"
+        elif len(gaps) > MAX_GAPS:
             named += f" and {len(gaps) - MAX_GAPS} more"
         cells.append(
             (name, f"{row['runs']:,}", f"{row['steps']:,}", f"{reached} of {total}" if total else "", named)
@@ -81,8 +83,8 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
         yield "  ".join([name.ljust(widths[0]), *aligned, named]).rstrip()
 
 
-def wrapped(line: str) -> list[str]:
-    return wrap(line, WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False)
+def wrapped(line: str, indent: str = "    ") -> list[str]:
+    return wrap(line, WIDTH, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
 
 
 def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
@@ -91,7 +93,9 @@ def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
     for text in (*summary(scenarios), *programs):
         for line in text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]:
-            yield from wrapped(line)
+            label, colon, _ = line.partition(": ")
+            is_repeated = colon and len(label) < WIDTH // 2  # so that a search for it finds every item
+            yield from wrapped(line, label + colon) if is_repeated else wrapped(line)
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:

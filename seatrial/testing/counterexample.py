@@ -1,5 +1,6 @@
 """Report the failure of a `Fuzz` test: shrink it, save its trace, and explain it in the exception's notes."""
 
+import re
 import sys
 from collections.abc import Sequence
 from contextlib import suppress
@@ -35,14 +36,16 @@ from seatrial.testing.sizes import Size, describe
 
 def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size]) -> None:
     """Replace a failure's run by a shrunk one, and Hypothesis's notes by a description of that."""
-    notes = [
-        note for note in getattr(failure, "__notes__", ()) if "@reproduce_failure(" in note
-    ]  # print_blob
+    blobs = re.findall(
+        r"@reproduce_failure\(.*\)", "\n".join(getattr(failure, "__notes__", ()))
+    )  # print_blob
+    repetition = "".join(f"To repeat only this example, put this above the class: {blob}\n" for blob in blobs)
     shrink_run(model, failure)
     found = model.size
     model, smallest = shrink_size(models, model, failure, tried)
     case, failure.args = model.case, smallest.args
     vars(failure).update(vars(smallest))
+    notes = []
     if found:
         origin = "" if found == model.size else f" (first found with {describe(found)})"
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
@@ -50,7 +53,7 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
         bounds = format_bounds(labelled(case, size_bounds(case)))
         notes.append(f"Found with wide values for the unset bounds: {bounds}")
     with until_interrupted(), defer_sigint(), fitting_failure():
-        notes.append(_describe_run(model, failure, Path(models.fuzz.traces)))
+        notes.append(repetition + _describe_run(model, failure, Path(models.fuzz.traces)))
     failure.__notes__ = [*map(printable, notes)]
 
 

@@ -50,6 +50,7 @@ from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
 from seatrial.testing._default_runs import is_chosen, mark_default
+from seatrial.testing._stray_checks import warn_of_stray_checks
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
@@ -60,7 +61,7 @@ from seatrial.testing.progress import show_progress
 from seatrial.testing.settings import FuzzSettings, gather_settings
 from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
-from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked, warn_of_stray_checks
+from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.testing.validation import check_spelling, check_stray_parameters, check_types
 
 if TYPE_CHECKING:
@@ -204,7 +205,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         refuse_unchecked(
             test, read, listed, lambda: sizes.scenario if sizes.strategy else sizes.case().scenario
         )
-        warn_of_stray_checks(test, listed)
+        warn_of_stray_checks(test)
         check_types(fuzz)
         check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
         models = Models(fuzz, sizes)

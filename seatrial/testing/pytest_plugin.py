@@ -22,7 +22,7 @@ from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.testing import pytest_workers
-from seatrial.testing._summary import ASYNCIO_ROW, ROW, detail_lines, name_of, row_of, table_lines, wrapped
+from seatrial.testing._summary import ASYNCIO_ROWS, ROW, detail_lines, name_of, row_of, table_lines, wrapped
 from seatrial.testing._summary import summary as summary  # noqa: PLC0414  # exported
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
@@ -123,8 +123,8 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     line.clear()
     if test.fuzzed is not None and test.fuzzed is not earlier:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
-        row = ASYNCIO_ROW.get() if isinstance(test.fuzzed, str) else row_of(test.fuzzed)
-        properties = json.loads(json.dumps({PROPERTY: test.fuzzed, ROW: row}))
+        row = ASYNCIO_ROWS.get(type(test)) if isinstance(test.fuzzed, str) else row_of(test.fuzzed)
+        properties = json.loads(json.dumps({PROPERTY: test.fuzzed} | ({ROW: row} if row else {})))
         item.user_properties.extend(properties.items())
         stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
 
@@ -199,8 +199,8 @@ def _table(tests: Sequence[_Test]) -> Iterator[str]:
     ]
     yield from table_lines(rows)
     if any(isinstance(test.properties.get(PROPERTY), str) for test in tests):
-        yield "The hosts of an asyncio test share one interpreter, so a shared object can hide a bug."
+        yield "Asyncio hosts share one interpreter, so a shared object can hide a bug."
     if any(row["faults_off"] for _, row in rows):
         yield "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
     if not all(test.has_failed for test in tests):
-        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m. For details, add -v."
+        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."

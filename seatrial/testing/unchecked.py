@@ -1,17 +1,14 @@
 """Refuse members of a `Fuzz` class that look like checks, but that no run would evaluate."""
 
 import re
-import sys
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, ValuesView
-from inspect import getattr_static, iscoroutinefunction, isfunction, unwrap
-from pathlib import Path
-from warnings import warn
+from inspect import getattr_static, iscoroutinefunction, isfunction
 
 from hypothesis.stateful import RuleBasedStateMachine
 
 from seatrial.checker.hypothesis_internals import INITIALIZE, INVARIANT, PRECONDITIONS, RULE
-from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
@@ -89,29 +86,6 @@ def refuse_unchecked(
             f"Fuzz would ignore {', '.join(unchecked)} in {type(test).__name__}; {_REMEDY}. "
             "If it is a helper, rename it or move it out of the class"
         )
-
-
-def warn_of_stray_checks(
-    test: object, listed: Collection[object] = (), marks: Collection[str] = (INVARIANT,)
-) -> None:
-    """Warn of a marked function in the test's module that belongs to no class, and is not `listed`."""
-    module = type(test).__module__
-    values = list(getattr(sys.modules.get(module), "__dict__", {}).values())
-    classes = [type(test), *(value for value in values if isinstance(value, type))]
-    members = [item for cls in classes for base in cls.__mro__ for item in vars(base).values()]
-    used = {id(item) for item in (*members, *listed)}
-    for function in filter(isfunction, values):
-        if (
-            function.__module__ == module
-            and id(function) not in used
-            and any(_has(function, mark) for mark in marks)
-        ):
-            code = unwrap(function).__code__
-            message = (
-                f"{Path(code.co_filename).name}:{code.co_firstlineno}: {function.__name__} is in no class, "
-                "so no test runs it; indent it"
-            )
-            warn(message, ModelWarning, stacklevel=1)
 
 
 def ignored_methods(test: object, entry_points: Collection[str]) -> tuple[list[str], set[str]]:

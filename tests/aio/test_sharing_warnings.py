@@ -74,9 +74,18 @@ def test_a_copy_for_each_host_needs_no_setting(load):
     assert "warning" not in fuzzed(load("", f"{PRIVATE}.Node(list(self.founders))", "True"), runs=2)
 
 
-def test_an_assertion_without_all_warns(load):
-    with pytest.warns(ModelWarning, match="put all"):
-        fuzzed(load("", f"{PRIVATE}.Node()", "(False for host in self.cluster)"), runs=1)
+def test_another_test_may_import_the_program(load):
+    test = load("", f"{PRIVATE}.Node()", "True")
+    import_module("warned_node")
+    assert "warning" not in fuzzed(test, runs=1)
+
+
+@pytest.mark.parametrize(
+    ("check", "word"), [("(False for host in self.cluster)", "all"), ("1; self.now < 0", "assert")]
+)
+def test_a_check_that_lacks_a_word_warns(load, check, word):
+    with pytest.warns(ModelWarning, match=f"put {word}"):
+        fuzzed(load("", f"{PRIVATE}.Node()", check), runs=1)
 
 
 class NativeEntry(ctypes.Structure):

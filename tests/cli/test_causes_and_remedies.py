@@ -61,7 +61,10 @@ def test_a_small_group_is_still_vacuous_if_a_possible_witness_is_missed():
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("question", ["--property log-matching", "--mutant vote-twice"])
+@pytest.mark.parametrize(
+    "question",
+    ["--property log-matching", "--property leader-completeness", "--mutant commit-old-term-by-count"],
+)
 def test_a_question_that_one_server_cannot_answer_is_vacuous(run, question):
     assert 14 == run(f"check raft --servers 1 --no-deepen {question}").code
 

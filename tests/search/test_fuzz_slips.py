@@ -51,6 +51,7 @@ def run(tmp_path, monkeypatch):
         "[s.term < 0 for s in servers], 'a message'",
         "not servers or (s.term < 0 for s in servers)",
         "all((a.term < b.term for a in servers) for b in servers)",
+        "[s.is_leader for s in servers]",
         "map(lambda s: s.term < 0, servers)",
     ],
 )
@@ -66,9 +67,12 @@ def test_a_list_may_be_tested_for_items(run, test):
 
 
 @pytest.mark.quick
-def test_an_invariant_outside_its_class_warns(run):
-    with pytest.warns(ModelWarning, match="slips.py:9: stray is in no class"):
-        run("assert servers\n@invariant()\ndef stray(self): assert False")
+@pytest.mark.parametrize(
+    ("indent", "problem"), [(0, "10: mine is in no"), (4, "6: a later"), (8, "10: mine is in no")]
+)
+def test_an_invariant_that_no_test_runs_warns(run, indent, problem):
+    with pytest.warns(ModelWarning, match=f"slips.py:{problem}"):
+        run(f"assert servers\n{'':{indent}}@invariant()\n{'':{indent}}def mine(self): assert self")
 
 
 @pytest.mark.parametrize(
@@ -76,6 +80,7 @@ def test_an_invariant_outside_its_class_warns(run):
     [
         ("servers[0].rol", "did you mean role"),
         ("self.cluster.server", "did you mean servers"),
+        ("cluster.servers", "the state is in self.cluster"),
         ("self.servers", "write self.cluster.servers"),
     ],
 )

@@ -56,7 +56,7 @@ def summary_of(*reports, is_terminal=True, verbosity=0):
     return [call.args[0] for call in reporter.write_line.call_args_list]
 
 
-LONGER = "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m. For details, add -v."
+LONGER = "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
 
 COMMON = {
     "scenario": "shop",

@@ -21,7 +21,10 @@ SLOW_STATES = 500_000
 """The most states that the compiled engine may visit outside the deep tier."""
 
 SAMPLE_PERIOD = 7
-"""A sample has every seventh case. The number is prime, so that no second parameter stays fixed."""
+"""A sample has every seventh `sampled` case. The number is prime, so that no second parameter stays fixed."""
+
+ROTATION = 13
+"""The number of samples among which the expensive slow cases are divided."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -71,8 +74,8 @@ def waits_for_its_turn(item: pytest.Item, costs: Costs, sample: int | None) -> b
         return False
     if costs.seconds(item) <= CHEAP_SECONDS or item.nodeid.startswith(IN_EVERY_SAMPLE):
         return False
-    turn = crc32(f"{file_of(item)}::{name_of(item)}".encode()) % SAMPLE_PERIOD
-    return turn != sample % SAMPLE_PERIOD and not costs.has_changed(file_of(item))
+    turn = crc32(f"{file_of(item)}::{name_of(item)}".encode()) % ROTATION
+    return turn != sample % ROTATION and not costs.has_changed(file_of(item))
 
 
 def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytest.Item]:
@@ -123,9 +126,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 def pytest_report_header(config: pytest.Config) -> list[str]:
     """Say how to run the other tiers, or to repeat a sample."""
     if (sample := config.getoption("sample")) is not None:
-        return [
-            f"tiers: one of {SAMPLE_PERIOD} samples; to repeat, pass SAMPLE={sample % SAMPLE_PERIOD} to make"
-        ]
+        return [f"tiers: a sample of the expensive cases; to repeat, pass SAMPLE={sample} to make"]
     if config.getoption("markexpr") or config.getoption("record_costs"):
         return []
     return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]

@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import is_dataclass
 from enum import Enum
 from inspect import getmembers, isbuiltin, isdatadescriptor
@@ -61,16 +62,17 @@ def _is_native(value: object) -> bool:
 
 def _computed_fields(value: object) -> dict[str, object]:
     """Return the public properties of an object, or else its description."""
-    members = getmembers(type(value), isdatadescriptor)
-    fields = {
-        name: getattr(value, name, None) for name, _ in members if not name.startswith("_") and name != "term"
-    }
+    fields = {}
+    for name, _ in getmembers(type(value), isdatadescriptor):
+        if not name.startswith("_") and name != "term":
+            with suppress(Exception):  # such as the command of a no-op
+                fields[name] = getattr(value, name)
     return {"content": _text(value)} if not fields and _is_native(value) else fields
 
 
 def _fields(value: Any) -> dict[str, object]:
     """Return the attributes of an object of the program or a library."""
-    is_standard = type(value).__module__.partition(".")[0] in sys.stdlib_module_names
+    is_standard = str(type(value).__module__).partition(".")[0] in sys.stdlib_module_names
     if is_standard and not (isinstance(value, SimpleNamespace) or is_dataclass(value)):
         return {}
     state: Any = object.__getstate__(value)
@@ -79,6 +81,7 @@ def _fields(value: Any) -> dict[str, object]:
     own = {name: item for name, item in fields.items() if not name.startswith("__")}
     if hasattr(type(value), "ListFields"):  # a protobuf message
         own = {field.name: item for field, item in value.ListFields()}
+        own[CLASS] = type(value).__name__
     elif not is_standard and own.keys() <= {"term"} and hasattr(value, "term"):
         own |= _computed_fields(value)
     if hasattr(value, "term"):  # it may be a property

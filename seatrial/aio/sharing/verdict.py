@@ -37,6 +37,7 @@ from seatrial.aio.restoring.cells import (
 )
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
+from seatrial.aio.sharing._original_imports import imported_by
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
@@ -247,7 +248,13 @@ class SharedGlobals:
         for path in listed:
             if path not in imports.private and not path.startswith(PREFIX):
                 _require_variable(self._definition.name, path)
-        for package in sorted(imports.private.difference(imports.registries, listed) & sys.modules.keys()):
+        private = imports.private.difference(imports.registries, listed) & sys.modules.keys()
+        if private:
+            own = {module.__name__ for module in self._direct_modules if not is_library(module)}
+            private &= imported_by(
+                {name for name in own if package_of(name) not in private} | self._records.modules
+            )
+        for package in sorted(private):
             warn(
                 f"{self._definition.name}: {package} is also imported outside the hosts, which use private "
                 "copies. Its classes and enums differ from theirs, and patching it has no effect. Use the "

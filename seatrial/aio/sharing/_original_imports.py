@@ -1,0 +1,28 @@
+"""Find the packages that a test imports or patches itself. Other tests of the session do not matter."""
+
+import ast
+import sys
+from collections.abc import Collection, Iterator
+
+from seatrial.aio.restoring.cells import package_of
+from seatrial.support._syntax import syntax_of
+
+
+def imported_by(modules: Collection[str]) -> set[str]:
+    """Return the loaded packages that some modules, or a ``conftest.py``, import or name in a call."""
+    names = [name for name in list(sys.modules) if name in modules or name.rpartition(".")[2] == "conftest"]
+    trees = (syntax_of(getattr(sys.modules[name], "__file__", None)) for name in names)
+    return {package_of(name) for tree in trees for name in _references(tree)} & sys.modules.keys()
+
+
+def _references(tree: ast.Module) -> Iterator[str]:
+    for node in ast.walk(tree):
+        match node:
+            case ast.Import(names=aliases):
+                yield from (alias.name for alias in aliases)
+            case ast.ImportFrom(module=str(name)):
+                yield name
+            case ast.Call(func=ast.Attribute(attr="import_private")):
+                pass
+            case ast.Call(args=[ast.Constant(value=str(name)), *_]) if "." in name:  # as for monkeypatch
+                yield name

@@ -1,0 +1,50 @@
+"""Warn of checks that no test runs, because of their indentation or a repeated name."""
+
+import ast
+import sys
+from functools import lru_cache
+from pathlib import Path
+from warnings import warn
+
+from seatrial.core.errors import ModelWarning
+from seatrial.support._syntax import syntax_of
+
+DECORATORS = frozenset({"invariant", "after_recovery", "operation", "client_operation"})
+
+Function = ast.FunctionDef | ast.AsyncFunctionDef
+
+
+def warn_of_stray_checks(test: object) -> None:
+    """Inspect the module of a test."""
+    file = getattr(sys.modules.get(type(test).__module__), "__file__", None) or ""
+    for line, problem in _problems(syntax_of(file)):
+        warn(f"{Path(file).name}:{line}: {problem}", ModelWarning, stacklevel=1)
+
+
+@lru_cache(16)
+def _problems(tree: ast.Module) -> list[tuple[int, str]]:
+    used = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name)}
+    problems = []
+    for parent in ast.walk(tree):
+        if not isinstance(parent, ast.Module | ast.ClassDef | Function):
+            continue
+        functions = [node for node in parent.body if isinstance(node, Function)]
+        last = {function.name: function for function in functions}
+        for function in filter(_is_check, functions):
+            name = function.name
+            if not isinstance(parent, ast.ClassDef) and name not in used:
+                problems.append(
+                    (function.lineno, f"{name} is in no class, so no test runs it; indent it as a method")
+                )
+            elif isinstance(parent, ast.ClassDef) and last[name] is not function:
+                problems.append((function.lineno, f"a later method replaces {name}; rename one of them"))
+    return problems
+
+
+def _is_check(function: Function) -> bool:
+    decorators = (item.func if isinstance(item, ast.Call) else item for item in function.decorator_list)
+    names = (
+        ast.unparse(decorator).removeprefix("hypothesis.").removeprefix("stateful.")
+        for decorator in decorators
+    )
+    return any(name.removeprefix("seatrial.") in DECORATORS for name in names)
