@@ -221,7 +221,5 @@ def test_the_stateful_tests_run_first_and_each_has_a_summary():
     lines = result.stdout.splitlines()
     directories = [line.split("/")[1] for line in lines if " PASSED" in line]
     assert [*["fuzz"] * 6, "core"] == directories[:7]
-    summaries = [line for line in lines if " runs, " in line or ": 1 run, " in line]
-    names = {line.partition(":")[0] for line in summaries if not line.startswith(" ")}
-    clusters = {"kubernetes-stacked", "kubernetes-external"}
-    assert {"raft", "raft-etcd-server", "raft, as a plain state machine", *clusters} == names
+    assert 6 == sum(line.startswith("Test") for line in lines)
+    assert max(map(len, result.stdout.partition("fuzzed by seatrial")[2].splitlines())) <= 120

@@ -345,7 +345,8 @@ def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
         record = program.started
         assert all(host.app.name in record for host in self.live)
 """
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    with pytest.warns(ModelWarning, match="If it is a record"):
+        assert "5 runs" in fuzzed(load(program, test).Test)
 
 
 def test_a_program_is_not_blamed_for_a_reference_that_cannot_be_copied(load):
@@ -365,7 +366,8 @@ def test_a_check_may_import_its_record_under_any_name(load, name, count):
         import renamed_program as NAME
         assert self.count == {count}
 """
-    assert "5 runs" in fuzzed(load("acked = []", test, name).Test)
+    with pytest.warns(ModelWarning, match="If it is a record"):
+        assert "5 runs" in fuzzed(load("acked = []", test, name).Test)
 
 
 def test_a_check_may_take_the_parts_of_all_apps_first(load):
@@ -922,7 +924,8 @@ def test_a_check_may_read_its_record_through_a_bound_method(load):
     @after_recovery
     def all_started(self): assert program.count("n1") and program.count("n2")
 """
-    assert "5 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
+    with pytest.warns(ModelWarning, match="If it is a record"):
+        assert "5 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
 
 
 def test_a_record_does_not_hide_a_brief_variable_of_its_module(load):

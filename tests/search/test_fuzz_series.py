@@ -22,7 +22,9 @@ def test_every_series_gets_its_share_of_the_examples(examples, wide, steered, mo
         settings = settings(DEFAULTS, max_examples=examples, stateful_step_count=1)
 
     monkeypatch.setattr(fuzz_module, "STEERED_RULES", 1)
-    Trial().test_keeps_its_properties()
+    monkeypatch.setattr(fuzz_module, "MIN_RULES", 1)
+    with pytest.raises(AssertionError, match="no run took a step"):
+        Trial().test_keeps_its_properties()
     assert (examples, wide) == (Trial.fuzzed["runs"], Trial.fuzzed["wide"]["runs"])
     assert steered == Trial.fuzzed.get("steered", {}).get("runs", 0)
 

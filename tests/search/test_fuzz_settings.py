@@ -1,6 +1,7 @@
 """A setting of `Fuzz` or `FuzzAsyncio` is honoured or refused, however it is set."""
 
 import os
+import re
 import subprocess
 import sys
 from contextlib import suppress
@@ -301,7 +302,7 @@ progress.DELAY = progress.INTERVAL = 0
 
 def interrupt(text):
     progress.show_progress(text)
-    if text.startswith("2 runs"):
+    if text.startswith("run 2 of"):
         raise KeyboardInterrupt
 
 fuzz.show_progress = interrupt
@@ -324,8 +325,8 @@ def test_a_terminal_shows_progress_and_statistics_after_an_interrupt(tmp_path):
             while chunk := os.read(reader, 4096):
                 output += chunk
     os.close(reader)
-    assert b"\x1b[?7l 2 runs, " in output
-    assert b"raft: 2 runs, " in output
+    assert b"\x1b[?7l run 2 of " in output
+    assert re.search(rb"\nTest\w+ +2 ", output)
     assert b"KeyboardInterrupt" in output
 
 
