@@ -83,8 +83,8 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
         yield "  ".join([name.ljust(widths[0]), *aligned, named]).rstrip()
 
 
-def wrapped(line: str, indent: str = "    ") -> list[str]:
-    return wrap(line, WIDTH, subsequent_indent=indent, break_long_words=False, break_on_hyphens=False)
+def wrapped(line: str) -> list[str]:
+    return wrap(line, WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False)
 
 
 def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
@@ -93,9 +93,22 @@ def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
     for text in (*summary(scenarios), *programs):
         for line in text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]:
-            label, colon, _ = line.partition(": ")
-            is_repeated = colon and len(label) < WIDTH // 2  # so that a search for it finds every item
-            yield from wrapped(line, label + colon) if is_repeated else wrapped(line)
+            yield from _with_repeated_label(line)
+
+
+def _with_repeated_label(line: str) -> list[str]:
+    """Break a labelled list between its items, so that a search for the label finds every item."""
+    label, colon, items = line.partition(": ")
+    if not colon or len(label) > WIDTH // 2:
+        return wrapped(line)
+    first, *others = items.split(", ")
+    lines = [f"{label}: {first}"]
+    for item in others:
+        if len(f"{lines[-1]}, {item}") > WIDTH:
+            lines.append(f"{label}: {item}")
+        else:
+            lines[-1] += f", {item}"
+    return lines
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
