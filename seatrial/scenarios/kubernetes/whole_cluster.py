@@ -41,7 +41,7 @@ from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVE
 OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
 """The action kinds that need a mutant, or a fault at the right moment."""
 
-FUZZ_RUNS = 5
+FUZZ_RUNS = 6
 """Each run has up to 50 failures and ten recoveries, and takes seconds."""
 
 MUTATION_TESTS = (
