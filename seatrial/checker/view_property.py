@@ -223,7 +223,7 @@ class ViewCheck:
             else:
                 problem += ", and the state is in self.cluster"
         elif isinstance(error, AttributeError) and self._is_part_of_view(error.obj):
-            hint = suggest_name(str(error.name), _fields_of(type(error.obj)))
+            hint = suggest_name(str(error.name), _fields_of(error.obj))
             problem = f"{type(error.obj).__name__} has no {error.name} ({hint})"
         elif type(error) is NameError and self._test is not None:
             problem = f"{error}; the state is in self.cluster"
@@ -304,8 +304,8 @@ class ViewCheck:
                 )
 
 
-def _fields_of(view: type) -> list[str]:
-    return [name for name in dir(view) if not name.startswith("_")]
+def _fields_of(view: object) -> list[str]:
+    return [name for name in dir(view) if not name.startswith("_") and not hasattr(ClusterView, name)]
 
 
 def _without_proxies(function: Callable[..., Any]) -> Callable[..., Any]:

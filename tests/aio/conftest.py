@@ -18,6 +18,12 @@ def _frozen_heap():
     gc.unfreeze()
 
 
+@pytest.fixture(autouse=True)
+def _methods_may_be_replaced():
+    """These tests vary a class by appending methods to its source."""
+    warnings.filterwarnings("ignore", ".*a later method replaces")
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _without_other_test_modules():
     """Hide the tests of other packages, whose source `FuzzAsyncio` would search for uses of a variable."""

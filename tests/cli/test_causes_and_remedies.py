@@ -23,7 +23,11 @@ def run(capsys):
         ("stacked --control-planes 4", ["no more failures than 3", "2 of 4 members"], "--control-planes 5"),
         ("stacked --control-planes 4 --zones 3", ["2 of the 4"], "--zones 3 --control-planes 3"),
         ("stacked --control-plane-zones a,a,b --worker-zones a,b,c", [], "--control-plane-zones a,b,c"),
-        ("stacked --control-plane-zones x,y", [], "--control-planes 3 --control-plane-zones x,y,a"),
+        (
+            "stacked --control-plane-zones x,y --worker-zones x,y",
+            [],
+            "--control-planes 3 --control-plane-zones x,y,a",
+        ),
         ("external --members 2 --cuts 0", ["even-member-adds-nothing"], "--members 3"),
         ("stacked --api-endpoint balancer", ["the load balancer is down"], "--api-endpoint vip"),
         ("stacked --api-endpoint fixed", ["clients use only cp1"], "--api-endpoint vip"),

@@ -439,7 +439,7 @@ def test_coverage_missed_by_random_runs_is_inconclusive() -> None:
 
 
 @pytest.mark.quick
-def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path) -> None:
+def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path, monkeypatch) -> None:
     """The violation is reported as usual, although no random run reached it."""
 
     @always(Shape.ONE, Worker, cites="")
@@ -453,6 +453,7 @@ def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path) -> Non
     assert ("something is done", 2) == (report.trace.finding, len(report.trace.actions))
     summary = " ".join(render_simulation(report).split())
     assert "VIOLATED: nothing-is-done, in the macro-step search." in summary
+    monkeypatch.setattr("seatrial.testing.fuzz.MIN_RULES", 1)  # so that no run takes a step
     single_step = settings(max_examples=1, stateful_step_count=1, database=None)
     assert "nothing-is-done: something is done" == fuzz_summary(
         make_scenario, settings=single_step, traces=tmp_path

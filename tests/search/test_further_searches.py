@@ -13,6 +13,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.further import run_searches, search_further
 from seatrial.checker.further_plan import plan_jobs
+from seatrial.checker.search._limit import Limit, Resource
 from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.scenario import FurtherSearch
@@ -22,6 +23,7 @@ from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.scenarios.raft.further_searches import CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.clock import clock
+from seatrial.support.text import say
 
 
 class VotesForAll(Raft):
@@ -289,7 +291,7 @@ def test_searches_that_never_began_are_listed():
 @pytest.mark.parametrize(
     ("reason", "exit_code"),
     [
-        ("the limit of 9 seconds, during liveness analysis", 0),
+        (say("{}, during liveness analysis", Limit(Resource.SECONDS, 9).reason), 0),
         ("the limit of 2,048 MiB of memory", 0),
         ("the limit of 900 MiB of memory", 20),
         ("the limit of available memory", 20),

@@ -38,7 +38,7 @@ def run(tmp_path, monkeypatch):
     def run(line):
         (tmp_path / "slips.py").write_text(SOURCE.format(line))
         monkeypatch.syspath_prepend(tmp_path)
-        fuzz(import_module("slips").Mine, __module__="slips")
+        fuzz(import_module("slips").Mine, __module__="slips", parameters={"servers": 1})
 
     yield run
     sys.modules.pop("slips", None)

@@ -84,8 +84,8 @@ def test_simulate_names_a_property_without_a_trigger(trigger):
 
 
 def test_a_violation_leaves_no_property_untriggered():
-    def stays_below_two(dial):
-        return dial.value < 2
+    def stays_below_two(cluster):
+        return cluster.dial.value < 2
 
     plan = Plan(runs=3, steps=5, recovery_steps=20)
     report = simulate(turning, {"trigger": 4, "goal": 3}, plan, properties=[stays_below_two])

@@ -87,7 +87,7 @@ def conclusions() -> list[str]:
         ]
         lost = say("any {} host" if failures == 1 else "any {} hosts", failures)
         sentences.append(
-            say("Surviving the loss of {} takes {} stacked hosts, or {} with external etcd.", lost, *fewest)
+            say("Surviving a loss of {} takes {} stacked hosts, or {} with external etcd.", lost, *fewest)
         )
     return [
         *sentences,
