@@ -64,7 +64,10 @@ def test_report_answers_to_the_old_name():
     report = check(content["scenario"], mutant="watch-skips-one", violates=old, **content["parameters"])
     assert report.property_statuses()[old] == report.as_json()["properties"][old] == "violated"
     assert report.result.violation.property == report.trace.property == old
-    assert PROPERTIES[old] not in json.dumps(report.as_json())
+    document = report.as_json()
+    # The answer repeats the printed report, which shows the new name.
+    assert PROPERTIES[old] in document.pop("answer")["headline"]
+    assert PROPERTIES[old] not in json.dumps(document)
 
 
 @pytest.mark.parametrize(
