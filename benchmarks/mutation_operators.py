@@ -14,7 +14,9 @@ from attrs import evolve
 
 from seatrial.model.raft import rules
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Configuration, Role, ServerId, Value
+from seatrial.model.raft.state import Configuration, Log, Role, ServerId, Value
+from seatrial.model.raft.store import Command, numbered_read, numbered_write
+from seatrial.model.raft.variants.membership import Membership
 
 SAMPLE_CALLS = 3_000
 SERVERS = tuple(ServerId(f"n{number}") for number in range(1, 6))
@@ -28,6 +30,18 @@ ATOMS: dict[Any, tuple[Any, ...]] = {
     Configuration: (Value("v2"),),  # plain Raft has no configurations
 }
 
+FEATURE_ATOMS: dict[Any, tuple[Any, ...]] = {
+    **ATOMS,
+    str: ("a", "b"),
+    Command: (numbered_write(1), numbered_read(1), numbered_read(2)),
+    Configuration: tuple(
+        Configuration(frozenset(SERVERS[:size]), outgoing=frozenset(outgoing), learners=frozenset(learners))
+        for size in (1, 2, 3, 4)
+        for outgoing in ((), SERVERS[:3])
+        for learners in ((), ("n4",))
+    ),
+}
+
 LAST_TERM = "(term_at({0}, last_index({0})) or 0)"
 
 NUMBERS = {
@@ -38,6 +52,9 @@ NUMBERS = {
     "Durable": ["{0}.current_term", "last_index({0}.log)", LAST_TERM.format("{0}.log")],
     "Payload": ["{0}.term"],
     "RequestVote": ["{0}.term", "{0}.last_log_index", "{0}.last_log_term"],
+    "RequestPreVote": ["{0}.term", "{0}.last_log_index", "{0}.last_log_term"],
+    "PreVoteResponse": ["{0}.term"],
+    "Snapshot": ["{0}.index", "{0}.term"],
     "RequestVoteResponse": ["{0}.term"],
     "AppendEntriesResponse": ["{0}.term", "{0}.match_index"],
 }
@@ -65,6 +82,7 @@ COMPARISONS = {
     ast.GtE: (ast.Gt, ast.Eq, ast.LtE),
     ast.Gt: (ast.GtE, ast.NotEq, ast.Lt),
     ast.Lt: (ast.LtE, ast.Gt),
+    ast.LtE: (ast.Lt, ast.Eq, ast.GtE),
     ast.Is: (ast.IsNot,),
     ast.IsNot: (ast.Is,),
     ast.In: (ast.NotIn,),
@@ -74,20 +92,28 @@ COMPARISONS = {
 _hints = cache(get_type_hints)
 
 
-def variants_of(rule: str) -> dict[str, Callable[..., Any]]:
+def variants_of(rule: str, protocol: type[Raft] = Raft) -> dict[str, Callable[..., Any]]:
     """Return the changed versions of a rule, by a description. Of those that behave alike, keep the first."""
-    (definition,) = ast.parse(dedent(inspect.getsource(getattr(Raft, rule)))).body
+    correct = getattr(protocol, rule)
+    owner = next(cls for cls in protocol.__mro__ if rule in vars(cls))
+    source = dedent(inspect.getsource(correct)).replace("super()", f"super({owner.__name__}, self)")
+    (definition,) = ast.parse(source).body
     assert isinstance(definition, ast.FunctionDef)
     definition.decorator_list = []
     del definition.body[0]  # the docstring
-    calls = _sample_calls(getattr(Raft, rule))
-    seen = [_behaviour(getattr(Raft, rule), calls)]
+    calls = _sample_calls(correct) if protocol is Raft else _feature_calls(correct, protocol)
+    seen = [_behaviour(correct, calls)]
     variants: dict[str, Callable[..., Any]] = {}
     for position, node in enumerate(_expressions(definition)):
         for replacement in _replacements(node, definition):
             changed = deepcopy(definition)
             _Replace(_expressions(changed)[position], replacement).visit(changed)
-            namespace = {**vars(rules), "evolve": evolve, "__name__": __name__}
+            namespace = {
+                **vars(rules),
+                **vars(inspect.getmodule(owner)),
+                "evolve": evolve,
+                "__name__": __name__,
+            }
             exec(ast.unparse(changed), namespace)  # noqa: S102  # our own source
             behaviour = _behaviour(namespace[rule], calls)
             if behaviour not in seen:
@@ -105,16 +131,29 @@ def _sample_calls(rule: Callable[..., Any]) -> list[tuple[Any, ...]]:
     return [(random.choice(groups), *(_example(kind, random) for kind in types)) for _ in range(SAMPLE_CALLS)]
 
 
-def _example(kind: Any, random: Random) -> Any:
+def _feature_calls(rule: Callable[..., Any], protocol: type[Raft]) -> list[tuple[Any, ...]]:
+    """Like `_sample_calls`, with configurations and commands."""
+    random = Random(0)  # noqa: S311
+    types = [kind for name, kind in get_type_hints(rule).items() if name != "return"]
+    calls = []
+    for _ in range(SAMPLE_CALLS // 5):
+        group = protocol(SERVERS[: random.randint(2, 5)], random.randint(1, 2))
+        if isinstance(group, Membership):
+            group = group.with_active_configuration(_example(Log, random, FEATURE_ATOMS), random.randrange(3))
+        calls.append((group, *(_example(kind, random, FEATURE_ATOMS) for kind in types)))
+    return calls
+
+
+def _example(kind: Any, random: Random, atoms: dict[Any, tuple[Any, ...]] = ATOMS) -> Any:
     origin = get_origin(kind)
     if origin in {Union, UnionType}:
-        return _example(random.choice(get_args(kind)), random)
+        return _example(random.choice(get_args(kind)), random, atoms)
     if origin is not None:  # a collection
-        items = [_example(get_args(kind)[0], random) for _ in range(random.randrange(4))]
+        items = [_example(get_args(kind)[0], random, atoms) for _ in range(random.randrange(4))]
         return tuple(items) if origin is tuple else frozenset(items)
-    if kind in ATOMS:
-        return random.choice(ATOMS[kind])
-    return kind(*(_example(field, random) for field in _hints(kind).values()))
+    if kind in atoms:
+        return random.choice(atoms[kind])
+    return kind(*(_example(field, random, atoms) for field in _hints(kind).values()))
 
 
 def _behaviour(rule: Callable[..., Any], calls: list[tuple[Any, ...]]) -> tuple[Any, ...]:
@@ -147,6 +186,7 @@ def _replacements(node: ast.expr, definition: ast.FunctionDef) -> Iterator[str]:
         yield from (form.format(f"({text})") for form in WRONG_RESULTS.get(result, ()))
         yield from (name for name, kind in types.items() if kind in result.split(" | ") or kind == result)
     yield from map(ast.unparse, _with_other_operators(node))
+    yield from map(ast.unparse, _with_other_fields(node))
 
 
 def _with_other_operators(node: ast.expr) -> Iterator[ast.expr]:
@@ -167,8 +207,16 @@ def _with_other_operators(node: ast.expr) -> Iterator[ast.expr]:
         case ast.Call(ast.Name("majority"), [size]):
             forms = ("({0} + 1) // 2", "{0} // 2", "2", "{0} - 1")
             yield from (_parse(form.format(ast.unparse(size))) for form in forms)
+
+
+def _with_other_fields(node: ast.expr) -> Iterator[ast.expr]:
+    match node:
         case ast.Subscript(log, index) if not isinstance(index, ast.Slice):  # the wrong entry
             yield from (ast.Subscript(log, ast.Constant(other)) for other in (0, -1))
+        case ast.Attribute(owner, "voters"):  # learners count too
+            yield ast.BinOp(node, ast.BitOr(), ast.Attribute(owner, "learners"))
+        case ast.Attribute(_, "outgoing" | "learners"):
+            yield _parse("frozenset()")
         case ast.Attribute(owner, "match_index") if ast.unparse(owner) == "follower":
             yield ast.Attribute(owner, "next_index")
 

@@ -31,6 +31,10 @@ class _UncheckedScript:
     def candidates(self, *kinds: str) -> list[Action]:
         return [action for action in self.system.candidates(self._states[-1]) if action.kind in kinds]
 
+    def with_event(self, event: Any) -> list[Action]:
+        static = (action for kind in self.system.kinds for action in kind.static)
+        return [action for action in static if any(own == event for _, own in action.parts)]
+
     def try_take(self, action: Action) -> bool:
         result = self.system.step(self._states[-1], action)
         if result is None:

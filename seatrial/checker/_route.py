@@ -9,15 +9,18 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.checker._parallel import ParallelSearches
-from seatrial.checker.case import resolve_scenario
+from seatrial.checker._samples import Samples
+from seatrial.checker.case import make_case, resolve_scenario
 from seatrial.checker.check import check as check_states
-from seatrial.checker.further import Request, Run, run_searches
+from seatrial.checker.further import EARLY_SHARE, Request, Run, run_searches
 from seatrial.checker.progress import with_progress_warning
 from seatrial.checker.report import Report
-from seatrial.checker.search.budget import time_limit
+from seatrial.checker.search.budget import Budget, time_limit
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.verdict import Limits, ProgressCallback, ignore_progress
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Verdict, ignore_progress
+
+PASSES = frozenset({Verdict.HOLDS, Verdict.VACUOUS})
 
 
 class Extent(Enum):
@@ -70,20 +73,26 @@ class CheckOptions:
     on_notice: Callable[[str], None] = lambda _: None
     on_search_end: Callable[[Run, Report], None] = lambda _run, _report: None
 
+    @property
+    def is_restricted(self) -> bool:
+        """Whether the user asks only about one search, or about short runs."""
+        return bool(self.limits.depth) or self.extent is Extent.ONE_SEARCH
+
 
 def run_check(options: CheckOptions) -> Report:
-    """Run the first search, the further ones, deepening, and the check of progress, as far as they apply."""
+    """Run the first search, the further ones, the sampled ones, and deepening, as far as they apply."""
     started = monotonic()
     searches = _Searches(options)
     match options.extent:
         case Extent.ONE_SEARCH:
-            report = searches.one(options.given, options.first_limits)
+            report = searches.with_samples(searches.one(options.given, options.first_limits))
         case Extent.FURTHER_SEARCHES:
-            report = searches.first_and_further()
+            report = searches.with_samples(searches.first_and_further())
         case Extent.DEFAULT_DEEPENING | Extent.REQUESTED_DEEPENING:
             report = searches.with_deepening()
-    has_own_bounds = bool(options.given or options.limits.depth) or options.extent is Extent.ONE_SEARCH
-    report = with_progress_warning(report, options.given, has_own_bounds=has_own_bounds)
+    if not report.case.scenario.sampled_groups({}):
+        has_own_bounds = bool(options.given) or options.is_restricted
+        report = with_progress_warning(report, options.given, has_own_bounds=has_own_bounds)
     return evolve(report, total_seconds=monotonic() - started)
 
 
@@ -93,6 +102,8 @@ class _Searches:
     def __init__(self, options: CheckOptions) -> None:
         self._options = options
         self._first: tuple[Run, Report] | None = None
+        self._samples: Samples | None = None
+        self._deadline = Budget(Limits(seconds=options.limits.seconds))
         self._count = 0
         self._total = 0
         self._parallel = ParallelSearches(
@@ -120,7 +131,7 @@ class _Searches:
         )
         try:
             with time_limit(options.limits.seconds):
-                return run_searches(request, self._run, options.on_notice, self._expect)
+                return run_searches(request, self._run, options.on_notice, self._expect, self._before_large)
         finally:
             self._expect(())
 
@@ -128,12 +139,61 @@ class _Searches:
         from seatrial.checker.deepen import deepen_after  # noqa: PLC0415  # it loads the simulation, too
 
         return deepen_after(
-            lambda _given, _limits: self.first_and_further(),
+            lambda _given, _limits: self.with_samples(self.first_and_further()),
             self.one,
             self._options.given,
             self._options.limits,
             is_requested=self._options.extent is Extent.REQUESTED_DEEPENING,
         )
+
+    def with_samples(self, report: Report) -> Report:
+        """Add the sampled searches to a report without a violation."""
+        result = report.result
+        if result.violated or result.interrupted or not report.case.scenario.sampled_groups({}):
+            return report
+        from seatrial.checker._sampled_report import with_samples  # noqa: PLC0415  # it loads the simulation
+
+        if result.verdict in PASSES:
+            self._sample(report, share=1)
+        return with_samples(report, self._samples) if self._samples else report
+
+    def _sample(self, report: Report, share: float) -> None:
+        """Run the sampled searches with a share of the time that is left, unless they have their answer."""
+        if not report.case.scenario.sampled_groups({}):
+            return
+        from seatrial.checker._sampling import sample  # noqa: PLC0415  # it loads the simulation
+
+        options = self._options
+        earlier = self._samples
+        if earlier is None or (earlier.stopped_by and not earlier.finding and self._deadline.seconds_left):
+            self._samples = sample(
+                report.case, options.given, self._limits(share), is_restricted=options.is_restricted
+            )
+
+    def _limits(self, share: float) -> Limits:
+        limits = self._options.limits
+        seconds = limits.seconds and max(round(self._deadline.seconds_left * share, 1), 0.1)
+        return Limits(seconds=seconds, memory=None if self._options.open_checkpoint else limits.memory)
+
+    def _before_large(self, probe: Report) -> Report | None:
+        """Sample before a search that is unlikely to finish. Return the report of a violation."""
+        from seatrial.checker._sampled_report import sample_added_properties  # noqa: PLC0415  # as above
+
+        options = self._options
+        build = partial(
+            make_case,
+            options.scenario,
+            mutant=options.mutant,
+            property=options.property_name,
+            properties=options.properties,
+        )
+        if probe.case.added and not options.is_restricted:
+            found = sample_added_properties(probe, options.given, build, self._limits(EARLY_SHARE))
+            if found is not None:
+                return found
+        self._sample(probe, EARLY_SHARE)
+        report = self.with_samples(probe)
+        return report if report.trace else None
 
     def _expect(self, runs: Sequence[Run]) -> None:
         self._total = self._count + len(runs)
@@ -146,6 +206,8 @@ class _Searches:
         self._options.on_search_start(self._count, self._total if self._count <= self._total else None)
         report = self._parallel.search(run)
         self._options.on_search_end(run, report)
+        if run.is_first and self._options.limits.seconds and report.result.verdict in PASSES:
+            self._sample(report, EARLY_SHARE)  # the further searches may use up the time
         self._first = self._first or (run, report)
         return report
 

@@ -94,6 +94,12 @@ class Case:
         """Whether the parameters select the model of an earlier release."""
         return self.scenario.is_outdated(self.parameters)
 
+    @property
+    def has_own_bounds(self) -> bool:
+        """Whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
+        is_built_in = any(test.mutant.name == self.mutant for test in self.scenario.mutation_tests)
+        return is_built_in or self.start is not None or self.witness is not None
+
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""
         return self.scenario.recovery(self.parameters, self.whole_system)

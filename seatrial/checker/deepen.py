@@ -136,7 +136,8 @@ def deepen(
         return best
     frontier = Frontier(best, tries_parameters=is_requested)
     if frontier.smallest() is None:
-        return evolve(best, case=evolve(best.case, warnings=(NOTHING_GROWS,))) if is_requested else best
+        warnings = (*best.case.warnings, NOTHING_GROWS)
+        return evolve(best, case=evolve(best.case, warnings=warnings)) if is_requested else best
     with deadline, suppress(KeyboardInterrupt, LimitReached), keeping_failure() as shrinking:
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
@@ -164,6 +165,8 @@ def deepen(
     return evolve(
         best,
         deepened=frontier.summary(increments, runs),
+        case=evolve(best.case, warnings=first.case.warnings),
+        samples=first.samples,
         other_searches=first.other_searches,
         cut_short_by=first.cut_short_by,
     )

@@ -101,6 +101,7 @@ def run_searches(
     search: Callable[[Run], Report],
     on_notice: Callable[[str], None] = lambda _: None,
     on_plan: Callable[[Sequence[Run]], None] = lambda _: None,
+    sample: Callable[[Report], Report | None] = lambda _: None,
 ) -> Report:
     """Return the report of the search that found a violation, or else of the first. It lists the others."""
 
@@ -114,7 +115,7 @@ def run_searches(
                 raise
             return None
 
-    order = Order(request, (), attempt, on_plan)
+    order = Order(request, (), attempt, on_plan, sample)
     return order.after(order.first())
 
 
@@ -138,6 +139,7 @@ class Order:
     """The searches of a check, in order. `search` runs each that is not among the earlier `results`.
 
     `on_plan` is called with the further searches that are still expected, whenever those change.
+    `sample` is called with the beginning of a large search by the engine, and may return a violation.
     """
 
     def __init__(
@@ -146,11 +148,13 @@ class Order:
         results: Results,
         search: Callable[[Run], Report | None] | None = None,
         on_plan: Callable[[Sequence[Run]], None] = lambda _: None,
+        sample: Callable[[Report], Report | None] = lambda _: None,
     ) -> None:
         self._request = request
         self._results = list(results)
         self._search = search
         self._on_plan = on_plan
+        self._sample = sample
         self._early_seconds = request.limits.seconds and request.limits.seconds * EARLY_SHARE
         self._notice: str | None = None
 
@@ -251,8 +255,14 @@ class Order:
         probe = self._report(capped)
         if capped == run or probe.result.stopped_by != capped.limits.reached(large, 0) or probe.result.doubt:
             return probe
-        if probe.result.violated or _has_own_bounds(probe.case):
+        if probe.result.violated or probe.case.has_own_bounds:
             return self._report(run)
+        is_hopeless = run.reduction is None and probe.case.scenario.smaller_groups(probe.case.parameters)
+        if is_hopeless and (found := self._sample(probe)):
+            return found
+        return self._after_the_others(run, probe)
+
+    def _after_the_others(self, run: Run, probe: Report) -> Report:
         smaller = self._largest_smaller_group(run, probe.case)
         if smaller and smaller.result.interrupted:
             return _interrupted(probe, smaller.result)
@@ -397,13 +407,7 @@ def _has_added(job: Job, report: Report) -> bool:
 
 
 def _goes_on(first: Report) -> bool:
-    return first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not _has_own_bounds(first.case)
-
-
-def _has_own_bounds(case: Case) -> bool:
-    """Return whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
-    is_built_in = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
-    return is_built_in or case.start is not None or case.witness is not None
+    return first.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not first.case.has_own_bounds
 
 
 def _is_cut_short(result: Result) -> bool:

@@ -2,6 +2,8 @@
 
 A protocol that does nothing is safe, so a search for violations passes it. A few seeded random runs, each
 followed by the scenario's recovery check, reveal that. A stall never changes the verdict.
+
+This serves the scenarios that have `progress_checks` but no stories for `_sampling`, such as a user's own.
 """
 
 from collections.abc import Mapping
@@ -11,7 +13,7 @@ from attrs import evolve
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.report import Report
-from seatrial.checker.search.verdict import Result, Verdict, Violation
+from seatrial.checker.search.verdict import Verdict, Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
 
@@ -33,6 +35,7 @@ def with_progress_warning(report: Report, given: Mapping[str, object], *, has_ow
     has_passed = report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
     if not is_users_mutant or not has_passed or case.witness is not None or case.start is not None:
         return report
+    from seatrial.checker._sampled_report import shrunk_report  # noqa: PLC0415  # slow to import
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
     built_in = {prop.name for prop in case.checked}.difference(case.added)
@@ -42,7 +45,7 @@ def with_progress_warning(report: Report, given: Mapping[str, object], *, has_ow
             wider = make_case(case.name, parameters, case.mutant)
             finding, violation = _find_stall(wider)
             if violation and not has_own_bounds and violation.property in built_in:
-                return _violated(wider, violation)
+                return shrunk_report(wider, violation)
             if finding is not None and _find_stall(make_case(case.name, parameters))[0] is None:
                 options = options_of(case.scenario, parameters, always=case.scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
@@ -74,22 +77,3 @@ def _find_stall(case: Case) -> tuple[str | None, Violation | None]:
         finding = say("With other bounds, this mutant violates {}. To see the run:", failure.property)
         return finding, simulation.violation
     return None, None
-
-
-def _violated(case: Case, violation: Violation) -> Report:
-    from seatrial.checker.fuzzing.shrink import shrink  # noqa: PLC0415  # slow to import
-
-    violated = next(prop for prop in case.checked if prop.name == violation.property)
-    violation = shrink(case.system, violated, violation)
-    steps = len(violation.actions)
-    result = Result(
-        Verdict.VIOLATED,
-        "random runs",
-        steps + 1,
-        steps,
-        steps,
-        0.0,
-        violation=violation,
-        violated=(violated.name,),
-    )
-    return Report(case, result, case.trace_of(violation))

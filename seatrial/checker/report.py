@@ -7,6 +7,7 @@ from attrs import asdict, field, frozen
 
 from seatrial._compat.stored_names import stored_report
 from seatrial._compat.two_names import ByProperty
+from seatrial.checker._samples import Samples
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
@@ -94,6 +95,8 @@ class Report:
             verdict covers only the searches that finished.
         own_result: The result of the first search alone, if another search has made `result` incomplete.
         total_seconds: The time of all searches together.
+        samples: For Raft, the sampled searches at other sizes. Their ``finding`` is None, or a stall or
+            violation with a ``sentence`` and a ``trace``.
 
     Example:
         >>> from seatrial import check
@@ -116,6 +119,7 @@ class Report:
     cut_short_by: str | None = None
     own_result: Result | None = field(default=None, kw_only=True)
     total_seconds: float | None = field(default=None, kw_only=True, eq=False)
+    samples: Samples | None = field(default=None, kw_only=True, eq=False)
 
     def __str__(self) -> str:
         return self.as_text()
@@ -281,6 +285,8 @@ class Report:
             report["total_seconds"] = round(self.total_seconds, 3)
         if self.survival:
             report["survival"] = self.survival.as_json()
+        if self.samples:
+            report["sampled"] = self.samples.as_json()
         if self.cut_short_by:
             report["cut_short_by"] = self.cut_short_by
         if self.skipped_searches:

@@ -9,6 +9,17 @@ from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState
 from seatrial.core.verbs import Script
 
+ENDLESS_STEPS = 2_000
+"""A sampled search, and the replay of its stall, take a phase of so many steps for endless."""
+
+
+@frozen
+class Goal:
+    """What a goal demands, and its source."""
+
+    description: str
+    cites: str
+
 
 @frozen
 class Stall:
@@ -67,15 +78,19 @@ class Procedure:
         retry: Continues a run that has failed a goal, and returns whether the goal is then met.
         troubles: The names of some situations that random runs rarely bring together.
         provoke: Causes some of those, from the initial state. It returns the same as `recover`.
+        story: Takes random steps from the initial state, for a sampled search.
+        statements: The goals that the last state of a trace cannot decide. A replay repeats the recovery.
     """
 
     recover: Callable[[Attempt], Stall | None]
-    parameters: Mapping[str, int] = Factory(dict)
+    parameters: Mapping[str, int | None] = Factory(dict)
     settle: Callable[[Attempt], None] | None = None
     incidents: Collection[str] = ()
     retry: Callable[[Attempt, Property], bool] | None = None
     troubles: Sequence[str] = ()
     provoke: Callable[[Attempt, Sequence[str]], Stall | None] | None = None
+    story: Callable[[Attempt], None] | None = field(default=None, kw_only=True)
+    statements: Mapping[str, Goal] = field(factory=dict, kw_only=True)
 
 
 @frozen

@@ -443,6 +443,10 @@ class Scenario:
         """Return parameter values for the random runs whose `recovery` tests a user's mutant for progress."""
         return ()
 
+    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
+        """Return the sizes at which the stories of its `recovery` are sampled. They agree with `given`."""
+        return ()
+
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         """Return the searches with a `reduction` that suit these parameter values."""
         return ()

@@ -147,6 +147,9 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
             runs = plural(sum(stats["runs"] for stats in series), "more run")
             steps = plural(sum(stats["steps"] for stats in series), "step")
             yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
+    if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
+        runs, recoveries = (sum(item[key] for item in samples) for key in ("runs", "recoveries"))
+        yield f"sampled with the built-in properties: {runs} more runs, {recoveries} with a recovery"
     faults = [stats.get("faults off", ()) for stats in group]
     if off := [name for name in faults[0] if all(name in names for names in faults)]:
         yield f"faults that were off: {', '.join(off)}"

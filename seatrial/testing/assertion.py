@@ -183,6 +183,8 @@ def _warn_of_gaps(report: Report, extent: Extent) -> None:
         warn_without_raising(
             f"{report.case.name}: deepen=True found nothing to deepen; set other parameters yourself", 4
         )
+    if report.samples and report.samples.finding:
+        warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):
         alternative = "first_nodes" if report.survival else "deepen=False"
         warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)

@@ -10,9 +10,11 @@ from shlex import quote
 
 from attrs import evolve
 
+from seatrial.checker._samples import Finding
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Violation
@@ -57,13 +59,27 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     failure.__notes__ = [*map(printable, notes)]
 
 
+def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:
+    """Like `explain`, for the failure that a sampled search has found."""
+    case = finding.case
+    bounds = format_bounds(labelled(case, case.scenario.display_values(case.parameters)))
+    with fitting_failure():
+        if finding.trace is None:
+            run = render_unmet(Unmet.of(finding.failure))
+        else:
+            run = _attach_trace(case, failure, finding.failure.violation, finding.trace, directory)
+    failure.__notes__ = [f"Found by a sampled search, with {bounds}", printable(run)]
+
+
 def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
     case = model.case
     if isinstance(failure, Violated):
         return _attach_trace(case, failure, failure.violation, case.trace_of(failure.violation), directory)
     unmet = failure.unmet
     if model.recovery and unmet.failure and (trace := model.recovery.trace_of(unmet.failure)):
-        return _attach_trace(model.recovery.run.case, failure, unmet.failure.violation, trace, directory)
+        return _attach_trace(
+            model.recovery.case_of(unmet.failure), failure, unmet.failure.violation, trace, directory
+        )
     start = () if case.start is None else case.start.actions
     return render_unmet(evolve(unmet, actions=(*start, *unmet.actions)))
 
@@ -72,13 +88,13 @@ def _attach_trace(case: Case, failure: Failure, violation: Violation, trace: Tra
     """Give a failure its trace and the user's exception. Return the trace as text, and how to replay it."""
     failure.trace = trace
     failure.__cause__ = cause_of(case.scenario, case.system, violation)
-    hint = _save(case, trace, directory)
+    hint = save_trace(case, trace, directory)
     actions = (*(() if case.start is None else case.start.actions), *violation.actions)
     replayed = Replay(trace, case.scenario, case.whole_system, actions, trace.finding, len(actions))
     return f"\n{render_trace(trace, case.scenario, narrate(replayed))}\n\n{hint}"
 
 
-def _save(case: Case, trace: Trace, directory: Path) -> str:
+def save_trace(case: Case, trace: Trace, directory: Path) -> str:
     """Save a trace. Return a line that says how to replay it, or why that is not possible."""
     path, source = directory / f"{trace.id}.json", trace.property_source
     try:

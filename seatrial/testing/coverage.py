@@ -3,6 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 
+from seatrial.checker._samples import Samples
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -14,7 +15,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.registry.catalogue import property_name
 from seatrial.render.text.survivor import describe_survivor
-from seatrial.support.text import listed, plural
+from seatrial.support.text import listed, plural, without_templates
 from seatrial.testing.models import Model, Models
 from seatrial.testing.shrink_size import Failure, finding_of
 from seatrial.testing.sizes import Size, rank, weight
@@ -58,6 +59,7 @@ class Coverage:
         first: The runs with the default bounds.
         wide: The runs with wide bounds.
         steered: The runs that were steered by a reduced search.
+        samples: The sampled searches at other sizes.
         survivor: The calls of the mutated rule, if all runs passed.
     """
 
@@ -68,6 +70,7 @@ class Coverage:
         self.first = Series()
         self.wide = Series()
         self.steered = Series()
+        self.samples: Samples | None = None
         self.survivor: RuleCalls | None = None
         self._faults_off: list[list[str]] = []
         self._taken, self._recoveries = Counter[str](), Counter[bool]()
@@ -185,6 +188,7 @@ class Coverage:
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,
             "steered": self.steered.statistics() if self.steered.sizes else None,
+            "sampled": without_templates(self.samples.as_json()) if self.samples else None,
             "faults off": [
                 name
                 for name in faults_never_taken(case, models.fuzz.weights)

@@ -50,6 +50,7 @@ from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
 from seatrial.testing._default_runs import is_chosen, mark_default
+from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import warn_of_stray_checks
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
@@ -95,6 +96,9 @@ MAX_STATES = 10_000
 EXAMPLES_PER_SECOND = 2
 """With a time budget, the steering is that of a test with so many examples."""
 
+DEFAULT_SECONDS = 60
+"""The time budget that gets the sampled searches of a default test. They add about a tenth to it."""
+
 PRELUDE = 3
 """The examples before the wide and steered ones. They find shallow bugs with the default bounds."""
 
@@ -128,7 +132,8 @@ class Fuzz(FuzzTest):
             recovery may, unless it is a fault.
         recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
-            it is on for a whole cluster and for combined Raft features.
+            it is on for a whole cluster and for combined Raft features, and other Raft scenarios warn
+            of a stall.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile. Unless one of them sets
@@ -251,6 +256,8 @@ class _Runner:
             self._search_rare_states(wide, self._coverage.wide)
             with self._explaining(models):
                 self._coverage.assert_not_vacuous()
+            if self._generates(self._settings):
+                run_sampled_searches(models, self._coverage, self._effort())
             self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
             raise failure.with_traceback(None) from failure.__cause__
@@ -259,6 +266,12 @@ class _Runner:
             models.release()
             wide.release()
         self._coverage.assert_reached()
+
+    def _effort(self) -> float:
+        """Return the length of this test, relative to a default one."""
+        if self._seconds < inf:
+            return self._seconds / DEFAULT_SECONDS
+        return self._settings.max_examples / self._models.sizes.scenario.fuzz_runs
 
     def _run_all_series(self, wide: Models) -> None:
         __tracebackhide__ = True

@@ -77,6 +77,11 @@ class Sizes:
                 raise WrongUsage(f"invalid {name}: {drawn[name]!r}; use a strategy for integers or text")
         return tuple((name, drawn[name]) for name in names)
 
+    def given(self, size: Size) -> dict[str, Any]:
+        """Return the fixed and the drawn values, by the names of the parameters."""
+        with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
+            return values
+
     def wide_values(self, size: Size, case: Case) -> dict[str, int | None]:
         """Return wide values for the bounds of a size's `case` that are neither fixed nor drawn."""
         with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:

@@ -71,7 +71,9 @@ class Unmet:
             phases = [text for _, text in self.failure.captions]
             return say("{}: {}", Identifier(self.property), joined("; ", [*phases, self.message]))
         return say(
-            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
+            "{} is still unmet {} into the recovery: {} (bounded evidence, not a proof)"
+            if self.stall is not None and any(action.kind == "crash" for action in self.stall.actions)
+            else "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
             Identifier(self.property),
             say("{} fair step" if self.fair_steps == 1 else "{} fair steps", f"{self.fair_steps:,}"),
             self.message,

@@ -11,7 +11,8 @@ from seatrial.checker.case import Case
 from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
-from seatrial.checker.fuzzing.recovery_run import RecoveryRun
+from seatrial.checker.fuzzing.recovery_run import RecoveryRun, smallest_case
+from seatrial.checker.fuzzing.script import without_bounds
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.stalls import MAX_ATTEMPTS
 from seatrial.checker.search.budget import Budget, LimitReached
@@ -20,7 +21,7 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.captions import WORKING
 from seatrial.checker.trace.file import Caption, Trace
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.recovery import Attempt, Recovery, Stall
+from seatrial.core.recovery import Attempt, OutOfStepsError, Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
 
@@ -82,6 +83,7 @@ class RecoveryCheck:
         self.interval = recovery.interval
         self.judged: set[str] = set()
         self.run = RecoveryRun(case, self.procedure.parameters, disabled)
+        self.case = case
         self._max_steps = max_steps
 
     def statistics(self, failed: Collection[str] = ()) -> dict[str, list[str]]:
@@ -131,6 +133,21 @@ class RecoveryCheck:
         self.run.start_at(None)
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
+    def sample(self, seed: int, *, recovers: bool) -> Failure | None:
+        """Tell one of the procedure's stories, and perhaps recover from it."""
+        assert self.procedure.story is not None
+        run = self.run
+        run.start_at(None)
+        run.max_length = lambda: self._max_steps
+        try:
+            with suppress(OutOfStepsError):
+                self.procedure.story(Attempt(run, Random(seed), self.goals))  # noqa: S311
+        except Violated as error:
+            return Failure(tuple(run.actions), seed, error.violation, 0, None, (), has_settled=False)
+        story = tuple(run.actions)
+        failure = self._recover(Attempt(run, Random(seed), self.goals), (), seed) if recovers else None  # noqa: S311
+        return failure and evolve(failure, story=story)
+
     def provoke(self, troubles: tuple[str, ...], seed: int) -> Failure | None:
         """Cause some of the procedure's troubles together, from the initial state."""
         self.run.start_at(None)
@@ -164,6 +181,8 @@ class RecoveryCheck:
             violation = error.violation
         reword = run.case.scenario.description.reword
         captions = [(first, reword(text)) for first, text in attempt.captions if first < run.length]
+        if stall is None and self.procedure.statements:  # shrinking will remove the phases
+            captions = []
         steps = 0 if start is None else run.length - start
         return Failure(
             tuple(taken), seed, violation, steps, stall, captions, self.procedure.settle is not None, troubles
@@ -180,25 +199,32 @@ class RecoveryCheck:
 
     def shrink(self, failure: Failure) -> Failure:
         """Return a shorter failure, or the best so far at a limit or Ctrl-C."""
+        self.run.numbered_kinds = ("request",) if failure.stall and self.procedure.statements else ()
         shrinker = _StoryShrinker(self, failure)
         with suppress(LimitReached), until_interrupted():
             Budget().call(shrinker.run)
         failure = shrinker.best
         if failure.stall is not None or self.procedure.settle or not self._is_offered(failure):
             return failure
-        case = self.run.case
+        case = self.case_of(failure)
         prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
         is_unbounded = _exceeds_bounds(case.system, failure.violation.actions)
         if is_unbounded and prop.source is not None:  # the shrinker would exceed further bounds
             return failure
-        system = self.run.system if is_unbounded else case.system
+        system = without_bounds(case.system) if is_unbounded else case.system
         return evolve(failure, violation=shrink(system, prop, failure.violation), recovery_steps=0)
 
-    def trace_of(self, failure: Failure) -> Trace | None:
+    def case_of(self, failure: Failure) -> Case:
+        """Return the case of a failure's trace."""
+        if not self.procedure.statements or not self._is_offered(failure):
+            return self.run.case
+        return smallest_case(self.case, self.procedure.parameters, failure.violation.actions)
+
+    def trace_of(self, failure: Failure, case: Case | None = None) -> Trace | None:
         """Return the trace of a failure, or None if a replay could not show it."""
-        case = self.run.case
+        case = case or self.case_of(failure)
         violation = failure.violation
-        goals = [goal.name for goal in case.scenario.settled_goals()]
+        goals = [*self.procedure.statements, *(goal.name for goal in case.scenario.settled_goals())]
         is_settled = violation.property in goals and not failure.is_out_of_steps
         if not self._is_offered(failure) or (failure.stall is not None and not is_settled):
             return None

@@ -1,6 +1,6 @@
 """The steps of a scenario's own recovery. They may exceed the bounds, and are checked for safety."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from math import inf
 
 from attrs import evolve
@@ -27,10 +27,15 @@ class RecoveryRun(ScriptedExecution):
     Attributes:
         max_length: Returns the number of steps beyond which `try_take` raises `OutOfStepsError`.
         beyond_bounds: The names of the user's properties that did not hold beyond the bounds.
+        numbered_kinds: The kinds whose actions `take_similar` may renumber, once earlier ones are removed.
     """
 
-    def __init__(self, case: Case, parameters: Mapping[str, int], disabled: Collection[str]) -> None:
-        self._disabled = {kind.name for kind in case.system.kinds if kind.fault and kind.name in disabled}
+    def __init__(self, case: Case, parameters: Mapping[str, int | None], disabled: Collection[str]) -> None:
+        self._disabled = {
+            kind.name
+            for kind in case.system.kinds
+            if kind.name in disabled and (kind.fault or any(map(case.system.is_fault, kind.static)))
+        }
         self._bounded = case.system
         self._offered = {action for kind in case.system.kinds for action in kind.static}
         names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
@@ -38,6 +43,7 @@ class RecoveryRun(ScriptedExecution):
         super().__init__(evolve(larger, checked=tuple(prop for prop in larger.checked if prop.name in names)))
         self.max_length: Callable[[], float] = lambda: inf
         self.beyond_bounds: set[str] = set()
+        self.numbered_kinds: Collection[str] = ()
 
     def start_at(self, execution: Execution | None) -> None:
         """Go to the state of a fuzzed run, or else to the initial state. Further processes start afresh."""
@@ -64,6 +70,11 @@ class RecoveryRun(ScriptedExecution):
         """Return whether an action is one of the model's own, which a trace can name."""
         return action.message is not None or action in self._static
 
+    @property
+    def steps(self) -> int:
+        """The number of steps since `start_at`, including those that were undone."""
+        return self._execution.steps
+
     def try_take(self, action: Action) -> bool:
         if action.kind in self._disabled:
             return False
@@ -75,7 +86,8 @@ class RecoveryRun(ScriptedExecution):
         """Take an action or, since shrinking changes the values in messages, a similar one."""
         if self.try_take(action):
             return True
-        others = similar_moves(self._execution, self._move(action)) if action.message is not None else ()
+        is_replaceable = action.message is not None or action.kind in self.numbered_kinds
+        others = similar_moves(self._execution, self._move(action)) if is_replaceable else ()
         return any(self.try_take(move.action) for move in others)
 
     def _move(self, action: Action) -> Move:
@@ -109,7 +121,26 @@ def _state(snapshot: Snapshot) -> GlobalState:
     return GlobalState(tuple(node.value for node in snapshot.nodes))
 
 
-def _with_parameters(case: Case, parameters: Mapping[str, int]) -> Case:
+def smallest_case(case: Case, larger: Mapping[str, int | None], actions: Sequence[Action]) -> Case:
+    """Raise the parameters of a case towards `larger`, only as far as it needs to have some actions."""
+
+    def has_actions(raised: Mapping[str, int | None]) -> bool:
+        system = case.scenario.build(case.scenario.complete({**case.parameters, **raised}), None)
+        kinds = {kind.name for kind in system.kinds}
+        static = {action for kind in system.kinds for action in kind.static}
+        return all(action.kind in kinds if action.message else action in static for action in actions)
+
+    if not larger or has_actions({}):
+        return case
+    own = case.scenario.with_defaults(case.parameters)
+    raised = dict(larger)
+    for name, highest in larger.items():
+        lower = [own[name]] if highest is None else range(own[name], highest)
+        raised[name] = next((value for value in lower if has_actions(raised | {name: value})), highest)
+    return _with_parameters(case, raised)
+
+
+def _with_parameters(case: Case, parameters: Mapping[str, int | None]) -> Case:
     """Build a case again. The user's properties are compiled anew, since it may have further processes."""
     built_in = tuple(prop for prop in case.scenario.properties if prop.source is None)
     added = [find_function(prop.source) for prop in case.scenario.properties if prop.source is not None]

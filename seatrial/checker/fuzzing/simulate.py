@@ -113,7 +113,8 @@ class SimulationReport:
 
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
     verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
-    `simulation` describe the first runs, even if the trace comes from the `wide` ones.
+    `simulation` describe the first runs, even if the trace comes from the `wide` ones. A stall
+    of Raft is a violation only if the user `demands_recovery`.
     """
 
     case: Case
@@ -126,6 +127,7 @@ class SimulationReport:
     is_vacuous: bool = False
     wide: WideRuns | None = None
     total_seconds: float | None = None
+    demands_recovery: bool = False
 
     @property
     def rule_calls(self) -> RuleCalls | None:
@@ -134,7 +136,7 @@ class SimulationReport:
 
     @property
     def verdict(self) -> Verdict:
-        if _is_violated(self.simulation, self.trace):
+        if _is_violated(self.simulation, self.trace, demands_recovery=self.demands_recovery):
             return Verdict.VIOLATED
         return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
 
@@ -170,7 +172,8 @@ class SimulationReport:
         if self.interrupted:
             return INTERRUPTED
         is_lasso = self.trace is not None and self.trace.loop is not None
-        return LIVENESS_VIOLATED if is_lasso else self.verdict.exit_code
+        has_stalled = self.demands_recovery and _has_stalled(self.simulation)
+        return LIVENESS_VIOLATED if is_lasso or has_stalled else self.verdict.exit_code
 
     def as_json(self) -> Json:
         """Return the report as one JSON object."""
@@ -251,9 +254,7 @@ def simulate(
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
     goals = {goal.name for goal in resolve_scenario(scenario).settled_goals()} if property else set()
-    names = [] if property is None else read_names(property)
-    selected_goals = [name for name in names if name in goals]
-    others = ",".join(name for name in names if name not in goals)
+    selected_goals, others = _split_selection(property, goals)
     build = partial(
         make_case,
         scenario,
@@ -332,14 +333,30 @@ def simulate(
         else:
             simulation, trace = _shorten_recovery(simulation)
         if checkpoint is not None:
-            checkpoint.record_verdict("violated" if _is_violated(simulation, trace) else "incomplete")
+            is_violated = _is_violated(simulation, trace, demands_recovery=not default_recovery)
+            checkpoint.record_verdict("violated" if is_violated else "incomplete")
     if shrinking.is_interrupted:
         simulation = evolve(simulation, interrupted=True)
     if trace is not None and mutant is not None:
         assert_replays(trace)
     return SimulationReport(
-        case, plan, simulation, shortened, trace, searches, missing or unexercised, bool(missing), wide
+        case,
+        plan,
+        simulation,
+        shortened,
+        trace,
+        searches,
+        missing or unexercised,
+        bool(missing),
+        wide,
+        demands_recovery=not default_recovery,
     )
+
+
+def _split_selection(selection: str | None, goals: Collection[str]) -> tuple[list[str], str]:
+    """Return the selected goals, and the selection without them."""
+    names = [] if selection is None else read_names(selection)
+    return [name for name in names if name in goals], ",".join(name for name in names if name not in goals)
 
 
 def _check_property(case: Case, plan: Plan, name: str | None) -> None:
@@ -503,7 +520,16 @@ def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
     return first
 
 
-def _is_violated(simulation: Simulation, trace: Trace | None) -> bool:
+def _has_stalled(simulation: Simulation) -> bool:
+    """Return whether a recovery has given up on a goal that no state decides."""
+    stall = simulation.unmet.stall if simulation.unmet else None
+    goals = simulation.recovery.procedure.statements if simulation.recovery else {}
+    return stall is not None and stall.goal in goals and not stall.is_out_of_steps
+
+
+def _is_violated(simulation: Simulation, trace: Trace | None, *, demands_recovery: bool) -> bool:
+    if _has_stalled(simulation):
+        return demands_recovery
     return trace is not None or (simulation.unmet is not None and simulation.unmet.is_violation)
 
 

@@ -3,11 +3,12 @@
 from random import Random
 
 from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.recovery_run import RecoveryRun
 from seatrial.checker.fuzzing.script import Impossible
 from seatrial.checker.scripting.run import Run
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.property import Property
-from seatrial.core.recovery import Attempt
+from seatrial.core.recovery import ENDLESS_STEPS, Attempt
 
 
 def meets_goal_later(replayed: Replay, goal: Property) -> bool:
@@ -17,7 +18,12 @@ def meets_goal_later(replayed: Replay, goal: Property) -> bool:
     recovery = case.recovery()
     if recovery is None or recovery.procedure is None or recovery.procedure.retry is None:
         return False
-    run = Run(case)
+    run: Run | RecoveryRun
+    if recovery.procedure.statements:
+        run = RecoveryRun(case, {}, ())
+        run.max_length = lambda: len(replayed.run) + ENDLESS_STEPS
+    else:
+        run = Run(case)
     captions = [(caption.start, caption.text) for caption in trace.captions]
     try:
         for action in replayed.run:

@@ -256,7 +256,7 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
         added = (prop for prop in scenario.all_properties if prop.source is not None)
         trace = evolve(trace, property=next((prop.name for prop in added), trace.property))
     elif trace.settled:
-        scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario)))
+        scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario, system)))
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
@@ -268,16 +268,28 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
     return _replay_system(trace, scenario, system, prop)
 
 
-def _goal_of(trace: Trace, scenario: Scenario) -> Property:
+def _goal_of(trace: Trace, scenario: Scenario, system: System) -> Property:
     forms = [goal for goal in scenario.settled_goals() if goal.name == trace.property]
     if not forms:
-        raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
+        return stated_goal(trace, scenario, system)
 
     def check(local_states: tuple[Any, ...]) -> PropertyResult:
         findings = [goal(local_states) for goal in forms]
         return next((finding for finding in findings if finding == trace.finding), findings[0])
 
     return evolve(forms[0], check=check)
+
+
+def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
+    """Return a goal that no state decides. It keeps the trace's finding, until a new recovery refutes it."""
+    recovery = scenario.recovery(scenario.complete(scenario.from_stored(trace.parameters)), system)
+    goal = recovery.procedure.statements.get(trace.property) if recovery and recovery.procedure else None
+    if goal is None:
+        raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
+    kind = PropertyKind.ALWAYS
+    return Property(
+        trace.property, goal.description, goal.cites, kind, Shape.ALL, object, lambda _: trace.finding
+    )
 
 
 def _only_in(state: GlobalState, prop: Property) -> Property:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from seatrial.checker._samples import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
@@ -38,7 +39,7 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
         colour=_colour(report),
         findings=[*_findings(report)],
         model=model,
-        checked=[_first_search(report), *_other_searches(report)],
+        checked=[_first_search(report), *_other_searches(report), *_sampled_searches(report)],
         caveats=[*_omissions(report), *_method_caveats(report)],
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report, is_saved=is_saved),
@@ -51,7 +52,8 @@ def _colour(report: Report) -> str:
         return "yellow"
     if report.exit_code:
         return "red"
-    return "yellow" if count_unfinished(report) or report.case.mutant else "green"
+    is_doubtful = report.samples and (report.samples.finding or report.samples.stopped_by)
+    return "yellow" if count_unfinished(report) or report.case.mutant or is_doubtful else "green"
 
 
 def _findings(report: Report) -> Iterator[str]:
@@ -99,6 +101,15 @@ def _other_searches(report: Report) -> Iterator[str]:
         yield _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
 
 
+def _sampled_searches(report: Report) -> Iterator[str]:
+    samples = report.samples
+    if samples is None or not samples.runs or report.trace is not None:
+        return
+    text = say("sampled, not exhaustive: {} runs and {} recoveries", samples.runs, samples.recoveries)
+    sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
+    yield say("{}, with up to {} servers", text, max(sizes)) if sizes else text
+
+
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
     """Add the highest value of each bound that some searches raise above that of the first."""
     highest: dict[str, int | None] = {}
@@ -144,6 +155,10 @@ def _unsearched(report: Report) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.UNFINISHED, text)
     if count := sum(search.omits_added and not search.result.stopped_by for search in report.other_searches):
         yield Caveat(CaveatKind.PROPERTIES, say("your properties in {} of the further searches", count))
+    if report.samples and report.samples.stopped_by:
+        yield Caveat(CaveatKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
+    if report.samples and report.case.added:
+        yield Caveat(CaveatKind.PROPERTIES, say("your properties in the sampled runs"))
     if report.skipped_searches:
         yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
     if untriggered := report.result.untriggered:
@@ -174,6 +189,8 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
     lines = [*method_lines(report)]
     if report.trace is None:
         lines += [doubt_line(search.result) for search in report.other_searches if search.result.doubt]
+    elif report.result.engine == RANDOM_RUNS:
+        lines.append(say("A sampled run found this violation, so a shorter trace may exist."))
     elif report.deepened and report.result.stopped_by:
         lines.append(
             say("found by a random run; {} ended the search for a shorter one", report.result.stopped_by)

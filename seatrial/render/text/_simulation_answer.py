@@ -20,6 +20,9 @@ from seatrial.support.text import Identifier, listed, say
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
     """Return what a report says. If it `is_saved`, the next step is not to save it."""
     findings = report.case.remarks()
+    unmet = report.simulation.unmet
+    if unmet and unmet.stall and not unmet.stall.is_out_of_steps and not checks_availability(report):
+        findings.insert(0, say("This protocol can stop making progress."))
     if report.rule_calls and not has_failed(report):
         findings.append(describe_survivor(report.rule_calls))
     step = after_simulation(report, is_saved=is_saved)
@@ -143,6 +146,8 @@ def _verdict(report: SimulationReport) -> str:
     run = report.simulation.failed_run
     if unmet is not None and report.verdict is Verdict.VIOLATED:
         return say("VIOLATED: {} (in the recovery after run {}).", unmet, run)
+    if unmet is not None:
+        return say("INCOMPLETE. In run {}, {}.", run, unmet)
     if report.trace is not None:
         where = say("a short search after the runs") if run is None else say("run {}", run)
         if report.found_by_macro_steps:
@@ -150,8 +155,6 @@ def _verdict(report: SimulationReport) -> str:
         elif report.wide is not None:
             where = say("run {} with wide bounds", report.wide.simulation.failed_run)
         return say("VIOLATED: {}, in {}.", Glossed(report.trace.property), where)
-    if unmet is not None:
-        return say("INCOMPLETE. In run {}, {}.", run, unmet)
     missing = listed(map(Identifier, report.unexercised))
     if report.verdict is Verdict.VACUOUS:
         return say("VACUOUS. No run violated a property, but this never occurred: {}.", missing)

@@ -23,6 +23,7 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
+from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier
 
@@ -114,7 +115,16 @@ class RaftScenario(Scenario):
         if has_own_goals or not has_servers or self.description.cuts(system.initial_locals):
             return None  # links that are cut from the start never heal
         members = values.get("members", system.constants.get("voters", _members(values)))
-        return recovery_of(system, self.protocol or Raft, members, forwards=values.get("forwarding") != 0)
+        return recovery_of(
+            system,
+            self.protocol or Raft,
+            members,
+            forwards=values.get("forwarding") != 0,
+            parameters=recovery_parameters(self, values),
+        )
+
+    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
+        return sampled_groups(self, given)
 
     def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
         """Try a cluster with faults, and then one whose largest minority starts crashed."""

@@ -1,4 +1,4 @@
-"""Check that a Raft cluster recovers once its faults end.
+"""Check that a Raft cluster recovers once its faults end, and also while a minority stays down.
 
 Raft promises progress only if messages are faster than timeouts (§5.6), and a fuzzed run has usually spent
 its terms and requests. So the recovery ignores the bounds: every message arrives at once, and one server
@@ -6,45 +6,46 @@ times out at a time, if it has no leader to follow. It takes the model's own act
 violation has a trace, and adds those that the parameters have left out.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import lru_cache, partial
+from itertools import product
+from random import Random
 from typing import Any
 
 from attrs import frozen
 
 from seatrial._compat.recoveries import from_a_state
 from seatrial.core.process import Event, Passed, ProcessId
+from seatrial.core.property import Property
 from seatrial.core.recovery import Attempt, OutOfStepsError, Procedure, Recovery, Stall
 from seatrial.core.system import Action, Parts, System
 from seatrial.model.raft import events
 from seatrial.model.raft.service import events as service
 from seatrial.model.raft.service.clients import CLIENTS
-from seatrial.model.raft.snapshots.state import SendSnapshot
+from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest, TransferTimeout
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.membership import configurations_in
 from seatrial.model.raft.variants.reads import ReadIndex
+from seatrial.properties.raft._progress import CATCH_UP, CHANGES, COMMITS, ELECTED, GOALS, READS, TRANSFERS
 from seatrial.properties.raft.membership import first_servers
-
-ELECTED = "a-leader-is-elected"
-COMMITS = "a-request-commits"
-CATCH_UP = "followers-catch-up"
-READS = "reads-are-answered"
-CHANGES = "a-change-completes"
-TRANSFERS = "a-transfer-completes"
+from seatrial.scenarios.raft._stories import Story
+from seatrial.support.text import say
 
 MAX_ROUNDS = 10
 """How often every server gets its turn to campaign. An election is uncontested, so few rounds are needed."""
 
+SCHEDULES = 16
+"""The seeds of a recovery with a bare majority. They are few, so that a replay can try them all."""
+
 
 @frozen
 class _Setting:
-    """What all recoveries of one system share. `actions` are by the event at a server."""
+    """What all recoveries of one system share."""
 
     system: System
-    actions: Mapping[tuple[ProcessId, Event], Sequence[Action]]
     initial: Configuration
     kinds: frozenset[str]
     has_clients: bool
@@ -52,15 +53,17 @@ class _Setting:
     forwards: bool
 
 
-def recovery_of(system: System, protocol: type, members: int, *, forwards: bool) -> Recovery:
+def recovery_of(
+    system: System,
+    protocol: type,
+    members: int,
+    *,
+    forwards: bool,
+    parameters: Mapping[str, int | None] | None = None,
+) -> Recovery:
     """Return the recovery check of a cluster. `forwards` says whether followers accept reads."""
-    actions: dict[tuple[ProcessId, Event], list[Action]] = {}
-    for action in (action for kind in system.kinds for action in kind.static if kind.name != "retry"):
-        for part in action.parts:
-            actions.setdefault(part, []).append(action)
     setting = _Setting(
         system,
-        actions,
         first_servers(members),
         frozenset(kind.name for kind in system.kinds),
         has_clients=issubclass(protocol, Sessions),
@@ -75,20 +78,49 @@ def recovery_of(system: System, protocol: type, members: int, *, forwards: bool)
     if "change" in setting.kinds:
         goals.append(CHANGES)
     recover = partial(_recover, setting)
-    return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=Procedure(recover))
+    procedure = Procedure(
+        recover,
+        parameters or {},
+        retry=partial(_retry, setting),
+        story=lambda attempt: Story(setting.initial, attempt).tell(),
+        statements=GOALS,
+    )
+    return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=procedure)
 
 
 def _recover(setting: _Setting, attempt: Attempt) -> Stall | None:
+    """Recover twice from one state, with all servers and with a bare majority. Either may hide a stall."""
     start = attempt.script.length
-    run = _Run(setting, attempt)
     attempt.judged.update(attempt.goals)
+    if stall := _stall_of(_Run(setting, attempt), _Run.recover):
+        return stall
+    attempt.script.rewind(start)
+    attempt.random.seed(attempt.random.randrange(SCHEDULES))
+    stall = _stall_of(_Run(setting, attempt), _Run.recover_with_a_majority)
+    if stall is not None and stall.is_out_of_steps:  # a limit that suits the first may be too low for this
+        attempt.judged.clear()
+        return None
+    return stall
+
+
+def _stall_of(run: "_Run", recover: "Callable[[_Run], None]") -> Stall | None:
     try:
-        run.recover()
+        recover(run)
     except (_StalledError, OutOfStepsError) as error:
-        goal, message = run.unmet
-        actions = tuple(attempt.script.actions[start:])
-        return Stall(goal, message, actions, tuple(run.summaries()), isinstance(error, OutOfStepsError))
+        return run.stall(is_out_of_steps=isinstance(error, OutOfStepsError))
     return None
+
+
+def _retry(setting: _Setting, attempt: Attempt, goal: Property) -> bool:
+    """Return whether all recoveries meet a goal, from the end of a run and from each of its phases."""
+    script = attempt.script
+    for start in sorted({script.length, *(start for start, _ in attempt.captions)}, reverse=True):
+        for seed, recover in product(range(SCHEDULES), (_Run.recover_with_a_majority, _Run.recover)):
+            script.rewind(start)
+            stall = _stall_of(_Run(setting, Attempt(script, Random(seed), ())), recover)  # noqa: S311
+            if stall is not None and stall.goal == goal.name:
+                return False
+    return True
 
 
 @lru_cache(1024)
@@ -118,29 +150,55 @@ class _Run:
         self._setting = setting
         self._script = attempt.script
         self._random = attempt.random
-        self._names = [item.id for item in self._script.locals if isinstance(item, Server)]
+        self._attempt = attempt
+        self._start = attempt.script.length
+        self._everyone = [item.id for item in self._script.locals if isinstance(item, Server)]
+        self._names = self._everyone
+        """The servers that take part."""
         self._requests: dict[int, Value | Command] = {}
         """The request that the leader of each term has been sent."""
-        self.unmet = (ELECTED, "the cluster has not come to rest")
+        self._suffix = ""
+        """Tells a second request in a term from the first."""
+        self.unmet = (ELECTED, say("the cluster has not come to rest"))
 
     def recover(self) -> None:
-        for action in self._script.candidates("heal"):
-            self._script.try_take(action)
+        self._attempt.begin(say("All faults end"))
+        self._heal()
         if self._setting.kinds.isdisjoint({"restart", "change"}):
             self._elect_without_the_crashed()
-        for name in self._servers:
-            self._take(name, events.Restart())
+        self._restart()
+        self._serve()
+
+    def recover_with_a_majority(self) -> None:
+        """Serve while a minority is down. Then it returns and catches up, and the group grows."""
+        self._attempt.begin(say("A minority stays down"))
+        self._heal()
+        self._crash_a_minority()
+        try:
+            self._serve()
+        except _StalledError:
+            if self._is_quorum(self._names):  # a delayed entry may have changed the configuration
+                raise
+        if "compact" in self._setting.kinds and self._random.random() < 0.5:
+            for name in self._names:
+                self._take(name, Compact())
+        self._attempt.begin(say("The other servers return"))
+        self._names = self._everyone
+        self._requests.clear()
+        self._suffix = "b"
+        self._restart()
         self._deliver()
         self._elect()
-        leader = self._leader()
-        assert leader is not None
-        if self._setting.has_clients:
-            self._acknowledge(leader)
-            self._read(leader)
-        if "transfer" in self._setting.kinds:
-            self._transfer(leader)
         if "change" in self._setting.kinds:
-            self._change()
+            self._grow()
+
+    def stall(self, *, is_out_of_steps: bool) -> Stall:
+        goal, message = self.unmet
+        if self._names != self._everyone:
+            message = say("{}, although a majority is running ({})", message, ", ".join(self._names))
+        self._names = self._everyone
+        actions = tuple(self._script.actions[self._start :])
+        return Stall(goal, message, actions, tuple(self.summaries()), is_out_of_steps)
 
     def summaries(self) -> Iterator[str]:
         """Yield a line about each server."""
@@ -161,38 +219,47 @@ class _Run:
 
     # Goals
 
+    def _serve(self) -> None:
+        self._deliver()
+        self._elect()
+        leader = self._leader()
+        assert leader is not None
+        if self._setting.has_clients:
+            self._acknowledge(leader)
+            self._read(leader)
+        if "transfer" in self._setting.kinds:
+            self._transfer(leader)
+        if "change" in self._setting.kinds:
+            self._shrink()
+
     def _elect_without_the_crashed(self) -> None:
         """The model never restarts these servers, so a quorum must make progress without them."""
-        everyone = self._names
         running = [name for name, server in self._servers.items() if server.volatile is not None]
-        if running == everyone or not self._setting.initial.has_quorum(frozenset(running)):
+        if running == self._everyone or not self._setting.initial.has_quorum(frozenset(running)):
             return
         self._names = running
-        try:
-            self._deliver()
-            self._elect()
-        except _StalledError:
-            goal, message = self.unmet
-            self.unmet = (goal, f"{message}, although a majority is running ({', '.join(running)})")
-            raise
-        finally:
-            self._names = everyone
+        self._deliver()
+        self._elect()
+        self._names = self._everyone
 
     def _elect(self) -> None:
         """Let the servers campaign in turn, until a leader serves the whole cluster."""
         if self._is_serving():
             return
+        first_seen: dict[tuple[str, str], int] = {}
         for _ in range(MAX_ROUNDS):
             for name in self._random.sample(sorted(self._servers), len(self._servers)):
                 if self._campaign(name) and self._is_serving():
                     return
+            first_seen.setdefault(self.unmet, self._script.length)
+        self._script.rewind(first_seen[self.unmet])  # the later rounds would only lengthen the trace
         raise _StalledError
 
     def _is_serving(self) -> bool:
         """Let the leaders work, and return whether every member has stored a new, committed request."""
         self._settle()
         while (leader := self._leader()) and leader.durable.current_term not in self._requests:
-            self.unmet = (COMMITS, f"{leader.id} leads, but has not finished replicating a new request")
+            self.unmet = (COMMITS, say("{} leads, but has not finished replicating a new request", leader.id))
             self._request(leader)
             self._settle()
         unmet = next(self._unmet_goals(), None)
@@ -202,14 +269,14 @@ class _Run:
     def _unmet_goals(self) -> Iterator[tuple[str, str]]:
         leader = self._leader()
         if leader is None:
-            yield ELECTED, "no server leads"
+            yield ELECTED, say("no server leads")
             return
         log = leader.durable.log
         request = self._requests[leader.durable.current_term]
         if request not in [entry.value for entry in log[: leader.running().commit_index]]:
-            yield COMMITS, f"{leader.id} leads, but has not committed a new request"
+            yield COMMITS, say("{} leads, but has not committed a new request", leader.id)
         if self._configuration(leader).outgoing:
-            yield COMMITS, f"{leader.id} leads, but has not left the joint configuration"
+            yield COMMITS, say("{} leads, but has not left the joint configuration", leader.id)
         # Without empty AppendEntries, a follower learns the commit index only with the next entry or read.
         for name in self._members(leader):
             server = self._servers[name]
@@ -217,16 +284,16 @@ class _Run:
                 self._setting.system.react(leader.id, leader, events.SendAppendEntries(name)) is not None
             )
             if server.durable.log != log:
-                yield CATCH_UP, f"{name} lacks entries of its leader {leader.id}"
+                yield CATCH_UP, say("{} lacks entries of its leader {}", name, leader.id)
             elif server.durable.current_term != leader.durable.current_term:
-                yield CATCH_UP, f"{name} is not in the term of its leader {leader.id}"
+                yield CATCH_UP, say("{} is not in the term of its leader {}", name, leader.id)
             elif is_told and server.running().commit_index != leader.running().commit_index:
-                yield CATCH_UP, f"{name} has not reached the commit index of its leader {leader.id}"
+                yield CATCH_UP, say("{} has not reached the commit index of its leader {}", name, leader.id)
 
     def _request(self, leader: Server) -> None:
         term = leader.durable.current_term
-        value = Value(f"probe{term}")
-        probe = Write(f"probe{term}", 1, PUT, "probe", value) if self._setting.has_clients else value
+        value = Value(f"probe{term}{self._suffix}")
+        probe = Write(str(value), 1, PUT, "probe", value) if self._setting.has_clients else value
         self._requests[term] = self._submit(leader.id, probe)
 
     def _submit(self, name: ServerId, probe: Value | Command) -> Any:
@@ -242,7 +309,10 @@ class _Run:
     def _acknowledge(self, leader: Server) -> None:
         command = self._requests[leader.durable.current_term]
         assert isinstance(command, Command)
-        self.unmet = (COMMITS, f"{leader.id} has committed a new request, but does not answer its client")
+        self.unmet = (
+            COMMITS,
+            say("{} has committed a new request, but does not answer its client", leader.id),
+        )
         if not self._take(leader.id, service.Reply(command)):
             raise _StalledError
 
@@ -251,7 +321,7 @@ class _Run:
         written = self._requests[leader.durable.current_term]
         assert isinstance(written, Command)
         for name in members if self._setting.forwards and self._setting.has_reads else [leader.id]:
-            self.unmet = (READS, f"{name} does not answer a read, although {leader.id} leads")
+            self.unmet = (READS, say("{} does not answer a read, although {} leads", name, leader.id))
             command = self._submit(name, Command(f"probe of {name}", 1, GET, written.key))
             self._deliver()
             if "start-lease" in self._setting.kinds:
@@ -266,34 +336,63 @@ class _Run:
                 raise _StalledError
 
     def _transfer(self, leader: Server) -> None:
-        targets = sorted(self._configuration(leader).voters - {leader.id})
+        targets = sorted(self._configuration(leader).voters.intersection(self._names) - {leader.id})
         if not targets:
             return
         target = self._random.choice(targets)
-        self.unmet = (TRANSFERS, f"{leader.id} cannot hand over to {target}, which has its whole log")
+        self.unmet = (TRANSFERS, say("{} cannot hand over to {}, which has its whole log", leader.id, target))
         self._take(leader.id, TransferRequest(target))
         self._take(leader.id, SendTimeoutNow(target))
         self._deliver()
         if not self._servers[target].leads():
             raise _StalledError
 
-    def _change(self) -> None:
-        """Remove a voter other than the leader, if there is one."""
+    def _shrink(self) -> None:
+        """Remove a voter other than the leader, if there is one. A dead one goes first."""
         self._elect()
         leader = self._leader()
         assert leader is not None
         current = self._configuration(leader)
-        others = sorted(current.voters - {leader.id})
+        others = sorted(current.voters.difference(self._names) or current.voters - {leader.id})
         if not others:
             return
         removed = self._random.choice(others)
-        target = Configuration(current.voters - {removed}, learners=current.learners)
-        self.unmet = (CHANGES, f"{leader.id} leads, but cannot remove {removed}")
-        self._take(leader.id, events.ChangeRequest(target))
-        self._settle()
-        leader = self._servers[leader.id]
-        if self._configuration(leader) != target or leader.running().commit_index < len(leader.durable.log):
+        self.unmet = (CHANGES, say("{} leads, but cannot remove {}", leader.id, removed))
+        if not self._change(leader.id, Configuration(current.voters - {removed}, learners=current.learners)):
             raise _StalledError
+
+    def _grow(self) -> None:
+        """Add a voter, by way of a learner if the model has those. The new member must catch up."""
+        leader = self._leader()
+        assert leader is not None
+        current = self._configuration(leader)
+        # A server in a newer term would rightly depose the leader.
+        spare = [
+            name
+            for name in self._names
+            if name not in current.voters and self._term(name) <= self._term(leader.id)
+        ]
+        if not spare:
+            return
+        added = self._random.choice(spare)
+        as_learner = Configuration(current.voters, learners=current.learners | {added})
+        as_voter = Configuration(current.voters | {added}, learners=current.learners - {added})
+        self.unmet = (CHANGES, say("{} leads, but cannot add {}", leader.id, added))
+        for target in (as_learner, as_voter):
+            if target != current and self._script.with_event(events.ChangeRequest(target)):
+                if not self._change(leader.id, target) and target == as_voter:
+                    raise _StalledError
+                if unmet := next(self._unmet_goals(), None):
+                    self.unmet = unmet
+                    raise _StalledError
+
+    def _change(self, name: ServerId, target: Configuration) -> bool:
+        """Ask a leader for a configuration, and return whether that is then committed."""
+        self._take(name, events.ChangeRequest(target))
+        self._settle()
+        leader = self._servers[name]
+        is_committed = leader.running().commit_index >= len(leader.durable.log)
+        return self._configuration(leader) == target and is_committed
 
     # The state
 
@@ -324,7 +423,47 @@ class _Run:
             for other in self._servers.values()
         )
 
+    def _is_quorum(self, names: Collection[ServerId]) -> bool:
+        """Return whether some servers are a quorum of the configuration of each of them."""
+        configurations = [self._configuration(self._script.local(name)) for name in names]
+        return bool(names) and all(each.has_quorum(frozenset(names)) for each in configurations)
+
     # Steps
+
+    def _heal(self) -> None:
+        for action in self._script.candidates("heal"):
+            self._script.try_take(action)
+
+    def _restart(self) -> None:
+        for name in self._names:
+            self._take(name, events.Restart())
+
+    def _crash_a_minority(self) -> None:
+        """Leave a bare quorum running. A surviving leader mostly restarts, so that there is an election."""
+        servers = self._random.sample([*self._servers.values()], len(self._names))
+        priorities: Sequence[Callable[[Server], Any]] = (
+            lambda server: (server.leads(), server.volatile is None),
+            _freshness,
+            self._is_redundant,
+            lambda _: 0,
+        )
+        for server in sorted(servers, key=self._random.choice(priorities), reverse=True):
+            others = [name for name in self._names if name != server.id]
+            if self._is_quorum(others) and (server.volatile is None or self._crash(server.id)):
+                self._names = others
+        if (leader := self._leader()) and self._random.random() < 0.75:
+            self._crash(leader.id)
+        self._restart()
+
+    def _crash(self, name: ServerId) -> bool:
+        return any(map(self._script.try_take, self._offered(name, events.Crash())))
+
+    def _is_redundant(self, server: Server) -> bool:
+        """Return whether another server has this one's whole log. Without those, the logs conflict."""
+        log = server.durable.log
+        return any(
+            other.durable.log[: len(log)] == log for other in self._servers.values() if other != server
+        )
 
     def _campaign(self, name: ServerId) -> bool:
         """Let a server time out until it has tried a term that is new to all. Return whether it timed out.
@@ -392,8 +531,16 @@ class _Run:
                 return
 
     def _take(self, name: ProcessId, event: Event) -> bool:
-        own = self._setting.actions.get((name, event), ())
-        return any(map(self._script.try_take, (*own, _extra_action(name, event))))
+        return any(map(self._script.try_take, (*self._offered(name, event), _extra_action(name, event))))
+
+    def _offered(self, name: ProcessId, event: Event) -> list[Action]:
+        actions = self._script.with_event(event)
+        return [action for action in actions if (name, event) in action.parts and action.kind != "retry"]
+
+
+def _freshness(server: Server) -> tuple[int, int]:
+    log = server.durable.log
+    return log[-1].term if log else 0, len(log)
 
 
 def _is_read(request: Value | Command) -> bool:

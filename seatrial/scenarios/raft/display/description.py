@@ -16,7 +16,17 @@ from seatrial.model.raft.messages import (
     RequestVote,
     RequestVoteResponse,
 )
-from seatrial.model.raft.state import Durable, Entry, Log, Role, Server, ServerId, Volatile, format_servers
+from seatrial.model.raft.state import (
+    Configuration,
+    Durable,
+    Entry,
+    Log,
+    Role,
+    Server,
+    ServerId,
+    Volatile,
+    format_servers,
+)
 from seatrial.properties.raft.view import RaftView
 from seatrial.scenarios.raft.display.console import RaftConsole, marked_log
 from seatrial.scenarios.raft.display.deliveries import describe_delivery, describe_milestone
@@ -108,7 +118,12 @@ class RaftDescription(Description):
         match value:
             case Server(durable=durable, volatile=volatile):
                 terms = tuple(entry.term for entry in durable.log)
-                return volatile and value.leads(), durable.current_term, terms
+                configurations = tuple(
+                    (index, len(new.voters), len(new.learners), len(new.outgoing), value.id in new.voters)
+                    for index, entry in enumerate(durable.log)
+                    if isinstance(new := entry.value, Configuration)
+                )
+                return volatile and value.leads(), durable.current_term, terms, *configurations
             case Environment():
                 return value.cut_links
             case Message(payload=AppendEntries(term, entries=entries)):

@@ -1,0 +1,165 @@
+"""The sampled searches of ``check`` and `Fuzz`: seeded stories at several sizes, and recoveries from them.
+
+They reach the groups that are too large for an exhaustive search, and notice a protocol that is safe only
+because it stops. Their effort is a number of steps, so that every machine agrees.
+"""
+
+from collections.abc import Iterator, Mapping
+from contextlib import suppress
+
+from attrs import evolve
+
+from seatrial.checker._samples import Finding, Sample, Samples
+from seatrial.checker.case import Case, make_case
+from seatrial.checker.fuzzing.recovery_check import Failure, RecoveryCheck, recovery_check
+from seatrial.checker.fuzzing.widening import wide_values
+from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.start import follow
+from seatrial.core.errors import WrongUsage
+from seatrial.core.recovery import ENDLESS_STEPS
+from seatrial.support.collector import collecting_rarely
+
+STEPS = 10_000
+MIN_STEPS = 500
+"""The steps at each size. With fewer than the second, building the models is not worthwhile."""
+
+UNCHANGED_SHARE = 0.08
+"""The effort for seatrial's own rules, which ``benchmarks/raft_alarms.py`` tests for far longer."""
+
+RECOVERY_SHARE = 0.5
+"""The share of the steps that goes to stories with a recovery."""
+
+SHOWN_STEPS = 30
+"""The steps of an endless phase that its trace keeps."""
+
+
+def sample(
+    case: Case,
+    given: Mapping[str, object],
+    limits: Limits = Limits(),
+    *,
+    is_restricted: bool = False,
+    effort: float = 1.0,
+    recovers: bool = True,
+) -> Samples | None:
+    """Run the sampled searches of a case, or return None if none applies.
+
+    If the user has set a size bound, or the question `is_restricted` otherwise, no finding is a verdict.
+    """
+    scenario = case.scenario
+    is_restricted |= any(item.wide != 0 for item in scenario.parameters if item.name in given)
+    if case.mutant is None and scenario.protocol and scenario.protocol.__module__.startswith("seatrial."):
+        effort *= 0 if is_restricted else UNCHANGED_SHARE
+    if effort * STEPS < MIN_STEPS or not can_sample(case):
+        return None
+    sampler = _Sampler(case, given, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
+    stopped_by = None
+    try:
+        budget = Budget(limits)
+        with collecting_rarely():
+            budget.call(lambda: sampler.run(budget))
+    except LimitReached as error:
+        stopped_by = str(error)
+    return Samples(tuple(sampler.searches), sampler.finding(), stopped_by)
+
+
+def can_sample(case: Case) -> bool:
+    return not case.has_own_bounds and bool(case.scenario.sampled_groups({})) and case.recovery() is not None
+
+
+def sampled_checks(
+    case: Case, given: Mapping[str, object]
+) -> Iterator[tuple[Mapping[str, int], RecoveryCheck]]:
+    """Yield a check for each size. It leaves out the user's properties, which may rely on the size."""
+    names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness} - {*case.added}
+    for group in case.scenario.sampled_groups(given):
+        try:
+            sized = make_case(case.name, {**given, **group}, case.mutant, is_random=True)
+            sized = make_case(case.name, {**sized.parameters, **wide_values(sized, given)}, case.mutant)
+            sized = evolve(sized, checked=tuple(prop for prop in sized.checked if prop.name in names))
+            check = recovery_check(sized, ENDLESS_STEPS, never=())
+        except WrongUsage:  # the user's parameters or mutant rule this size out
+            continue
+        if isinstance(check, RecoveryCheck):
+            yield group, check
+
+
+class _Sampler:
+    def __init__(
+        self, case: Case, given: Mapping[str, object], steps: float, *, is_restricted: bool, recovers: bool
+    ) -> None:
+        self._case = case
+        self._given = given
+        self._steps = steps
+        self._is_restricted = is_restricted
+        self._recovers = recovers
+        self._found: tuple[RecoveryCheck, Failure] | None = None
+        self.searches: list[Sample] = []
+
+    @property
+    def _is_done(self) -> bool:
+        """After a stall, the search goes on for a violation, if that could become the verdict."""
+        return self._found is not None and (self._is_restricted or self._found[1].stall is None)
+
+    def run(self, budget: Budget) -> None:
+        for group, check in sampled_checks(self._case, self._given):
+            with check.run.case.checking_determinism():
+                self._search(group, check, budget)
+            if self._is_done:
+                return
+            check.run.clear()
+
+    def _search(self, group: Mapping[str, int], check: RecoveryCheck, budget: Budget) -> None:
+        self.searches.append(Sample(group, 0, 0, 0))
+        recovering = 0
+        while (done := self.searches[-1]).steps + done.runs < self._steps and not self._is_done:
+            if reason := budget.reached():
+                raise LimitReached(reason)
+            recovers = self._recovers and self._found is None and recovering <= done.steps * RECOVERY_SHARE
+            if failure := check.sample(done.runs, recovers=recovers):
+                self._found = (check, failure)
+            steps = check.run.steps
+            recovering += steps if recovers else 0
+            self.searches[-1] = Sample(group, done.runs + 1, done.steps + steps, done.recoveries + recovers)
+
+    def finding(self) -> Finding | None:
+        if self._found is None:
+            return None
+        check, failure = self._found
+        failure = _without_endless_steps(check.shrink(failure))
+        case = self._fitted(check.case_of(failure), failure)
+        trace = check.trace_of(failure, case)
+        is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
+        is_violation = failure.stall is None and trace is not None
+        return Finding(case, failure, trace, is_violation and is_allowed and not self._is_restricted)
+
+    def _fitted(self, case: Case, failure: Failure) -> Case:
+        """Return a case with the user's bounds, of which those that the run exceeds are raised."""
+        actions = failure.violation.actions
+        local_states = {local for state in states_of(case.system, actions) for local in state.locals}
+        values = dict(case.parameters)
+        for bound in case.system.bounds:
+            if bound.name in values:
+                own = self._case.parameters.get(bound.name) or 0
+                values[bound.name] = max(own, *map(bound.measured, local_states))
+        with suppress(WrongUsage):
+            fitted = make_case(case.name, values, case.mutant)
+            if follow(fitted.system, actions) == actions:
+                return fitted
+        return case
+
+
+def _without_endless_steps(failure: Failure) -> Failure:
+    """Keep only the beginning of a phase that never comes to rest."""
+    if failure.stall is None or not failure.is_out_of_steps:
+        return failure
+    start, _ = failure.captions[-1]
+    actions = failure.violation.actions[: start + SHOWN_STEPS]
+    return evolve(
+        failure,
+        violation=evolve(failure.violation, actions=actions),
+        recovery_steps=len(actions) - len(failure.story),
+        stall=evolve(failure.stall, is_out_of_steps=False),
+    )

@@ -1,0 +1,22 @@
+"""The goals of a Raft group's recovery. No single state violates one, so `recovery` decides them."""
+
+from seatrial.core.recovery import Goal
+from seatrial.support.text import say
+
+ELECTED = "a-leader-is-elected"
+COMMITS = "a-request-commits"
+CATCH_UP = "followers-catch-up"
+READS = "reads-are-answered"
+CHANGES = "a-change-completes"
+TRANSFERS = "a-transfer-completes"
+
+GOALS = {
+    ELECTED: Goal(say("A majority that is running and connected elects a leader."), "Raft paper §2, §5.6"),
+    COMMITS: Goal(say("A leader with a running majority commits a new request."), "Raft paper §2, §5.3"),
+    CATCH_UP: Goal(say("Every running member catches up with its leader."), "Raft paper §5.3"),
+    READS: Goal(say("A group with a leader answers reads."), "Raft paper §8"),
+    CHANGES: Goal(say("A leader can remove a voter, and add one."), "Raft paper §6"),
+    TRANSFERS: Goal(
+        say("A leader can hand over to a voter that has its whole log."), "Ongaro's dissertation §3.10"
+    ),
+}

@@ -1,0 +1,52 @@
+"""The parameters with which Raft's stories and recoveries run."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from seatrial.core.parameter import MAX_SIZE
+from seatrial.core.scenario import Scenario
+
+GROUPS: tuple[Mapping[str, int], ...] = (
+    {"servers": 3},
+    {"servers": 4},
+    {"servers": 5, "members": 3, "learners": 1},
+    {"servers": 5},
+)
+"""With membership changes, the third can grow from three voters to five."""
+
+SPARE_ACTIONS = {"requests": 10, "extra-clients": 10, "reads": 7}
+"""These add requests to the model, so that a trace can name those of a recovery."""
+
+FAULTS = ("crashes", "losses", "duplicates")
+
+
+def sampled_groups(scenario: Scenario, given: Mapping[str, object]) -> list[Mapping[str, int]]:
+    """Return the `GROUPS`, without the parameters that the scenario lacks or the user has set."""
+    if not _takes_any_parameters(scenario):
+        return []
+    free = {parameter.name for parameter in scenario.parameters} - given.keys()
+    groups = (tuple(item for item in group.items() if item[0] in free) for group in GROUPS)
+    return [dict(group) for group in dict.fromkeys(groups)]
+
+
+def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[str, int | None]:
+    """Return the values with which the model has more actions. A recovery ignores their budgets."""
+    if not _takes_any_parameters(scenario):
+        return {}
+    values = scenario.with_defaults(values)
+    raised: dict[str, int | None] = {name: 1 for name in FAULTS if values.get(name) == 0}
+    for parameter in scenario.parameters:
+        if parameter.name in SPARE_ACTIONS:
+            wanted = values[parameter.name] + SPARE_ACTIONS[parameter.name]
+            raised[parameter.name] = min(wanted, parameter.maximum or MAX_SIZE)
+    if "challengers" in values:
+        raised["challengers"] = None
+    return raised
+
+
+def _takes_any_parameters(scenario: Scenario) -> bool:
+    """A user's own build function or property may rely on the size, or on faults that are off."""
+    functions = [scenario.build, *(prop.check for prop in scenario.properties if prop.source is None)]
+    modules = ((item.func if isinstance(item, partial) else item).__module__ for item in functions)
+    return "@" not in scenario.name and all(module.startswith("seatrial.") for module in modules)

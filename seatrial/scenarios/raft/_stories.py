@@ -1,0 +1,301 @@
+"""Random stories of a Raft group, for the sampled searches of ``check`` and `Fuzz`.
+
+Raft goes wrong when two sides of a group both take themselves for a majority. So a story splits the servers
+into two sides, whose leaders reign in turn. A leader borrows votes from the other side, but mostly
+replicates within its own, and changes the configuration in that side's favour. Only the model's own actions
+are taken, so every story is a real run.
+
+The rates were chosen on the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
+"""
+
+from collections.abc import Callable, Collection, Iterable
+from copy import copy
+
+from seatrial.core.process import Event
+from seatrial.core.recovery import Attempt
+from seatrial.core.system import Action
+from seatrial.model.raft import events
+from seatrial.model.raft.service import events as service
+from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
+from seatrial.model.raft.state import Configuration, Server, ServerId
+from seatrial.model.raft.store import GET, Command
+from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
+from seatrial.model.raft.variants.membership import configurations_in
+
+REIGNS = (2, 2, 2, 3, 4)
+OPERATIONS = (1, 1, 2, 2, 4)
+"""A story draws its number of reigns from the first, and each reign its operations from the second."""
+
+ROUNDS = (0, 0, 1, 4, 4)
+"""The rounds of replication after an operation."""
+
+MAX_COMMANDS = 7
+"""The cost of checking linearizability grows quickly with the commands that have no reply."""
+
+
+class Story:
+    """Tells one story. `initial` is the configuration of a server whose log has none."""
+
+    def __init__(self, initial: Configuration, attempt: Attempt) -> None:
+        self._initial = initial
+        self._script = attempt.script
+        self._random = attempt.random
+        self._names = [item.id for item in self._script.locals if isinstance(item, Server)]
+        self._kinds = {kind.name for kind in self._script.system.kinds}
+        self._side: set[ServerId] = set()
+        self._quorum_rate = self._random.choice((0, 0.3, 0.8))
+        self._reachable: set[ServerId] = set()
+        self._delayed: set[Action] = set()
+        self._delay_rate = self._random.choice((0, 0, 0.1, 0.25))
+        self._commands: list[Command] = []
+        self._unanswered: list[tuple[ServerId, Command]] = []
+
+    def tell(self) -> None:
+        random = self._random
+        operations = self._draw_operations()
+        self._split()
+        for _ in range(random.choice(REIGNS)):
+            actor = self._next_actor()
+            self._take(actor, events.Restart())
+            self._partition(actor, needs_quorum=random.random() < 0.9)
+            self._campaign(actor)
+            for _ in range(random.choice(OPERATIONS)):
+                random.choice(operations)(actor)
+                self._partition(actor, needs_quorum=random.random() < self._quorum_rate)
+                self._work(actor, random.choice(ROUNDS))
+            self._try_late_messages()
+            self._try_stale_servers()
+            self._side = set(self._names) - self._side
+            if random.random() < 0.15:
+                self._split()
+
+    def _split(self) -> None:
+        """Choose the side that reigns next: about half of the voters, and most of the other servers."""
+        random = self._random
+        voters = sorted(self._initial.voters)
+        self._side = set(random.sample(voters, len(voters) // 2))
+        self._side.update(name for name in self._names if name not in voters and random.random() < 0.8)
+        if random.random() < 0.3:
+            self._side = set(self._names) - self._side
+
+    def _draw_operations(self) -> list[Callable[[ServerId], None]]:
+        """Give each operation a weight for this story, because most bugs need few kinds (swarm testing)."""
+        offered = (
+            ("request", self._write, (1, 3)),
+            ("reply", self._read, (0, 3)),
+            ("retry", self._retry, (0, 0, 2)),
+            ("change", self._change, (1, 4, 12, 12)),
+            ("compact", self._compact, (0, 2, 4)),
+            ("transfer", self._transfer, (0, 0, 2)),
+            ("crash", self._crash, (0, 0, 1)),
+            ("deliver", self._race, (0, 0, 1)),
+        )
+        operations: list[Callable[[ServerId], None]] = []
+        for kind, operation, weights in offered:
+            if kind in self._kinds:
+                operations += [operation] * self._random.choice(weights)
+        return operations
+
+    def _next_actor(self) -> ServerId:
+        """Prefer a voter, and one that still takes itself for the leader."""
+        side = sorted(self._side)
+        leaders = [name for name in side if self._server(name).leads()]
+        voters = [name for name in side if name in self._configuration(name).voters]
+        preferred = self._random.choice((leaders, leaders, leaders, voters, voters, side))
+        return self._random.choice(preferred or voters or self._names)
+
+    def _partition(self, actor: ServerId, *, needs_quorum: bool) -> None:
+        """Let the actor reach its side. For a quorum, it borrows servers, by preference those that lag."""
+        random = self._random
+        self._reachable = {actor, *(name for name in sorted(self._side) if random.random() < 0.9)}
+        others = random.sample(self._names, len(self._names))
+        if random.random() < 0.7:
+            others.sort(key=lambda name: len(self._server(name).durable.log))
+        configuration = self._configuration(actor)
+        for name in others if needs_quorum else ():
+            if not configuration.has_quorum(frozenset(self._reachable)) or random.random() < 0.15:
+                self._reachable.add(name)
+
+    # Operations
+
+    def _campaign(self, actor: ServerId) -> None:
+        """Try twice, since the first attempt may only reveal a newer term."""
+        for _ in range(2):
+            if self._server(actor).leads():
+                return
+            for name in sorted(self._reachable):
+                self._take(name, events.LeaderTimeout())
+                if promise := getattr(self._server(name), "promise", None):
+                    self._end_promise(name, promise.leader)
+            self._take(actor, events.ElectionTimeout())
+            self._deliver()
+
+    def _end_promise(self, name: ServerId, leader: ServerId) -> None:
+        """Let as few of the leader's leases expire as the model allows."""
+        while not self._take(name, service.PromiseExpires(leader)):
+            if not self._take(leader, service.LeaseExpires()):
+                return
+
+    def _write(self, actor: ServerId) -> None:
+        self._request(actor, is_read=False)
+
+    def _read(self, actor: ServerId) -> None:
+        self._request(self._random.choice((actor, actor, *self._names)), is_read=True)
+
+    def _request(self, name: ServerId, *, is_read: bool) -> None:
+        if len(self._commands) >= MAX_COMMANDS or not (is_read or self._server(name).leads()):
+            return
+        for action in self._script.candidates("request"):
+            server, event = action.parts[-1]
+            command = event.command if isinstance(event, service.Submit) else None
+            is_wanted = is_read == (command is not None and command.method == GET)
+            if server == name and is_wanted and self._script.try_take(action):
+                if command is not None:
+                    self._commands.append(command)
+                    self._unanswered.append((name, command))
+                return
+
+    def _retry(self, actor: ServerId) -> None:
+        if self._commands:
+            command = self._random.choice(self._commands)
+            if self._take(actor, service.Submit(command)):
+                self._unanswered.append((actor, command))
+
+    def _change(self, actor: ServerId) -> None:
+        """Ask for a change. If that is refused, the leader may first have to commit an entry."""
+        request = events.ChangeRequest(self._draw_configuration(self._configuration(actor)))
+        if self._random.random() < 0.1 or not self._script.with_event(request):
+            self._take_any(_at(actor, self._script.candidates("change")))
+        elif not self._take(actor, request):
+            self._write(actor)
+            self._partition(actor, needs_quorum=True)
+            self._work(actor, max(ROUNDS))
+            self._take(actor, request)
+
+    def _draw_configuration(self, current: Configuration) -> Configuration:
+        """Add, promote, demote or remove a server, and sometimes two, which the rules may refuse."""
+        random = self._random
+        allies = sorted(self._side - current.voters)
+        rivals = sorted(current.voters - self._side)
+        names = random.choice((allies, allies, allies, allies + rivals, self._names)) or rivals or self._names
+        changed = set(random.choices(names, k=random.choice((1, 1, 1, 2))))
+        with_learners = Configuration(current.voters - changed, learners=current.learners ^ changed)
+        if random.random() < 0.25 and self._script.with_event(events.ChangeRequest(with_learners)):
+            return with_learners
+        return Configuration(current.voters ^ changed, learners=current.learners - changed)
+
+    def _compact(self, actor: ServerId) -> None:
+        """Take a snapshot, and bring some server up to date, which may need it."""
+        self._take(self._random.choice((actor, actor, actor, *self._names)), Compact())
+        self._reachable = {actor, self._random.choice(self._names)}
+        self._work(actor, max(ROUNDS))
+
+    def _transfer(self, actor: ServerId) -> None:
+        self._take(actor, TransferRequest(self._random.choice(self._names)))
+
+    def _crash(self, _actor: ServerId) -> None:
+        name = self._random.choice(self._names)
+        self._take(name, events.Crash())
+        if self._random.random() < 0.7:
+            self._take(name, events.Restart())
+
+    def _race(self, _actor: ServerId) -> None:
+        """Take single steps anywhere, among them losses, duplicates and timeouts."""
+        kinds = sorted(self._kinds - {"request", "reply", "retry", "change", "crash"})
+        for _ in range(self._random.randrange(20)):
+            kind = self._random.choice(kinds) if self._random.random() < 0.6 else "deliver"
+            self._take_any(self._script.candidates(kind))
+
+    # Steps that are undone, unless they violate a property
+
+    def _try_late_messages(self) -> None:
+        length = self._script.length
+        waiting = self._script.candidates("deliver")
+        for action in self._random.sample(waiting, min(len(waiting), 4)):
+            self._script.try_take(action)
+        self._script.rewind(length)
+
+    def _try_stale_servers(self) -> None:
+        """Let each server that lacks a committed entry serve a read, and then campaign."""
+        length = self._script.length
+        running = [server for server in map(self._server, self._names) if server.volatile is not None]
+        prefixes = (server.durable.log[: server.running().commit_index] for server in running)
+        committed = max(prefixes, key=len, default=())
+        stale = [server.id for server in running if server.durable.log[: len(committed)] != committed]
+        for name in stale:
+            branch = copy(self)
+            branch.take_over(name, stale)
+            self._script.rewind(length)
+
+    def take_over(self, name: ServerId, helpers: Collection[ServerId]) -> None:
+        """Let a server read and campaign with some others. This spends the story, so call it on a copy."""
+        self._delay_rate = 0
+        self._delayed = set(self._script.candidates("deliver"))
+        self._commands = []
+        self._unanswered = []
+        self._reachable = set(helpers)
+        if "reply" in self._kinds:
+            self._request(name, is_read=True)
+            self._work(name, 2)
+        if self._configuration(name).has_quorum(frozenset(helpers)) or self._random.random() < 0.25:
+            self._reachable = set(self._names)
+            self._work(name, 1)  # a deposed leader steps down
+            self._campaign(name)
+
+    # Routine work
+
+    def _work(self, actor: ServerId, rounds: int) -> None:
+        """Let a leader replicate, until a round changes nothing in it."""
+        self._deliver()
+        for _ in range(rounds):
+            before = self._server(actor)
+            if not before.leads():
+                return
+            if self._random.random() < 0.5:
+                self._take(actor, events.LeaveJoint())
+                self._take(actor, service.StartLease())
+            for peer in self._names:
+                if peer in self._reachable or self._random.random() < self._delay_rate:
+                    self._send(before, peer)
+            self._deliver()
+            if self._server(actor) == before:
+                return
+
+    def _send(self, leader: Server, peer: ServerId) -> None:
+        """Send a peer what it needs. A heartbeat rarely changes anything, so most are left out."""
+        for event in (SendTimeoutNow, service.Confirm, SendSnapshot):
+            self._take(leader.id, event(peer))
+        progress = leader.progress_of(peer)
+        if (progress and progress.match_index < len(leader.durable.log)) or self._random.random() < 0.3:
+            self._take(leader.id, events.SendAppendEntries(peer))
+
+    def _deliver(self) -> None:
+        """Deliver the new messages among the reachable servers, delay the others, and answer the clients."""
+        while new := [action for action in self._script.candidates("deliver") if action not in self._delayed]:
+            action = self._random.choice(new)
+            assert action.message is not None
+            is_linked = {action.message.source, action.message.destination} <= self._reachable
+            if not is_linked or self._random.random() < self._delay_rate or not self._script.try_take(action):
+                self._delayed.add(action)
+        self._delayed = {action for action in self._delayed if self._random.random() < 0.8}
+        for name, command in list(self._unanswered):
+            if self._take(name, service.Reply(command)):
+                self._unanswered.remove((name, command))
+
+    def _take(self, name: ServerId, event: Event) -> bool:
+        own = (action for action in self._script.with_event(event) if (name, event) in action.parts)
+        return any(map(self._script.try_take, own))
+
+    def _take_any(self, actions: list[Action]) -> None:
+        any(map(self._script.try_take, self._random.sample(actions, min(len(actions), 4))))
+
+    def _server(self, name: ServerId) -> Server:
+        server: Server = self._script.local(name)
+        return server
+
+    def _configuration(self, name: ServerId) -> Configuration:
+        return configurations_in(self._server(name).durable.log, self._initial)[-1]
+
+
+def _at(name: ServerId, actions: Iterable[Action]) -> list[Action]:
+    return [action for action in actions if name in dict(action.parts)]

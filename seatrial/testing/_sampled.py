@@ -1,0 +1,48 @@
+"""The sampled searches that follow the examples of a `Fuzz` test."""
+
+from pathlib import Path
+
+from seatrial.checker._sampling import sample
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.plan import disabled_kinds
+from seatrial.checker.fuzzing.recovery import Unmet
+from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.core.view import warn_without_raising
+from seatrial.testing.counterexample import explain_finding, save_trace
+from seatrial.testing.coverage import Coverage
+from seatrial.testing.models import Models
+from seatrial.testing.sizes import weight
+
+
+def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> None:
+    """Fail at a violation, or at a stall if the test checks recovery. Warn of any other finding."""
+    __tracebackhide__ = True
+    fuzz = models.fuzz
+    if not coverage.sizes or not models.sizes.scenario.sampled_groups({}):
+        return
+    model = models.select(max(coverage.sizes, key=weight))
+    has_disabled_kinds = bool(disabled_kinds(fuzz.weights))
+    coverage.samples = sample(
+        model.case,
+        models.sizes.given(model.size),
+        is_restricted=has_disabled_kinds,
+        effort=effort,
+        recovers=fuzz.recovery_steps != 0,
+    )
+    finding = coverage.samples.finding if coverage.samples else None
+    if finding is None:
+        return
+    is_unrecovered = finding.failure.stall and model.recovery and not has_disabled_kinds
+    if finding.is_verdict or is_unrecovered:
+        failure = (
+            NotRecovered(Unmet.of(finding.failure)) if is_unrecovered else Violated(finding.failure.violation)
+        )
+        explain_finding(failure, finding, Path(fuzz.traces))
+        coverage.add_failure(failure)
+        raise failure
+    lines = [f"{model.case.name}: {finding.sentence}"]
+    if finding.trace is not None:
+        lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
+    if finding.failure.stall and fuzz.recovery_steps is None:
+        lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
+    warn_without_raising("\n".join(lines), 1)
