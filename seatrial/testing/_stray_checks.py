@@ -2,6 +2,7 @@
 
 import ast
 import sys
+from collections.abc import Iterator
 from functools import lru_cache
 from pathlib import Path
 from warnings import warn
@@ -23,12 +24,14 @@ def warn_of_stray_checks(test: object) -> None:
 
 @lru_cache(16)
 def _problems(tree: ast.Module) -> list[tuple[int, str]]:
-    used = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name)}
+    used = _free_names(tree)
     problems = []
     for parent in ast.walk(tree):
         if not isinstance(parent, ast.Module | ast.ClassDef | Function):
             continue
-        functions = [node for node in parent.body if isinstance(node, Function)]
+        # In a class, the branches of an `if` may rightly define a name twice.
+        statements = parent.body if isinstance(parent, ast.ClassDef) else _statements(parent)
+        functions = [node for node in statements if isinstance(node, Function)]
         last = {function.name: function for function in functions}
         for function in filter(_is_check, functions):
             name = function.name
@@ -39,6 +42,26 @@ def _problems(tree: ast.Module) -> list[tuple[int, str]]:
             elif isinstance(parent, ast.ClassDef) and last[name] is not function:
                 problems.append((function.lineno, f"a later method replaces {name}; rename one of them"))
     return problems
+
+
+def _statements(parent: ast.AST) -> Iterator[ast.stmt]:
+    """Yield the statements of one scope, including those in its loops and branches."""
+    for node in ast.iter_child_nodes(parent):
+        if isinstance(node, ast.stmt):
+            yield node
+            if not isinstance(node, ast.ClassDef | Function):
+                yield from _statements(node)
+
+
+def _free_names(node: ast.AST) -> set[str]:
+    """Return the names that some code mentions, apart from the variables that its functions assign."""
+    if isinstance(node, ast.Name):
+        return {node.id}
+    names = {name for child in ast.iter_child_nodes(node) for name in _free_names(child)}
+    for statement in _statements(node) if isinstance(node, Function) else ():
+        if isinstance(statement, ast.Assign):
+            names -= set(map(ast.unparse, statement.targets))
+    return names
 
 
 def _is_check(function: Function) -> bool:

@@ -23,12 +23,21 @@ class Node:
 
 TEST = """
 from seatrial import *
+import asyncio, logging, typing
 {}
+
+async def serve(host, app):
+    host.app = app
+    await asyncio.Event().wait()
+
+def helper():
+    assert (False for _ in "a")
 
 class Test(FuzzAsyncio):
     seconds = 3
     never = ["message"]
     founders = []
+    config = dict(items=[])
     async def boot(self, host): return {}
     @operation
     async def add(self, host, value): host.app.add(value)
@@ -60,6 +69,9 @@ def load(tmp_path, monkeypatch):
         (("import warned_node", f"{PRIVATE}.Node()", "True"), "also imported outside"),
         (("import warned_node", "warned_node.Node()", "warned_node.ITEMS"), "A check reads"),
         (("", f"{PRIVATE}.Node(self.founders)", "True"), "several hosts hold self.founders"),
+        (("", f"{PRIVATE}.Node(**self.config)", "True"), "several hosts hold self.config"),
+        (("", f"await serve(host, {PRIVATE}.Node(self.founders))", "True"), "several hosts hold"),
+        (("import pytest; pytest.importorskip('warned_node')", f"{PRIVATE}.Node()", "True"), "also imported"),
     ],
 )
 def test_the_named_setting_states_the_intent(load, parts, warning):
@@ -74,14 +86,23 @@ def test_a_copy_for_each_host_needs_no_setting(load):
     assert "warning" not in fuzzed(load("", f"{PRIVATE}.Node(list(self.founders))", "True"), runs=2)
 
 
-def test_another_test_may_import_the_program(load):
-    test = load("", f"{PRIVATE}.Node()", "True")
+@pytest.mark.parametrize(
+    "mention", ["", "if typing.TYPE_CHECKING: import warned_node", "logging.getLogger('warned_node.log')"]
+)
+def test_another_test_may_import_the_program(load, mention):
+    test = load(mention, f"{PRIVATE}.Node()", "True")
     import_module("warned_node")
     assert "warning" not in fuzzed(test, runs=1)
 
 
 @pytest.mark.parametrize(
-    ("check", "word"), [("(False for host in self.cluster)", "all"), ("1; self.now < 0", "assert")]
+    ("check", "word"),
+    [
+        ("(False for host in self.cluster)", "all"),
+        ("1; self.now < 0", "assert"),
+        ("not helper()", "all"),
+        ("[not host for host in self.cluster if host]", "all"),
+    ],
 )
 def test_a_check_that_lacks_a_word_warns(load, check, word):
     with pytest.warns(ModelWarning, match=f"put {word}"):
@@ -111,3 +132,16 @@ def test_entries_that_keep_their_data_in_c_are_compared(entry):
 def test_an_unreadable_command_is_refused():
     with pytest.raises(WrongUsage, match="cannot be read"):
         plain((1, io.BytesIO(b"a")))
+
+
+@pytest.mark.parametrize(
+    "source",
+    [
+        "@invariant()\ndef leaders(self): assert False\ndef other(): leaders = []; return leaders",
+        "def other():\n for _ in 'a':\n  @invariant()\n  def leaders(self): assert False",
+    ],
+)
+def test_a_misplaced_check_warns(load, source):
+    test = load(f"from hypothesis.stateful import invariant\n{source}", f"{PRIVATE}.Node()", "True")
+    with pytest.warns(ModelWarning, match="leaders is in no class"):
+        fuzzed(test, runs=1)

@@ -1,7 +1,8 @@
 """Notice that several hosts hold one mutable attribute of the test, and that it changes."""
 
-from collections import defaultdict, deque
+from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Iterator
+from types import SimpleNamespace
 from typing import Any
 
 from seatrial.aio.definition import Definition
@@ -13,7 +14,8 @@ PREFIX = "self."
 
 DEPTH = 2
 
-_COLLECTIONS = (list, set, dict, defaultdict, deque)
+_MAPPINGS = (dict, defaultdict, Counter, OrderedDict)
+_COLLECTIONS = (list, set, deque, *_MAPPINGS)
 
 
 class HeldAttributes:
@@ -27,32 +29,39 @@ class HeldAttributes:
             name: value for base in reversed(type(test).__mro__) for name, value in vars(base).items()
         }
         earlier = inherited | vars(definition.test)
-        self._values = {
+        values = {
             name: value
             for name, value in (inherited | vars(test)).items()
             if type(value) in _COLLECTIONS or (is_user_class(type(value)) and earlier.get(name) is value)
             if f"{PREFIX}{name}" not in definition.shared_globals and not name.startswith("__")
             if name not in definition.settings
         }
-        self._initial = {name: list(_parts(value, DEPTH)) for name, value in self._values.items()}
-        self._holders = defaultdict[str, set[str]](set)
+        # A copy of a configuration still shares the collections in it.
+        self._initial = {
+            (name, id(part)): list(_parts(part, DEPTH))
+            for name, value in values.items()
+            for part in _parts(value, 1)
+            if part is value or type(part) in _COLLECTIONS
+        }
+        self._holders = defaultdict[tuple[str, int], set[str]](set)
 
     def add(self, host: str, app: object) -> None:
-        """Note the attributes that a host's app holds after its boot."""
-        held = {id(part) for part in _parts(app, DEPTH)} if self._values else set()
-        for name, value in self._values.items():
-            if id(value) in held:
-                self._holders[name].add(host)
+        """Note the attributes that a host's app holds."""
+        held = {id(part) for part in _parts(app, DEPTH)} if self._initial else set()
+        for name, identity in self._initial:
+            if identity in held:
+                self._holders[name, identity].add(host)
 
     def warnings(self) -> Iterator[tuple[str, str]]:
         """Yield the short description and the message of each warning."""
-        for name, hosts in self._holders.items():
-            has_changed = [*map(id, _parts(self._values[name], DEPTH))] != [*map(id, self._initial[name])]
+        for (name, identity), hosts in self._holders.items():
+            initial = self._initial[name, identity]
+            has_changed = [*map(id, _parts(initial[0], DEPTH))] != [*map(id, initial)]
             if len(hosts) > 1 and has_changed:
                 path = f"{PREFIX}{name}"
                 message = (
                     f"several hosts hold {path}, which changes, so they agree without a message. Give each a "
-                    f"copy. If it is a record or fakes a service, set shared_globals = {[path]!r}"
+                    f"deep copy. If it is a record or fakes a service, set shared_globals = {[path]!r}"
                 )
                 yield f"{path}, which hosts share", message
 
@@ -63,11 +72,11 @@ def _parts(value: Any, depth: int) -> Iterator[object]:
     if not depth:
         return
     items: list[object] = []
-    if type(value) in {dict, defaultdict}:
+    if type(value) in _MAPPINGS:
         items = [*value, *value.values()]
-    elif type(value) in _COLLECTIONS:
+    elif type(value) in {*_COLLECTIONS, tuple}:
         items = list(value)
-    elif is_user_class(type(value)):
+    elif type(value) is SimpleNamespace or is_user_class(type(value)):
         items = list(attributes(value).values())
     for item in items:
         yield from _parts(item, depth - 1)

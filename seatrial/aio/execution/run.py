@@ -201,7 +201,9 @@ class _Run:
         world.run_until(self._plan.end + self._definition.recovery_seconds)
         self._report_hidden_exceptions()
         for host in self._hosts.values():
-            if not host.is_up:
+            if host.is_up:
+                self._held.add(host.name, host.app)  # its boot may still be serving
+            else:
                 waiting = f"boot has neither returned nor set host.app\n{describe_tasks(world.loops)}"
                 reason = self._boot_errors.get(host.name, waiting)
                 self._outcome.fail(

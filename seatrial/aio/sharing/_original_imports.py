@@ -7,6 +7,10 @@ from collections.abc import Collection, Iterator
 from seatrial.aio.restoring.cells import package_of
 from seatrial.support._syntax import syntax_of
 
+IMPORTING_CALLS = frozenset(
+    {"import_module", "importorskip", "setattr", "delattr", "patch", "dict", "multiple"}
+)
+
 
 def imported_by(modules: Collection[str]) -> set[str]:
     """Return the loaded packages that some modules, or a ``conftest.py``, import or name in a call."""
@@ -15,14 +19,16 @@ def imported_by(modules: Collection[str]) -> set[str]:
     return {package_of(name) for tree in trees for name in _references(tree)} & sys.modules.keys()
 
 
-def _references(tree: ast.Module) -> Iterator[str]:
-    for node in ast.walk(tree):
-        match node:
-            case ast.Import(names=aliases):
-                yield from (alias.name for alias in aliases)
-            case ast.ImportFrom(module=str(name)):
+def _references(node: ast.AST) -> Iterator[str]:
+    match node:
+        case ast.If(test=ast.Name(id="TYPE_CHECKING") | ast.Attribute(attr="TYPE_CHECKING")):
+            return
+        case ast.Import(names=aliases):
+            yield from (alias.name for alias in aliases)
+        case ast.ImportFrom(module=str(name)):
+            yield name
+        case ast.Call(ast.Name(called) | ast.Attribute(attr=called), [ast.Constant(value=str(name)), *_]):
+            if called in IMPORTING_CALLS:
                 yield name
-            case ast.Call(func=ast.Attribute(attr="import_private")):
-                pass
-            case ast.Call(args=[ast.Constant(value=str(name)), *_]) if "." in name:  # as for monkeypatch
-                yield name
+    for child in ast.iter_child_nodes(node):
+        yield from _references(child)
