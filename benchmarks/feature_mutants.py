@@ -91,7 +91,7 @@ def findings() -> dict[str, str]:
 def harm_of(scenario: str, mutant: type) -> str:
     for _, recovery in sampled_checks(make_case(scenario, FAULTS, mutant), FAULTS):
         for number in STORIES:
-            if failure := recovery.sample(number, recovers=number % 8 == 0):
+            if failure := recovery.sample(number, recovers=number % 16 == 0, probes=number % 2 == 0):
                 return f"{failure.violation.property}, in a story"
         if violation := walk(recovery.case.system, recovery.case.checked, WALKS).violation:
             return f"{violation.property}, in a random run"

@@ -3,7 +3,8 @@
     python benchmarks/raft_alarms.py [--runs N] [SCENARIO...]
 
 The default is every Raft scenario that has sampled searches, and some combinations of features. The runs of a
-scenario are divided among its sizes, and every fifth has a recovery. The exit code is 1 after an alarm.
+scenario are divided among its sizes, and each ends with an election while a minority is down. Every tenth
+has a full recovery. The exit code is 1 after an alarm.
 """
 
 import sys
@@ -29,7 +30,7 @@ def count_alarms(name: str, runs: int) -> int:
     alarms = 0
     for group, check in checks:
         for seed in range(ceil(runs / len(checks))):
-            if failure := check.sample(seed, recovers=seed % 5 == 0):
+            if failure := check.sample(seed, recovers=seed % 10 == 0, probes=True):
                 print(f"  {group}, seed {seed}: {failure.violation.property}: {failure.violation.message}")
                 alarms += 1
         check.run.clear()

@@ -21,15 +21,15 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import ENDLESS_STEPS
 from seatrial.support.collector import collecting_rarely
 
-STEPS = 10_000
+STEPS = 16_000
 MIN_STEPS = 500
 """The steps at each size. With fewer than the second, building the models is not worthwhile."""
 
-UNCHANGED_SHARE = 0.08
+UNCHANGED_SHARE = 0.04
 """The effort for seatrial's own rules, which ``benchmarks/raft_alarms.py`` tests for far longer."""
 
-RECOVERY_SHARE = 0.5
-"""The share of the steps that goes to stories with a recovery."""
+RECOVERY_SHARE = 0.25
+"""The share of the steps that goes to stories with a full recovery. Every second of the others is probed."""
 
 SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
@@ -117,12 +117,16 @@ class _Sampler:
         while (done := self.searches[-1]).steps + done.runs < self._steps and not self._is_done:
             if reason := budget.reached():
                 raise LimitReached(reason)
-            recovers = self._recovers and self._found is None and recovering <= done.steps * RECOVERY_SHARE
-            if failure := check.sample(done.runs, recovers=recovers):
+            seeks_stall = self._recovers and self._found is None
+            recovers = seeks_stall and recovering <= done.steps * RECOVERY_SHARE
+            probes = seeks_stall and done.runs % 2 == 0
+            if failure := check.sample(done.runs, recovers=recovers, probes=probes):
                 self._found = (check, failure)
             steps = check.run.steps
             recovering += steps if recovers else 0
-            self.searches[-1] = Sample(group, done.runs + 1, done.steps + steps, done.recoveries + recovers)
+            self.searches[-1] = Sample(
+                group, done.runs + 1, done.steps + steps, done.recoveries + (recovers or probes)
+            )
 
     def finding(self) -> Finding | None:
         if self._found is None:

@@ -79,6 +79,7 @@ class Procedure:
         troubles: The names of some situations that random runs rarely bring together.
         provoke: Causes some of those, from the initial state. It returns the same as `recover`.
         story: Takes random steps from the initial state, for a sampled search.
+        probe: A cheap part of `recover`, which a sampled search can afford after most stories.
         statements: The goals that the last state of a trace cannot decide. A replay repeats the recovery.
     """
 
@@ -90,6 +91,7 @@ class Procedure:
     troubles: Sequence[str] = ()
     provoke: Callable[[Attempt, Sequence[str]], Stall | None] | None = None
     story: Callable[[Attempt], None] | None = field(default=None, kw_only=True)
+    probe: Callable[[Attempt], Stall | None] | None = field(default=None, kw_only=True)
     statements: Mapping[str, Goal] = field(factory=dict, kw_only=True)
 
 

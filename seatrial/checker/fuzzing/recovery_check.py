@@ -1,6 +1,6 @@
 """Run a scenario's recovery `Procedure`, and shrink the run after which it fails."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
 from difflib import get_close_matches
 from random import Random
@@ -133,8 +133,8 @@ class RecoveryCheck:
         self.run.start_at(None)
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
-    def sample(self, seed: int, *, recovers: bool) -> Failure | None:
-        """Tell one of the procedure's stories, and perhaps recover from it."""
+    def sample(self, seed: int, *, recovers: bool, probes: bool = False) -> Failure | None:
+        """Tell one of the procedure's stories, and perhaps recover from it, in full or in part."""
         assert self.procedure.story is not None
         run = self.run
         run.start_at(None)
@@ -145,7 +145,10 @@ class RecoveryCheck:
         except Violated as error:
             return Failure(tuple(run.actions), seed, error.violation, 0, None, (), has_settled=False)
         story = tuple(run.actions)
-        failure = self._recover(Attempt(run, Random(seed), self.goals), (), seed) if recovers else None  # noqa: S311
+        recover = self.procedure.recover if recovers else self.procedure.probe
+        if recover is None or not (recovers or probes):
+            return None
+        failure = self._recover(Attempt(run, Random(seed), self.goals), (), seed, recover=recover)  # noqa: S311
         return failure and evolve(failure, story=story)
 
     def provoke(self, troubles: tuple[str, ...], seed: int) -> Failure | None:
@@ -155,7 +158,12 @@ class RecoveryCheck:
         return self._recover(attempt, (), seed, troubles)
 
     def _recover(
-        self, attempt: Attempt, story: Sequence[Action], seed: int, troubles: tuple[str, ...] | None = None
+        self,
+        attempt: Attempt,
+        story: Sequence[Action],
+        seed: int,
+        troubles: tuple[str, ...] | None = None,
+        recover: Callable[[Attempt], Stall | None] | None = None,
     ) -> Failure | None:
         run = self.run
         taken: list[Action] = []
@@ -170,7 +178,7 @@ class RecoveryCheck:
             first_step = start
             run.max_length = lambda: max(first_step, attempt.phase_start) + self._max_steps
             if troubles is None:
-                stall = self.procedure.recover(attempt)
+                stall = (recover or self.procedure.recover)(attempt)
             else:
                 assert self.procedure.provoke is not None
                 stall = self.procedure.provoke(attempt, troubles)

@@ -2,13 +2,13 @@
 
 Raft goes wrong when two sides of a group both take themselves for a majority. So a story splits the servers
 into two sides, whose leaders reign in turn. A leader borrows votes from the other side, but mostly
-replicates within its own, and changes the configuration in that side's favour. Only the model's own actions
-are taken, so every story is a real run.
+replicates within its own, and changes the configuration in that side's favour. Other stories are those of an
+operator, whose group keeps its quorum. Only the model's own actions are taken, so every story is a real run.
 
 The rates were chosen on the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
 """
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Sequence
 from copy import copy
 
 from seatrial.core.process import Event
@@ -42,17 +42,23 @@ class Story:
         self._random = attempt.random
         self._names = [item.id for item in self._script.locals if isinstance(item, Server)]
         self._kinds = {kind.name for kind in self._script.system.kinds}
+        self._is_maintenance = False
         self._side: set[ServerId] = set()
         self._quorum_rate = self._random.choice((0, 0.3, 0.8))
         self._reachable: set[ServerId] = set()
         self._delayed: set[Action] = set()
         self._delay_rate = self._random.choice((0, 0, 0.1, 0.25))
+        self._duplicate_rate = self._random.choice((0, 0, 0, 0.4))
         self._commands: list[Command] = []
         self._unanswered: list[tuple[ServerId, Command]] = []
 
     def tell(self) -> None:
         random = self._random
         operations = self._draw_operations()
+        has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
+        if has_features and random.random() < 0.35:
+            self._maintain(operations)
+            return
         self._split()
         for _ in range(random.choice(REIGNS)):
             actor = self._next_actor()
@@ -69,6 +75,28 @@ class Story:
             if random.random() < 0.15:
                 self._split()
 
+    def _maintain(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
+        """Operate a group that keeps its quorum, while one server after another falls behind."""
+        random = self._random
+        self._is_maintenance = True
+        self._leave_behind(random.choice(self._names))
+        for _ in range(random.randint(2, 6)):
+            actor = self._next_actor()
+            self._take(actor, events.Restart())
+            self._partition(actor, needs_quorum=True)
+            self._campaign(actor)
+            self._work(actor, max(ROUNDS))
+            if random.random() < 0.3:
+                self._leave_behind(random.choice(self._names))
+            random.choice(operations)(actor)
+            self._partition(actor, needs_quorum=True)
+            self._work(actor, random.choice((0, 1, 1, 4)))
+            self._try_non_voters(actor)
+        self._try_late_messages()
+
+    def _leave_behind(self, name: ServerId) -> None:
+        self._side = set(self._names) - {name}
+
     def _split(self) -> None:
         """Choose the side that reigns next: about half of the voters, and most of the other servers."""
         random = self._random
@@ -83,7 +111,8 @@ class Story:
         offered = (
             ("request", self._write, (1, 3)),
             ("reply", self._read, (0, 3)),
-            ("retry", self._retry, (0, 0, 2)),
+            ("reply", self._write_and_read, (0, 2)),
+            ("retry", self._retry, (0, 0, 4)),
             ("change", self._change, (1, 4, 12, 12)),
             ("compact", self._compact, (0, 2, 4)),
             ("transfer", self._transfer, (0, 0, 2)),
@@ -101,6 +130,8 @@ class Story:
         side = sorted(self._side)
         leaders = [name for name in side if self._server(name).leads()]
         voters = [name for name in side if name in self._configuration(name).voters]
+        if self._is_maintenance and leaders and self._random.random() < 0.7:
+            return max(leaders, key=lambda name: self._server(name).durable.current_term)
         preferred = self._random.choice((leaders, leaders, leaders, voters, voters, side))
         return self._random.choice(preferred or voters or self._names)
 
@@ -139,6 +170,26 @@ class Story:
     def _write(self, actor: ServerId) -> None:
         self._request(actor, is_read=False)
 
+    def _write_and_read(self, actor: ServerId) -> None:
+        """Read a value that was just acknowledged, at a server that may not have it yet."""
+        reader = self._random.choice(self._names)
+        self._commit(actor, self._names)
+        self._commit(actor, {actor} | (set(self._names) - {reader}))
+        self._reachable = set(self._names)
+        if self._random.random() < 0.3:
+            actor = reader
+            self._campaign(actor)
+        self._request(reader, is_read=True)
+        self._deliver()
+        for peer in self._names:
+            self._take(actor, service.Confirm(peer))
+        self._deliver()
+
+    def _commit(self, actor: ServerId, reachable: Iterable[ServerId]) -> None:
+        self._write(actor)
+        self._reachable = set(reachable)
+        self._work(actor, max(ROUNDS))
+
     def _read(self, actor: ServerId) -> None:
         self._request(self._random.choice((actor, actor, *self._names)), is_read=True)
 
@@ -156,6 +207,11 @@ class Story:
                 return
 
     def _retry(self, actor: ServerId) -> None:
+        """Repeat a command, often after a later write."""
+        if self._random.random() < 0.7:
+            self._partition(actor, needs_quorum=True)
+            self._commit(actor, self._reachable)
+            self._commit(actor, self._reachable)
         if self._commands:
             command = self._random.choice(self._commands)
             if self._take(actor, service.Submit(command)):
@@ -167,9 +223,8 @@ class Story:
         if self._random.random() < 0.1 or not self._script.with_event(request):
             self._take_any(_at(actor, self._script.candidates("change")))
         elif not self._take(actor, request):
-            self._write(actor)
             self._partition(actor, needs_quorum=True)
-            self._work(actor, max(ROUNDS))
+            self._commit(actor, self._reachable)
             self._take(actor, request)
 
     def _draw_configuration(self, current: Configuration) -> Configuration:
@@ -178,20 +233,33 @@ class Story:
         allies = sorted(self._side - current.voters)
         rivals = sorted(current.voters - self._side)
         names = random.choice((allies, allies, allies, allies + rivals, self._names)) or rivals or self._names
+        if self._is_maintenance:
+            names = random.choice((sorted(current.learners) or self._names, self._names))
         changed = set(random.choices(names, k=random.choice((1, 1, 1, 2))))
+        if self._is_maintenance and random.random() < 0.4:
+            self._leave_behind(min(changed))
+        learner_rate = 0.6 if self._is_maintenance and not current.learners else 0.2
         with_learners = Configuration(current.voters - changed, learners=current.learners ^ changed)
-        if random.random() < 0.25 and self._script.with_event(events.ChangeRequest(with_learners)):
+        if random.random() < learner_rate and self._script.with_event(events.ChangeRequest(with_learners)):
             return with_learners
         return Configuration(current.voters ^ changed, learners=current.learners - changed)
 
     def _compact(self, actor: ServerId) -> None:
         """Take a snapshot, and bring some server up to date, which may need it."""
-        self._take(self._random.choice((actor, actor, actor, *self._names)), Compact())
+        if self._is_maintenance:
+            self._commit(actor, self._reachable)
+        for name in self._random.choice(([actor], [self._random.choice(self._names)], self._names)):
+            self._take(name, Compact())
         self._reachable = {actor, self._random.choice(self._names)}
         self._work(actor, max(ROUNDS))
 
     def _transfer(self, actor: ServerId) -> None:
-        self._take(actor, TransferRequest(self._random.choice(self._names)))
+        """Hand over, perhaps while a write overtakes the message that ends the transfer."""
+        target = self._random.choice(self._names)
+        if self._take(actor, TransferRequest(target)) and self._random.random() < 0.5:
+            self._take(actor, SendTimeoutNow(target))
+            self._write(actor)
+        self._side.add(target)
 
     def _crash(self, _actor: ServerId) -> None:
         name = self._random.choice(self._names)
@@ -209,11 +277,37 @@ class Story:
     # Steps that are undone, unless they violate a property
 
     def _try_late_messages(self) -> None:
+        """Deliver one waiting message of each type."""
         length = self._script.length
         waiting = self._script.candidates("deliver")
-        for action in self._random.sample(waiting, min(len(waiting), 4)):
+        self._random.shuffle(waiting)
+        by_type = {type(action.message.payload): action for action in waiting if action.message}
+        for action in by_type.values():
             self._script.try_take(action)
         self._script.rewind(length)
+
+    def _try_non_voters(self, leader: ServerId) -> None:
+        """Let each server that has no vote time out, and ask the leader to hand over to it."""
+        length = self._script.length
+        for name in sorted(set(self._names) - self._configuration(leader).voters):
+            self._take(name, events.LeaderTimeout())
+            self._take(name, events.ElectionTimeout())
+            self._script.rewind(length)
+            if self._take(leader, TransferRequest(name)):
+                copy(self).hand_over(leader)
+                self._script.rewind(length)
+
+    def hand_over(self, leader: ServerId) -> None:
+        """Complete a transfer. This spends the story, so call it on a copy."""
+        self._connect(self._names)
+        self._work(leader, max(ROUNDS))
+
+    def _connect(self, names: Iterable[ServerId]) -> None:
+        self._delay_rate = 0
+        self._delayed = set(self._script.candidates("deliver"))
+        self._commands = []
+        self._unanswered = []
+        self._reachable = set(names)
 
     def _try_stale_servers(self) -> None:
         """Let each server that lacks a committed entry serve a read, and then campaign."""
@@ -229,11 +323,7 @@ class Story:
 
     def take_over(self, name: ServerId, helpers: Collection[ServerId]) -> None:
         """Let a server read and campaign with some others. This spends the story, so call it on a copy."""
-        self._delay_rate = 0
-        self._delayed = set(self._script.candidates("deliver"))
-        self._commands = []
-        self._unanswered = []
-        self._reachable = set(helpers)
+        self._connect(helpers)
         if "reply" in self._kinds:
             self._request(name, is_read=True)
             self._work(name, 2)
@@ -275,8 +365,12 @@ class Story:
             action = self._random.choice(new)
             assert action.message is not None
             is_linked = {action.message.source, action.message.destination} <= self._reachable
-            if not is_linked or self._random.random() < self._delay_rate or not self._script.try_take(action):
-                self._delayed.add(action)
+            if is_linked and self._random.random() < self._duplicate_rate:
+                copies = self._script.candidates("duplicate")
+                self._take_any([other for other in copies if other.message == action.message])
+            elif is_linked and self._random.random() >= self._delay_rate and self._script.try_take(action):
+                continue
+            self._delayed.add(action)
         self._delayed = {action for action in self._delayed if self._random.random() < 0.8}
         for name, command in list(self._unanswered):
             if self._take(name, service.Reply(command)):

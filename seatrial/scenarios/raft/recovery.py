@@ -7,6 +7,7 @@ violation has a trace, and adds those that the parameters have left out.
 """
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from copy import copy
 from functools import lru_cache, partial
 from itertools import product
 from random import Random
@@ -83,6 +84,7 @@ def recovery_of(
         parameters or {},
         retry=partial(_retry, setting),
         story=lambda attempt: Story(setting.initial, attempt).tell(),
+        probe=partial(_probe, setting),
         statements=GOALS,
     )
     return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=procedure)
@@ -92,15 +94,22 @@ def _recover(setting: _Setting, attempt: Attempt) -> Stall | None:
     """Recover twice from one state, with all servers and with a bare majority. Either may hide a stall."""
     start = attempt.script.length
     attempt.judged.update(attempt.goals)
+    schedule = copy(attempt.random).randrange(SCHEDULES)  # stored examples rely on the generator's state
     if stall := _stall_of(_Run(setting, attempt), _Run.recover):
         return stall
     attempt.script.rewind(start)
-    attempt.random.seed(attempt.random.randrange(SCHEDULES))
+    attempt.random.seed(schedule)
     stall = _stall_of(_Run(setting, attempt), _Run.recover_with_a_majority)
     if stall is not None and stall.is_out_of_steps:  # a limit that suits the first may be too low for this
         attempt.judged.clear()
         return None
     return stall
+
+
+def _probe(setting: _Setting, attempt: Attempt) -> Stall | None:
+    """Take only the first steps of `_recover` with a bare majority."""
+    attempt.random.seed(attempt.random.randrange(SCHEDULES))
+    return _stall_of(_Run(setting, attempt), _Run.elect_with_a_majority)
 
 
 def _stall_of(run: "_Run", recover: "Callable[[_Run], None]") -> Stall | None:
@@ -169,19 +178,13 @@ class _Run:
         self._restart()
         self._serve()
 
+    def elect_with_a_majority(self) -> None:
+        self._without_a_minority(self._elect)
+
     def recover_with_a_majority(self) -> None:
         """Serve while a minority is down. Then it returns and catches up, and the group grows."""
-        self._attempt.begin(say("A minority stays down"))
-        self._heal()
-        self._crash_a_minority()
-        try:
-            self._serve()
-        except _StalledError:
-            if self._is_quorum(self._names):  # a delayed entry may have changed the configuration
-                raise
-        if "compact" in self._setting.kinds and self._random.random() < 0.5:
-            for name in self._names:
-                self._take(name, Compact())
+        self._without_a_minority(self._serve)
+        self._compact_sometimes()
         self._attempt.begin(say("The other servers return"))
         self._names = self._everyone
         self._requests.clear()
@@ -218,6 +221,18 @@ class _Run:
             yield f"{name}: {', '.join(parts)}"
 
     # Goals
+
+    def _without_a_minority(self, reach_goals: Callable[[], None]) -> None:
+        self._attempt.begin(say("A minority stays down"))
+        self._heal()
+        self._compact_sometimes()
+        self._crash_a_minority()
+        self._deliver()
+        try:
+            reach_goals()
+        except _StalledError:
+            if self._is_quorum(self._names):  # a delayed entry may have changed the configuration
+                raise
 
     def _serve(self) -> None:
         self._deliver()
@@ -433,6 +448,11 @@ class _Run:
     def _heal(self) -> None:
         for action in self._script.candidates("heal"):
             self._script.try_take(action)
+
+    def _compact_sometimes(self) -> None:
+        if "compact" in self._setting.kinds and self._random.random() < 0.5:
+            for name in self._names:
+                self._take(name, Compact())
 
     def _restart(self) -> None:
         for name in self._names:
