@@ -28,7 +28,7 @@ def with_samples(report: Report, samples: Samples) -> Report:
     if finding is None:
         return evolve(report, samples=samples)
     if finding.is_verdict:
-        found = violation_report(finding.case, finding.failure.violation, finding.trace)
+        found = violation_report(finding.case, finding.violation, finding.trace)
         return evolve(_after(report, found), samples=samples)
     remarks = [finding.sentence]
     if finding.trace is not None:

@@ -1,17 +1,15 @@
 """The results of sampled searches. `_sampling` runs them."""
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING
 
 from attrs import frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
+from seatrial.core.recovery import Stall
 from seatrial.support.text import Identifier, say
-
-if TYPE_CHECKING:
-    from seatrial.checker.fuzzing.recovery_check import Failure
 
 RANDOM_RUNS = "random runs"
 """The engine in the report of a violation that no exhaustive search has found."""
@@ -33,28 +31,30 @@ class Finding:
 
     Attributes:
         case: The user's case, with the size and the bounds that the run needs.
+        violation: The property or goal, with all steps from the initial state.
         trace: None if the run has a step that the scenario cannot name.
         is_verdict: Whether it violates a property, and the user's settings allow the run.
     """
 
     case: Case
-    failure: "Failure"
+    violation: Violation
+    stall: Stall | None
     trace: Trace | None
     is_verdict: bool
 
     @property
     def sentence(self) -> str:
-        violation = self.failure.violation
-        subject = say("mutant") if self.case.mutant else say("protocol")
-        if self.failure.stall is None:
+        violation = self.violation
+        subject = Identifier("mutant") if self.case.mutant else say("protocol")
+        if self.stall is None:
             return say("With other bounds, this {} violates {}.", subject, Identifier(violation.property))
         return say("This {} can stop making progress: {}.", subject, violation.message)
 
     def as_json(self) -> Json:
         return {
-            "kind": "violation" if self.failure.stall is None else "stall",
-            "property": self.failure.violation.property,
-            "message": self.failure.violation.message,
+            "kind": "violation" if self.stall is None else "stall",
+            "property": self.violation.property,
+            "message": self.violation.message,
             "trace": self.trace.as_json() if self.trace else None,
         }
 

@@ -137,7 +137,8 @@ class _Sampler:
         trace = check.trace_of(failure, case)
         is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
         is_violation = failure.stall is None and trace is not None
-        return Finding(case, failure, trace, is_violation and is_allowed and not self._is_restricted)
+        is_verdict = is_violation and is_allowed and not self._is_restricted
+        return Finding(case, failure.violation, failure.stall, trace, is_verdict)
 
     def _fitted(self, case: Case, failure: Failure) -> Case:
         """Return a case with the user's bounds, of which those that the run exceeds are raised."""
@@ -165,5 +166,5 @@ def _without_endless_steps(failure: Failure) -> Failure:
         failure,
         violation=evolve(failure.violation, actions=actions),
         recovery_steps=len(actions) - len(failure.story),
-        stall=evolve(failure.stall, is_out_of_steps=False),
+        stall=evolve(failure.stall, actions=actions[len(failure.story) :], is_out_of_steps=False),
     )

@@ -5,10 +5,9 @@ from pathlib import Path
 from seatrial.checker._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
-from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.core.view import warn_without_raising
-from seatrial.testing.counterexample import explain_finding, save_trace
+from seatrial.testing.counterexample import explain_finding, save_trace, unmet_of
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Models
 from seatrial.testing.sizes import weight
@@ -32,17 +31,15 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     finding = coverage.samples.finding if coverage.samples else None
     if finding is None:
         return
-    is_unrecovered = finding.failure.stall and model.recovery and not has_disabled_kinds
+    is_unrecovered = finding.stall and model.recovery and not has_disabled_kinds
     if finding.is_verdict or is_unrecovered:
-        failure = (
-            NotRecovered(Unmet.of(finding.failure)) if is_unrecovered else Violated(finding.failure.violation)
-        )
+        failure = NotRecovered(unmet_of(finding)) if is_unrecovered else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))
         coverage.add_failure(failure)
         raise failure
     lines = [f"{model.case.name}: {finding.sentence}"]
     if finding.trace is not None:
         lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
-    if finding.failure.stall and fuzz.recovery_steps is None:
+    if finding.stall and fuzz.recovery_steps is None:
         lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
     warn_without_raising("\n".join(lines), 1)

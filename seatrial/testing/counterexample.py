@@ -59,15 +59,21 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     failure.__notes__ = [*map(printable, notes)]
 
 
+def unmet_of(finding: Finding) -> Unmet:
+    violation = finding.violation
+    steps = len(finding.stall.actions) if finding.stall else 0
+    return Unmet(violation.property, violation.message, violation.actions, steps, finding.stall)
+
+
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:
     """Like `explain`, for the failure that a sampled search has found."""
     case = finding.case
     bounds = format_bounds(labelled(case, case.scenario.display_values(case.parameters)))
     with fitting_failure():
         if finding.trace is None:
-            run = render_unmet(Unmet.of(finding.failure))
+            run = render_unmet(unmet_of(finding))
         else:
-            run = _attach_trace(case, failure, finding.failure.violation, finding.trace, directory)
+            run = _attach_trace(case, failure, finding.violation, finding.trace, directory)
     failure.__notes__ = [f"Found by a sampled search, with {bounds}", printable(run)]
 
 

@@ -6,7 +6,7 @@ import shlex
 import pytest
 from console import run_in_process
 
-from seatrial import check
+from seatrial import ModelWarning, check
 from seatrial.checker.check import check as search_once
 from seatrial.checker.progress import with_progress_warning
 from seatrial.model.raft.quorum import VoteResult
@@ -61,10 +61,6 @@ class Harmless(Raft):
         return match_index + 1
 
 
-def as_json(capsys, *arguments):
-    return json.loads(run_in_process(capsys, *arguments, "--format", "json").out)
-
-
 @pytest.mark.parametrize(
     ("mutant", "exit_code", "goal"),
     [
@@ -81,14 +77,14 @@ def test_command_below_the_verdict_shows_the_stall(capsys, mutant, exit_code, go
     assert result.code == exit_code
     finding, command = json.loads(result.out)["remarks"]
     assert finding.startswith(WARNING)
-    _, verb, scenario, option, name, *options = shlex.split(command)
-    assert as_json(capsys, verb, scenario, option, name, *options)["unmet"]["property"] == goal
-    assert as_json(capsys, verb, scenario, *options)["unmet"] is None
+    _, *arguments = shlex.split(command)
+    assert f"violates {goal}" in run_in_process(capsys, *arguments).out
 
 
 @pytest.mark.parametrize("is_terminal", [True, False])
 def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
-    report = check("raft-election", mutant=HidesCommitIndex, deepen=False)
+    with pytest.warns(ModelWarning, match=WARNING):
+        report = check("raft-election", mutant=HidesCommitIndex, deepen=False)
     lines = (
         [line for line, _ in summarize(report, language="en", step=None)]
         if is_terminal

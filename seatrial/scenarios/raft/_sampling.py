@@ -47,6 +47,9 @@ def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[s
 
 def _takes_any_parameters(scenario: Scenario) -> bool:
     """A user's own build function or property may rely on the size, or on faults that are off."""
-    functions = [scenario.build, *(prop.check for prop in scenario.properties if prop.source is None)]
+    functions: list[object] = [
+        scenario.build,
+        *(prop.check for prop in scenario.properties if prop.source is None),
+    ]
     modules = ((item.func if isinstance(item, partial) else item).__module__ for item in functions)
     return "@" not in scenario.name and all(module.startswith("seatrial.") for module in modules)

@@ -168,7 +168,7 @@ class _Run:
         """The request that the leader of each term has been sent."""
         self._suffix = ""
         """Tells a second request in a term from the first."""
-        self.unmet = (ELECTED, say("the cluster has not come to rest"))
+        self.unmet: tuple[str, str] = (ELECTED, say("the cluster has not come to rest"))
 
     def recover(self) -> None:
         self._attempt.begin(say("All faults end"))

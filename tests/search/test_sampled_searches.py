@@ -1,0 +1,212 @@
+"""The sampled searches find the Raft bugs that need a larger group, or a minority that stays down."""
+
+import json
+
+import pytest
+from attrs import evolve
+from console import run_in_process
+from hypothesis import settings
+
+from seatrial import CheckFailed, Fuzz, ModelWarning, check, replay
+from seatrial.checker import deepen, further
+from seatrial.checker._sampling import sample, sampled_checks
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.search.budget import Budget
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.state import Configuration, Durable, Entry, Server
+from seatrial.model.raft.variants.membership import SingleChange
+from seatrial.model.raft.variants.reads import ReadIndex
+from seatrial.scenarios.raft.scenarios import CHANGE, RAFT
+
+STALL = "can stop making progress"
+
+
+class NeedsLongerAndNewerLog(Raft):
+    def log_is_up_to_date(self, last_log_index, last_log_term, log):
+        return last_log_index >= len(log) and last_log_term >= (log[-1].term if log else 0)
+
+
+class CommitsOnAll(Raft):
+    def commit_quorum(self):
+        return len(self.servers)
+
+
+class CommitsOnTwo(Raft):
+    def commit_quorum(self):
+        return 2
+
+
+class ChangesAtOnce(SingleChange):
+    def has_committed_in_term(self, log, commit_index, current_term):
+        return True
+
+
+class OverlapsAdditions(SingleChange):
+    def is_configuration_committed(self, log, commit_index):
+        return True
+
+    def is_valid_change(self, current, target):
+        grows = self.previous is None or self.previous.voters < current.voters < target.voters
+        return grows and super().is_valid_change(current, target)
+
+
+class NeverPromotes(SingleChange):
+    def is_valid_change(self, current, target):
+        return not current.learners & target.voters and super().is_valid_change(current, target)
+
+
+class AddsOnlyLearners(SingleChange):
+    """This restriction is harmless."""
+
+    def is_valid_change(self, current, target):
+        return target.voters <= current.voters | current.learners and super().is_valid_change(current, target)
+
+
+class ConfirmsWithAll(ReadIndex):
+    def confirms_leader(self, acks):
+        return acks >= set(self.servers)
+
+
+def finding_of(scenario, mutant, given=None, **options):
+    return sample(make_case(scenario, given or {}, mutant), given or {}, **options).finding
+
+
+def fuzz(directory, **members):
+    quick = settings(max_examples=10, stateful_step_count=2, database=None, derandomize=True)
+    members = {"scenario": "raft-election", "traces": directory, "settings": quick, **members}
+    test = type("Test", (Fuzz,), members)
+    test().test_keeps_its_properties()
+    return test.fuzzed
+
+
+@pytest.mark.parametrize(("mutant", "servers"), [(ChangesAtOnce, 4), (OverlapsAdditions, 5)])
+def test_a_membership_bug_needs_a_larger_group(mutant, servers):
+    finding = finding_of("raft-single-change", mutant)
+    assert finding.is_verdict
+    assert finding.trace.parameters["servers"] == servers
+    assert not finding.trace.unbounded
+    assert replay(finding.trace).finding == finding.trace.finding
+
+
+@pytest.mark.parametrize(
+    ("scenario", "mutant", "goal"),
+    [
+        pytest.param("raft", NeedsLongerAndNewerLog, "a-leader-is-elected", marks=pytest.mark.quick),
+        ("raft-snapshots", CommitsOnAll, "a-request-commits"),
+        ("raft-reads", ConfirmsWithAll, "reads-are-answered"),
+        ("raft-etcd-server", NeverPromotes, "a-change-completes"),
+    ],
+)
+def test_a_stall_has_a_trace_that_replays(scenario, mutant, goal):
+    trace = finding_of(scenario, mutant, is_restricted=True).trace
+    assert trace.property == goal
+    assert replay(trace).finding == trace.finding
+
+
+def test_a_stall_is_gone_once_the_rule_is_fixed():
+    trace = finding_of("raft", CommitsOnAll, is_restricted=True).trace
+    assert replay(evolve(trace, mutant=None)).finding is None
+
+
+def test_a_stall_can_be_cited(capsys):
+    with pytest.warns(ModelWarning, match=STALL):
+        trace = check("raft-election", mutant=CommitsOnAll, deepen=False).samples.finding.trace
+    result = run_in_process(capsys, "cite", trace.id, "--import", __name__)
+    assert result.code == 0
+    assert f"{trace.id}.json" in result.out
+
+
+@pytest.mark.parametrize(
+    ("scenario", "mutant"),
+    [("raft-single-change", AddsOnlyLearners), ("raft-etcd-server", None), ("raft-reads-lease", None)],
+)
+def test_correct_rules_raise_no_alarm(scenario, mutant):
+    checks = sampled_checks(make_case(scenario, {}, mutant), {})
+    assert {each.sample(seed, recovers=True) for _, each in checks for seed in range(5)} == {None}
+
+
+@pytest.mark.parametrize(("given", "is_verdict"), [({}, True), ({"servers": 4}, True), ({"terms": 1}, False)])
+def test_a_size_bound_keeps_the_verdict(given, is_verdict):
+    assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_verdict == is_verdict
+
+
+def test_a_chosen_size_is_kept():
+    assert finding_of("raft", CommitsOnTwo, {"servers": 3}, effort=0.1) is None
+
+
+def test_a_users_build_function_keeps_its_size():
+    own = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
+    assert RAFT.sampled_groups({})
+    assert not own.sampled_groups({})
+
+
+def test_the_report_keeps_samples_apart():
+    report = check("raft-return")
+    assert "sampled, not exhaustive" in str(report)
+    assert report.as_json()["sampled"]["groups"] == [{"servers": size} for size in (3, 4, 5)]
+
+
+def test_a_limit_that_ends_the_samples_is_recorded(monkeypatch):
+    monkeypatch.setattr(Budget, "reached", lambda _: "the time limit")
+    assert sample(make_case("raft", {}, CommitsOnAll), {}).stopped_by == "the time limit"
+
+
+def test_the_warning_survives_deepening(capsys, monkeypatch):
+    smallest = deepen.Frontier.smallest
+    monkeypatch.setattr(
+        deepen.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
+    )
+    command = "check raft-election --terms 1 --in-flight 2 --deepen --time-limit 10m --format json --mutant"
+    report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
+    assert report["deepened"]
+    assert STALL in report["remarks"][0]
+
+
+def few_entries(cluster):
+    assert sum(server.term * len(server.log) for server in cluster.servers) < 14
+
+
+def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
+    monkeypatch.setattr(further, "LARGE_STATES", 1_000)
+    with pytest.raises(CheckFailed, match="A sampled run found this") as caught:
+        check("raft", servers=5, properties=[few_entries])
+    assert caught.value.report.trace.property == "few-entries"
+
+
+def test_fuzz_warns_of_a_stall(tmp_path):
+    with pytest.warns(ModelWarning, match=STALL):
+        fuzz(tmp_path, mutant=CommitsOnAll)
+    assert replay(next(tmp_path.glob("*.json"))).trace.property == "a-request-commits"
+
+
+def test_fuzz_can_skip_the_recoveries(tmp_path):
+    assert fuzz(tmp_path, mutant=CommitsOnAll, recovery_steps=0)["sampled"]["recoveries"] == 0
+
+
+@pytest.mark.parametrize(
+    ("members", "failed"),
+    [
+        ({"mutant": CommitsOnAll, "recovery_steps": 2000}, "a-request-commits"),
+        ({"mutant": CommitsOnTwo}, "committed-on-majority"),
+    ],
+)
+def test_fuzz_fails_with_a_trace(tmp_path, members, failed):
+    with pytest.raises(CheckFailed) as caught:
+        fuzz(tmp_path, **members)
+    assert caught.value.trace.property == failed
+    assert replay(caught.value.trace).finding
+
+
+@pytest.mark.parametrize(("is_default", "exit_code"), [(False, 13), (True, 20)])
+def test_simulate_fails_only_if_it_was_asked_to_recover(is_default, exit_code):
+    plan = Plan(runs=5, late=None, recovery_steps=2000)
+    report = simulate("raft+no-op", {}, plan, mutant=f"{__name__}:CommitsOnAll", default_recovery=is_default)
+    assert report.exit_code == exit_code
+    assert STALL in report.as_json()["answer"]["findings"][0]
+
+
+def test_macro_steps_tell_configurations_apart():
+    logs = [(Entry(1, Configuration(frozenset(voters))),) for voters in ({"n1"}, {"n2"}, {"n1", "n2"})]
+    assert len({CHANGE.description.projection(Server("n1", Durable(1, None, log))) for log in logs}) == 3
