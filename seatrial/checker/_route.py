@@ -155,7 +155,7 @@ class _Searches:
 
         if result.verdict in PASSES:
             self._sample(report, share=1)
-        return with_samples(report, self._samples) if self._samples else report
+        return with_samples(report, self._samples, self._options.limits) if self._samples else report
 
     def _sample(self, report: Report, share: float) -> None:
         """Run the sampled searches with a share of the time that is left, unless they have their answer."""
@@ -165,7 +165,9 @@ class _Searches:
 
         options = self._options
         earlier = self._samples
-        if earlier is None or (earlier.stopped_by and not earlier.finding and self._deadline.seconds_left):
+        if earlier is not None and (earlier.finding or earlier.is_interrupted):
+            return
+        if earlier is None or (earlier.stopped_by and self._deadline.seconds_left):
             self._samples = sample(
                 report.case, options.given, self._limits(share), is_restricted=options.is_restricted
             )
@@ -193,7 +195,7 @@ class _Searches:
                 return found
         self._sample(probe, EARLY_SHARE)
         report = self.with_samples(probe)
-        return report if report.trace else None
+        return report if report.trace or report.result.interrupted else None
 
     def _expect(self, runs: Sequence[Run]) -> None:
         self._total = self._count + len(runs)
@@ -208,6 +210,8 @@ class _Searches:
         self._options.on_search_end(run, report)
         if run.is_first and self._options.limits.seconds and report.result.verdict in PASSES:
             self._sample(report, EARLY_SHARE)  # the further searches may use up the time
+            if self._samples and self._samples.is_interrupted:
+                report = self.with_samples(report)
         self._first = self._first or (run, report)
         return report
 

@@ -66,6 +66,7 @@ class Samples:
     searches: tuple[Sample, ...]
     finding: Finding | None
     stopped_by: str | None = None
+    is_interrupted: bool = False
 
     @property
     def runs(self) -> int:

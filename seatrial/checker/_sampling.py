@@ -4,8 +4,9 @@ They reach the groups that are too large for an exhaustive search, and notice a 
 because it stops. Their effort is a number of steps, so that every machine agrees.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
+from functools import partial
 
 from attrs import evolve
 
@@ -18,8 +19,10 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
+from seatrial.core.parameter import is_lower
 from seatrial.core.recovery import ENDLESS_STEPS
 from seatrial.support.collector import collecting_rarely
+from seatrial.support.shrinking import keeping_failure
 
 STEPS = 16_000
 MIN_STEPS = 500
@@ -30,6 +33,9 @@ UNCHANGED_SHARE = 0.04
 
 RECOVERY_SHARE = 0.25
 """The share of the steps that goes to stories with a full recovery. Every second of the others is probed."""
+
+MAX_FAILURES = 6
+"""The search goes on after a stall, or a run beyond the user's settings, until it has shrunk so many."""
 
 SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
@@ -43,26 +49,35 @@ def sample(
     is_restricted: bool = False,
     effort: float = 1.0,
     recovers: bool = True,
+    disabled: Collection[str] = (),
 ) -> Samples | None:
     """Run the sampled searches of a case, or return None if none applies.
 
-    If the user has set a size bound, or the question `is_restricted` otherwise, no finding is a verdict.
+    If the question `is_restricted`, no finding is a verdict. Neither is a run with a `disabled` action kind.
     """
     scenario = case.scenario
-    is_restricted |= any(item.wide != 0 for item in scenario.parameters if item.name in given)
+    is_restricted |= limits_size(case, given)
     if case.mutant is None and scenario.protocol and scenario.protocol.__module__.startswith("seatrial."):
         effort *= 0 if is_restricted else UNCHANGED_SHARE
     if effort * STEPS < MIN_STEPS or not can_sample(case):
         return None
-    sampler = _Sampler(case, given, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
+    sampler = _Sampler(case, given, disabled, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
     stopped_by = None
     try:
-        budget = Budget(limits)
         with collecting_rarely():
-            budget.call(lambda: sampler.run(budget))
+            sampler.run(Budget(limits))
     except LimitReached as error:
         stopped_by = str(error)
-    return Samples(tuple(sampler.searches), sampler.finding(), stopped_by)
+    except KeyboardInterrupt:
+        return Samples(tuple(sampler.searches), sampler.finding, "Ctrl-C", is_interrupted=True)
+    return Samples(tuple(sampler.searches), sampler.finding, stopped_by)
+
+
+def limits_size(case: Case, given: Collection[str]) -> bool:
+    """Return whether the user has set a size bound, other than to raise it."""
+    values = case.scenario.with_defaults(case.parameters)
+    bounds = (item for item in case.scenario.parameters if item.name in given and item.wide != 0)
+    return not all(is_lower(item.default_value(values), values[item.name]) for item in bounds)
 
 
 def can_sample(case: Case) -> bool:
@@ -70,16 +85,16 @@ def can_sample(case: Case) -> bool:
 
 
 def sampled_checks(
-    case: Case, given: Mapping[str, object]
+    case: Case, given: Mapping[str, object], disabled: Collection[str] = ()
 ) -> Iterator[tuple[Mapping[str, int], RecoveryCheck]]:
     """Yield a check for each size. It leaves out the user's properties, which may rely on the size."""
     names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness} - {*case.added}
     for group in case.scenario.sampled_groups(given):
         try:
-            sized = make_case(case.name, {**given, **group}, case.mutant, is_random=True)
+            sized = make_case(case.name, {**given, **group}, case.mutant)
             sized = make_case(case.name, {**sized.parameters, **wide_values(sized, given)}, case.mutant)
             sized = evolve(sized, checked=tuple(prop for prop in sized.checked if prop.name in names))
-            check = recovery_check(sized, ENDLESS_STEPS, never=())
+            check = recovery_check(sized, ENDLESS_STEPS, never=(), disabled=disabled)
         except WrongUsage:  # the user's parameters or mutant rule this size out
             continue
         if isinstance(check, RecoveryCheck):
@@ -88,63 +103,76 @@ def sampled_checks(
 
 class _Sampler:
     def __init__(
-        self, case: Case, given: Mapping[str, object], steps: float, *, is_restricted: bool, recovers: bool
+        self,
+        case: Case,
+        given: Mapping[str, object],
+        disabled: Collection[str],
+        steps: float,
+        *,
+        is_restricted: bool,
+        recovers: bool,
     ) -> None:
         self._case = case
         self._given = given
+        self._disabled = disabled
         self._steps = steps
         self._is_restricted = is_restricted
         self._recovers = recovers
-        self._found: tuple[RecoveryCheck, Failure] | None = None
+        self._failures_left = 1 if is_restricted else MAX_FAILURES
+        self.finding: Finding | None = None
         self.searches: list[Sample] = []
 
-    @property
-    def _is_done(self) -> bool:
-        """After a stall, the search goes on for a violation, if that could become the verdict."""
-        return self._found is not None and (self._is_restricted or self._found[1].stall is None)
-
     def run(self, budget: Budget) -> None:
-        for group, check in sampled_checks(self._case, self._given):
+        for group, check in sampled_checks(self._case, self._given, self._disabled):
+            self.searches.append(Sample(group, 0, 0, 0))
             with check.run.case.checking_determinism():
-                self._search(group, check, budget)
-            if self._is_done:
-                return
+                failures = self._failures(check, budget)
+                while failure := budget.call(partial(next, failures, None)):
+                    self._record(check, failure)
+                    if not self._failures_left:
+                        return
             check.run.clear()
 
-    def _search(self, group: Mapping[str, int], check: RecoveryCheck, budget: Budget) -> None:
-        self.searches.append(Sample(group, 0, 0, 0))
+    def _failures(self, check: RecoveryCheck, budget: Budget) -> Iterator[Failure]:
         recovering = 0
-        while (done := self.searches[-1]).steps + done.runs < self._steps and not self._is_done:
+        while (done := self.searches[-1]).steps + done.runs < self._steps:
             if reason := budget.reached():
                 raise LimitReached(reason)
-            seeks_stall = self._recovers and self._found is None
+            seeks_stall = self._recovers and self.finding is None
             recovers = seeks_stall and recovering <= done.steps * RECOVERY_SHARE
             probes = seeks_stall and done.runs % 2 == 0
-            if failure := check.sample(done.runs, recovers=recovers, probes=probes):
-                self._found = (check, failure)
+            failure = check.sample(done.runs, recovers=recovers, probes=probes)
             steps = check.run.steps
             recovering += steps if recovers else 0
-            self.searches[-1] = Sample(
-                group, done.runs + 1, done.steps + steps, done.recoveries + (recovers or probes)
-            )
+            recoveries = done.recoveries + (recovers or probes)
+            self.searches[-1] = Sample(done.group, done.runs + 1, done.steps + steps, recoveries)
+            if failure is not None:
+                yield failure
 
-    def finding(self) -> Finding | None:
-        if self._found is None:
-            return None
-        check, failure = self._found
-        failure = _without_endless_steps(check.shrink(failure))
+    def _record(self, check: RecoveryCheck, failure: Failure) -> None:
+        """Shrink a failure, and keep it if it is the first, or the verdict."""
+        with keeping_failure() as shrinking:
+            failure = _without_endless_steps(check.shrink(failure))
         case = self._fitted(check.case_of(failure), failure)
         trace = check.trace_of(failure, case)
         is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
+        is_allowed &= not any(action.kind in self._disabled for action in failure.violation.actions)
         is_violation = failure.stall is None and trace is not None
         is_verdict = is_violation and is_allowed and not self._is_restricted
-        return Finding(case, failure.violation, failure.stall, trace, is_verdict)
+        if is_verdict or self.finding is None:
+            self.finding = Finding(case, failure.violation, failure.stall, trace, is_verdict)
+        self._failures_left = 0 if is_verdict else self._failures_left - 1
+        if shrinking.is_interrupted:
+            raise KeyboardInterrupt
 
     def _fitted(self, case: Case, failure: Failure) -> Case:
         """Return a case with the user's bounds, of which those that the run exceeds are raised."""
         actions = failure.violation.actions
-        local_states = {local for state in states_of(case.system, actions) for local in state.locals}
+        states = states_of(case.system, actions)
+        local_states = {local for state in states for local in state.locals}
         values = dict(case.parameters)
+        if capacity := values.get("in-flight"):
+            values["in-flight"] = max(capacity, *(len(state.messages) for state in states))
         for bound in case.system.bounds:
             if bound.name in values:
                 own = self._case.parameters.get(bound.name) or 0

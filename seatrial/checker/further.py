@@ -265,7 +265,7 @@ class Order:
     def _after_the_others(self, run: Run, probe: Report) -> Report:
         smaller = self._largest_smaller_group(run, probe.case)
         if smaller and smaller.result.interrupted:
-            return _interrupted(probe, smaller.result)
+            return interrupted(probe, smaller.result)
         early = self._further(probe, may_reduce=True, is_early=True)
         if early.result.interrupted or (early.result.violated and run.reduction):
             return early
@@ -355,7 +355,7 @@ class Order:
                 return evolve(_with_unstarted(first, limit, job, jobs), cut_short_by=limit)
             # By default, a pass must not depend on the machine.
             if result.stopped_by and not job.limits(limits).reached(result.states, result.depth):
-                return _interrupted(_with_unstarted(first, result.stopped_by, job, jobs), result)
+                return interrupted(_with_unstarted(first, result.stopped_by, job, jobs), result)
         return first
 
     def _announce(self, jobs: Sequence[Job]) -> None:
@@ -422,7 +422,7 @@ def _with_doubt(report: Report, doubt: str | None) -> Report:
     return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))
 
 
-def _interrupted(first: Report, other: Result) -> Report:
+def interrupted(first: Report, other: Result) -> Report:
     """Make a check incomplete, because another of its searches was stopped."""
     result = evolve(
         first.result, verdict=Verdict.INCOMPLETE, stopped_by=other.stopped_by, interrupted=other.interrupted

@@ -8,6 +8,14 @@ from attrs import Factory, define, field, frozen
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState
 from seatrial.core.verbs import Script
+from seatrial.support.text import say
+
+FAULTS_END = say("All faults end")
+MINORITY_DOWN = say("A minority stays down, and any other crashed server restarts")
+MINORITY_CUT_OFF = say("A minority is cut off")
+MINORITY_RETURNS = say("The other servers return")
+PHASES = (FAULTS_END, MINORITY_DOWN, MINORITY_CUT_OFF, MINORITY_RETURNS)
+"""The captions of a recovery of a group of servers. A replay recognizes them, to translate them."""
 
 ENDLESS_STEPS = 2_000
 """A sampled search, and the replay of its stall, take a phase of so many steps for endless."""
@@ -15,10 +23,11 @@ ENDLESS_STEPS = 2_000
 
 @frozen
 class Goal:
-    """What a goal demands, and its source."""
+    """What a goal demands, its source, and the finding of a trace that misses it."""
 
     description: str
     cites: str
+    finding: str
 
 
 @frozen

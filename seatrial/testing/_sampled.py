@@ -20,18 +20,19 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     if not coverage.sizes or not models.sizes.scenario.sampled_groups({}):
         return
     model = models.select(max(coverage.sizes, key=weight))
-    has_disabled_kinds = bool(disabled_kinds(fuzz.weights))
     coverage.samples = sample(
         model.case,
         models.sizes.given(model.size),
-        is_restricted=has_disabled_kinds,
+        disabled=disabled_kinds(fuzz.weights),
         effort=effort,
         recovers=fuzz.recovery_steps != 0,
     )
     finding = coverage.samples.finding if coverage.samples else None
+    if coverage.samples and coverage.samples.is_interrupted and not (finding and finding.is_verdict):
+        raise KeyboardInterrupt
     if finding is None:
         return
-    is_unrecovered = finding.stall and model.recovery and not has_disabled_kinds
+    is_unrecovered = finding.stall and model.recovery and not disabled_kinds(fuzz.weights)
     if finding.is_verdict or is_unrecovered:
         failure = NotRecovered(unmet_of(finding)) if is_unrecovered else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))

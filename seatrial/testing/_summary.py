@@ -158,12 +158,14 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
 
 
 def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield what the recovery checks could not judge."""
+    """Yield what the recovery checks could not judge, and what the sampled searches found."""
     failed = {name for stats in group for name in stats.get("violated", ())}
 
     def names(key: str) -> set[str]:
         return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())} - failed
 
+    for finding in filter(None, (stats.get("sampled", {}).get("finding") for stats in group)):
+        yield f"a sampled search found a {finding['kind']}: {finding['property']}"
     if unchecked := names("never_owed") - names("met") - names("triggered"):
         yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
     if violated := names("violated_beyond_bounds"):

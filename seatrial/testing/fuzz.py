@@ -258,7 +258,8 @@ class _Runner:
                 self._coverage.assert_not_vacuous()
             if self._generates(self._settings):
                 run_sampled_searches(models, self._coverage, self._effort())
-            self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
+            if not (self._coverage.samples and self._coverage.samples.finding):
+                self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
             raise failure.with_traceback(None) from failure.__cause__
         finally:

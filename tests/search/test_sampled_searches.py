@@ -1,6 +1,9 @@
 """The sampled searches find the Raft bugs that need a larger group, or a minority that stays down."""
 
 import json
+import os
+import subprocess
+import sys
 
 import pytest
 from attrs import evolve
@@ -12,8 +15,9 @@ from seatrial.checker import deepen, further
 from seatrial.checker._sampling import sample, sampled_checks
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.simulate import simulate
-from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.budget import LimitReached
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Durable, Entry, Server
 from seatrial.model.raft.variants.membership import SingleChange
@@ -69,6 +73,11 @@ class ConfirmsWithAll(ReadIndex):
         return acks >= set(self.servers)
 
 
+class ConfirmsWithLearners(ReadIndex):
+    def confirms_leader(self, acks):
+        return 2 * len(acks) > len(self.servers)
+
+
 def finding_of(scenario, mutant, given=None, **options):
     return sample(make_case(scenario, given or {}, mutant), given or {}, **options).finding
 
@@ -105,6 +114,19 @@ def test_a_stall_has_a_trace_that_replays(scenario, mutant, goal):
     assert replay(trace).finding == trace.finding
 
 
+def test_a_deposed_leader_keeps_its_learners():
+    assert finding_of("raft-etcd-server", ConfirmsWithLearners).trace.property == "linearizable"
+
+
+def test_a_saved_report_shows_its_stall_in_chinese(capsys, tmp_path):
+    path = str(tmp_path / "report.json")
+    command = f"check raft-election --no-deepen --mutant {__name__}:CommitsOnAll -o"
+    run_in_process(capsys, *command.split(), path)
+    text = run_in_process(capsys, "show", path, "--import", __name__, "--lang", "zh-TW").out
+    assert "少數伺服器持續停機" in text
+    assert "majority" not in text
+
+
 def test_a_stall_is_gone_once_the_rule_is_fixed():
     trace = finding_of("raft", CommitsOnAll, is_restricted=True).trace
     assert replay(evolve(trace, mutant=None)).finding is None
@@ -127,7 +149,16 @@ def test_correct_rules_raise_no_alarm(scenario, mutant):
     assert {each.sample(seed, recovers=True) for _, each in checks for seed in range(5)} == {None}
 
 
-@pytest.mark.parametrize(("given", "is_verdict"), [({}, True), ({"servers": 4}, True), ({"terms": 1}, False)])
+@pytest.mark.parametrize(
+    ("given", "is_verdict"),
+    [
+        ({}, True),
+        ({"servers": 4}, True),
+        ({"terms": 9}, True),
+        ({"duplicates": 0}, True),
+        ({"terms": 1}, False),
+    ],
+)
 def test_a_size_bound_keeps_the_verdict(given, is_verdict):
     assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_verdict == is_verdict
 
@@ -145,12 +176,39 @@ def test_a_users_build_function_keeps_its_size():
 def test_the_report_keeps_samples_apart():
     report = check("raft-return")
     assert "sampled, not exhaustive" in str(report)
-    assert report.as_json()["sampled"]["groups"] == [{"servers": size} for size in (3, 4, 5)]
+    assert [group["servers"] for group in report.as_json()["sampled"]["groups"]] == [3, 4, 5]
 
 
-def test_a_limit_that_ends_the_samples_is_recorded(monkeypatch):
-    monkeypatch.setattr(Budget, "reached", lambda _: "the time limit")
-    assert sample(make_case("raft", {}, CommitsOnAll), {}).stopped_by == "the time limit"
+@pytest.mark.parametrize(("error", "code"), [(LimitReached("a share"), 0), (KeyboardInterrupt(), 130)])
+def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
+    def stop(*_, **__):
+        raise error
+
+    monkeypatch.setattr(RecoveryCheck, "sample", stop)
+    result = run_in_process(capsys, "check", "raft-return", "--time-limit", "10m", "--format", "json")
+    report = json.loads(result.out)
+    assert result.code == code
+    assert report["stopped_by" if code else "cut_short_by"]
+
+
+def test_the_runs_do_not_depend_on_hashes():
+    script = """
+from seatrial.checker._sampling import make_case, sample
+print(sample(make_case("raft-etcd-server", {}), {}).searches)
+"""
+    environments = ({**os.environ, "PYTHONHASHSEED": seed} for seed in "12")
+    first, second = (subprocess.check_output([sys.executable, "-c", script], env=env) for env in environments)
+    assert first == second
+
+
+def test_a_multiset_network_is_sampled():
+    assert finding_of("raft+no-op", CommitsOnAll, {"copies": 2}, is_restricted=True).stall
+
+
+def test_no_server_crashes_if_crashes_are_off():
+    finding = finding_of("raft", CommitsOnAll, {"crashes": 0}, is_restricted=True)
+    assert "crash" not in {action.kind for action in finding.violation.actions}
+    assert replay(finding.trace).finding
 
 
 def test_the_warning_survives_deepening(capsys, monkeypatch):

@@ -70,10 +70,14 @@ class Unmet:
         if self.failure is not None and self.is_violation:
             phases = [text for _, text in self.failure.captions]
             return say("{}: {}", Identifier(self.property), joined("; ", [*phases, self.message]))
+        if self.failure is not None and not self.failure.is_out_of_steps:
+            return say(
+                "{} is still unmet when the recovery gives up: {} (bounded evidence, not a proof)",
+                Identifier(self.property),
+                self.message,
+            )
         return say(
-            "{} is still unmet {} into the recovery: {} (bounded evidence, not a proof)"
-            if self.stall is not None and any(action.kind == "crash" for action in self.stall.actions)
-            else "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
+            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
             Identifier(self.property),
             say("{} fair step" if self.fair_steps == 1 else "{} fair steps", f"{self.fair_steps:,}"),
             self.message,

@@ -236,14 +236,15 @@ class RecoveryCheck:
         is_settled = violation.property in goals and not failure.is_out_of_steps
         if not self._is_offered(failure) or (failure.stall is not None and not is_settled):
             return None
-        trace = case.trace_of(violation)
+        stated = self.procedure.statements.get(violation.property) if failure.stall else None
+        trace = case.trace_of(evolve(violation, message=stated.finding) if stated else violation)
         offset = len(trace.actions) - len(violation.actions)
         captions = [Caption(offset + start, str(text)) for start, text in failure.captions]
         return evolve(
             trace,
             captions=(*trace.captions, *captions),
             settled=failure.stall is not None,
-            unbounded=_exceeds_bounds(case.system, violation.actions),
+            unbounded=stated is not None or _exceeds_bounds(case.system, violation.actions),
         )
 
     def _is_offered(self, failure: Failure) -> bool:

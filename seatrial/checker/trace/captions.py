@@ -8,6 +8,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.library import is_shipped
 from seatrial.core.incidents import FailureModel
+from seatrial.core.recovery import PHASES
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System
 from seatrial.support.text import Text, say
@@ -27,6 +28,10 @@ def with_built_in_captions(trace: Trace) -> Trace:
 def with_generated_captions(trace: Trace, scenario: Scenario, system: System, run: Sequence[Action]) -> Trace:
     """Return an equal trace in which the captions from a search or the fuzzer are translatable."""
     texts = [caption.text for caption in trace.captions]
+    if trace.settled and trace.property not in {goal.name for goal in scenario.settled_goals()}:
+        phases = {str(text): text for text in PHASES}
+        own = (evolve(caption, text=phases.get(caption.text, caption.text)) for caption in trace.captions)
+        return evolve(trace, captions=tuple(own))
     if SETTLING not in texts or (model := scenario.failure_model()) is None:
         return trace
     states = states_of(system, run)

@@ -264,6 +264,9 @@ def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
             f"{path} is the failure of an asyncio test; open it with seatrial show or seatrial replay"
         )
     verdict = None
+    match content:
+        case {"trace": None, "sampled": {"finding": {"trace": dict(sampled)}}}:
+            content = sampled
     if isinstance(content, dict) and "verdict" in content and "trace" in content:
         verdict, content = content["verdict"], content["trace"]
         if content is None:

@@ -281,14 +281,14 @@ def _goal_of(trace: Trace, scenario: Scenario, system: System) -> Property:
 
 
 def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
-    """Return a goal that no state decides. It keeps the trace's finding, until a new recovery refutes it."""
+    """Return a goal that no state decides. It counts as unmet, until a new recovery meets it."""
     recovery = scenario.recovery(scenario.complete(scenario.from_stored(trace.parameters)), system)
     goal = recovery.procedure.statements.get(trace.property) if recovery and recovery.procedure else None
     if goal is None:
         raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
     kind = PropertyKind.ALWAYS
     return Property(
-        trace.property, goal.description, goal.cites, kind, Shape.ALL, object, lambda _: trace.finding
+        trace.property, goal.description, goal.cites, kind, Shape.ALL, object, lambda _: goal.finding
     )
 
 

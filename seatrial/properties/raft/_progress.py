@@ -11,12 +11,34 @@ CHANGES = "a-change-completes"
 TRANSFERS = "a-transfer-completes"
 
 GOALS = {
-    ELECTED: Goal(say("A majority that is running and connected elects a leader."), "Raft paper §2, §5.6"),
-    COMMITS: Goal(say("A leader with a running majority commits a new request."), "Raft paper §2, §5.3"),
-    CATCH_UP: Goal(say("Every running member catches up with its leader."), "Raft paper §5.3"),
-    READS: Goal(say("A group with a leader answers reads."), "Raft paper §8"),
-    CHANGES: Goal(say("A leader can remove a voter, and add one."), "Raft paper §6"),
+    ELECTED: Goal(
+        say("A majority that is running and connected elects a leader."),
+        "Raft paper §2, §5.6",
+        say("a majority is running, but elects no leader"),
+    ),
+    COMMITS: Goal(
+        say("A leader with a running majority commits a new request."),
+        "Raft paper §2, §5.3",
+        say("a majority is running, but its leader does not complete a request"),
+    ),
+    CATCH_UP: Goal(
+        say("Every running member catches up with its leader."),
+        "Raft paper §5.3",
+        say("a running member does not catch up with its leader"),
+    ),
+    READS: Goal(
+        say("A group with a leader answers reads."),
+        "Raft paper §8",
+        say("there is a leader, but a read gets no answer"),
+    ),
+    CHANGES: Goal(
+        say("A leader can remove a voter, and add one."),
+        "Raft paper §6",
+        say("there is a leader, but a membership change does not complete"),
+    ),
     TRANSFERS: Goal(
-        say("A leader can hand over to a voter that has its whole log."), "Ongaro's dissertation §3.10"
+        say("A leader can hand over to a voter that has its whole log."),
+        "Ongaro's dissertation §3.10",
+        say("a leader cannot hand over to a voter that has its whole log"),
     ),
 }

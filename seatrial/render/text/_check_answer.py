@@ -66,7 +66,8 @@ def _findings(report: Report) -> Iterator[str]:
         yield say("This is not a pass: too little has happened to test the properties.")
     if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
         yield from case.scenario.conclusions(case.parameters, has_moved=report.result.transitions > 0)
-    yield from sentences.rule_notes(report)
+    if report.trace or not (report.samples and report.samples.finding):  # that shows the rule's effect
+        yield from sentences.rule_notes(report)
     yield from sentences.growth_lines(report)
 
 
@@ -105,7 +106,8 @@ def _sampled_searches(report: Report) -> Iterator[str]:
     samples = report.samples
     if samples is None or not samples.runs or report.trace is not None:
         return
-    text = say("sampled, not exhaustive: {} runs and {} recoveries", samples.runs, samples.recoveries)
+    runs = say("{} run" if samples.runs == 1 else "{} runs", f"{samples.runs:,}")
+    text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
     sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
     yield say("{}, with up to {} servers", text, max(sizes)) if sizes else text
 

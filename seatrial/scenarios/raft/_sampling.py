@@ -18,24 +18,25 @@ GROUPS: tuple[Mapping[str, int], ...] = (
 SPARE_ACTIONS = {"requests": 10, "extra-clients": 10, "reads": 7}
 """These add requests to the model, so that a trace can name those of a recovery."""
 
-FAULTS = ("crashes", "losses", "duplicates")
+FAULTS = {"crashes": 1, "losses": 1, "duplicates": 1}
+"""These only turn the faults on, since a story ignores budgets."""
 
 
 def sampled_groups(scenario: Scenario, given: Mapping[str, object]) -> list[Mapping[str, int]]:
-    """Return the `GROUPS`, without the parameters that the scenario lacks or the user has set."""
-    if not _takes_any_parameters(scenario):
+    """Return the `GROUPS` with the `FAULTS`, except what the scenario lacks or the user has set."""
+    if not takes_any_parameters(scenario):
         return []
     free = {parameter.name for parameter in scenario.parameters} - given.keys()
-    groups = (tuple(item for item in group.items() if item[0] in free) for group in GROUPS)
+    groups = (tuple(item for item in {**group, **FAULTS}.items() if item[0] in free) for group in GROUPS)
     return [dict(group) for group in dict.fromkeys(groups)]
 
 
 def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[str, int | None]:
     """Return the values with which the model has more actions. A recovery ignores their budgets."""
-    if not _takes_any_parameters(scenario):
+    if not takes_any_parameters(scenario):
         return {}
     values = scenario.with_defaults(values)
-    raised: dict[str, int | None] = {name: 1 for name in FAULTS if values.get(name) == 0}
+    raised: dict[str, int | None] = {}
     for parameter in scenario.parameters:
         if parameter.name in SPARE_ACTIONS:
             wanted = values[parameter.name] + SPARE_ACTIONS[parameter.name]
@@ -45,7 +46,7 @@ def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[s
     return raised
 
 
-def _takes_any_parameters(scenario: Scenario) -> bool:
+def takes_any_parameters(scenario: Scenario) -> bool:
     """A user's own build function or property may rely on the size, or on faults that are off."""
     functions: list[object] = [
         scenario.build,

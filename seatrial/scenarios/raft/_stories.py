@@ -93,6 +93,20 @@ class Story:
             self._work(actor, random.choice((0, 1, 1, 4)))
             self._try_non_voters(actor)
         self._try_late_messages()
+        if "reply" in self._kinds and random.random() < 0.6:
+            self._depose(actor)
+
+    def _depose(self, leader: ServerId) -> None:
+        """Cut a leader off with the servers that have no vote. The voters go on, so its reads are stale."""
+        self._reachable = set(self._names)
+        self._work(leader, max(ROUNDS))
+        self._side = set(self._configuration(leader).voters) - {leader}
+        successor = self._next_actor()
+        self._partition(successor, needs_quorum=False)
+        self._campaign(successor)
+        self._commands.clear()
+        self._commit(successor, self._reachable)
+        self._try_stale_servers()
 
     def _leave_behind(self, name: ServerId) -> None:
         self._side = set(self._names) - {name}
@@ -287,27 +301,12 @@ class Story:
         self._script.rewind(length)
 
     def _try_non_voters(self, leader: ServerId) -> None:
-        """Let each server that has no vote time out, and ask the leader to hand over to it."""
+        """Let each server that has no vote time out."""
         length = self._script.length
         for name in sorted(set(self._names) - self._configuration(leader).voters):
             self._take(name, events.LeaderTimeout())
             self._take(name, events.ElectionTimeout())
             self._script.rewind(length)
-            if self._take(leader, TransferRequest(name)):
-                copy(self).hand_over(leader)
-                self._script.rewind(length)
-
-    def hand_over(self, leader: ServerId) -> None:
-        """Complete a transfer. This spends the story, so call it on a copy."""
-        self._connect(self._names)
-        self._work(leader, max(ROUNDS))
-
-    def _connect(self, names: Iterable[ServerId]) -> None:
-        self._delay_rate = 0
-        self._delayed = set(self._script.candidates("deliver"))
-        self._commands = []
-        self._unanswered = []
-        self._reachable = set(names)
 
     def _try_stale_servers(self) -> None:
         """Let each server that lacks a committed entry serve a read, and then campaign."""
@@ -323,7 +322,11 @@ class Story:
 
     def take_over(self, name: ServerId, helpers: Collection[ServerId]) -> None:
         """Let a server read and campaign with some others. This spends the story, so call it on a copy."""
-        self._connect(helpers)
+        self._delay_rate = 0
+        self._delayed = set(self._script.candidates("deliver"))
+        self._commands = []
+        self._unanswered = []
+        self._reachable = set(helpers)
         if "reply" in self._kinds:
             self._request(name, is_read=True)
             self._work(name, 2)
@@ -371,7 +374,8 @@ class Story:
             elif is_linked and self._random.random() >= self._delay_rate and self._script.try_take(action):
                 continue
             self._delayed.add(action)
-        self._delayed = {action for action in self._delayed if self._random.random() < 0.8}
+        waiting = self._script.candidates("deliver")  # unlike the set, this has a reproducible order
+        self._delayed = {action for action in waiting if self._random.random() < 0.8}
         for name, command in list(self._unanswered):
             if self._take(name, service.Reply(command)):
                 self._unanswered.remove((name, command))

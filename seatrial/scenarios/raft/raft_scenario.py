@@ -23,7 +23,7 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
-from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups
+from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier
 
@@ -121,6 +121,7 @@ class RaftScenario(Scenario):
             members,
             forwards=values.get("forwarding") != 0,
             parameters=recovery_parameters(self, values),
+            may_cut_off="crashes" in values and takes_any_parameters(self),
         )
 
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:

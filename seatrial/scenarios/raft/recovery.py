@@ -6,32 +6,37 @@ times out at a time, if it has no leader to follow. It takes the model's own act
 violation has a trace, and adds those that the parameters have left out.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from copy import copy
-from functools import lru_cache, partial
+from functools import partial
 from itertools import product
 from random import Random
 from typing import Any
 
-from attrs import frozen
-
 from seatrial._compat.recoveries import from_a_state
-from seatrial.core.process import Event, Passed, ProcessId
 from seatrial.core.property import Property
-from seatrial.core.recovery import Attempt, OutOfStepsError, Procedure, Recovery, Stall
-from seatrial.core.system import Action, Parts, System
+from seatrial.core.recovery import (
+    FAULTS_END,
+    MINORITY_CUT_OFF,
+    MINORITY_DOWN,
+    MINORITY_RETURNS,
+    Attempt,
+    OutOfStepsError,
+    Procedure,
+    Recovery,
+    Stall,
+)
+from seatrial.core.system import System
 from seatrial.model.raft import events
 from seatrial.model.raft.service import events as service
-from seatrial.model.raft.service.clients import CLIENTS
-from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
-from seatrial.model.raft.state import Configuration, Role, Server, ServerId, Value
+from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
-from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest, TransferTimeout
+from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
-from seatrial.model.raft.variants.membership import configurations_in
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.properties.raft._progress import CATCH_UP, CHANGES, COMMITS, ELECTED, GOALS, READS, TRANSFERS
 from seatrial.properties.raft.membership import first_servers
+from seatrial.scenarios.raft._recovery_steps import RecoverySteps, Setting
 from seatrial.scenarios.raft._stories import Story
 from seatrial.support.text import say
 
@@ -42,18 +47,6 @@ SCHEDULES = 16
 """The seeds of a recovery with a bare majority. They are few, so that a replay can try them all."""
 
 
-@frozen
-class _Setting:
-    """What all recoveries of one system share."""
-
-    system: System
-    initial: Configuration
-    kinds: frozenset[str]
-    has_clients: bool
-    has_reads: bool
-    forwards: bool
-
-
 def recovery_of(
     system: System,
     protocol: type,
@@ -61,15 +54,20 @@ def recovery_of(
     *,
     forwards: bool,
     parameters: Mapping[str, int | None] | None = None,
+    may_cut_off: bool = False,
 ) -> Recovery:
-    """Return the recovery check of a cluster. `forwards` says whether followers accept reads."""
-    setting = _Setting(
+    """Return the recovery check of a cluster. `forwards` says whether followers accept reads.
+
+    If crashes are off but it `may_cut_off` a minority, the messages to that are held back instead.
+    """
+    setting = Setting(
         system,
         first_servers(members),
         frozenset(kind.name for kind in system.kinds),
         has_clients=issubclass(protocol, Sessions),
         has_reads=issubclass(protocol, ReadIndex),
         forwards=forwards,
+        may_cut_off=may_cut_off,
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
     if setting.has_clients:
@@ -90,7 +88,7 @@ def recovery_of(
     return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=procedure)
 
 
-def _recover(setting: _Setting, attempt: Attempt) -> Stall | None:
+def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
     """Recover twice from one state, with all servers and with a bare majority. Either may hide a stall."""
     start = attempt.script.length
     attempt.judged.update(attempt.goals)
@@ -106,7 +104,7 @@ def _recover(setting: _Setting, attempt: Attempt) -> Stall | None:
     return stall
 
 
-def _probe(setting: _Setting, attempt: Attempt) -> Stall | None:
+def _probe(setting: Setting, attempt: Attempt) -> Stall | None:
     """Take only the first steps of `_recover` with a bare majority."""
     attempt.random.seed(attempt.random.randrange(SCHEDULES))
     return _stall_of(_Run(setting, attempt), _Run.elect_with_a_majority)
@@ -120,7 +118,7 @@ def _stall_of(run: "_Run", recover: "Callable[[_Run], None]") -> Stall | None:
     return None
 
 
-def _retry(setting: _Setting, attempt: Attempt, goal: Property) -> bool:
+def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
     """Return whether all recoveries meet a goal, from the end of a run and from each of its phases."""
     script = attempt.script
     for start in sorted({script.length, *(start for start, _ in attempt.captions)}, reverse=True):
@@ -132,38 +130,17 @@ def _retry(setting: _Setting, attempt: Attempt, goal: Property) -> bool:
     return True
 
 
-@lru_cache(1024)
-def _extra_action(server: ProcessId, event: Event) -> Action:
-    """Return a step that the bounded system does not offer. The clients record it as any other."""
-    parts: Parts = ((server, event),)
-    text = f"{server} handles {type(event).__name__}"
-    if isinstance(event, events.ClientRequest):
-        text = f"a client sends {server} the request “{event.value}”"
-    elif isinstance(event, service.Submit):
-        parts = ((CLIENTS, service.Call(event.command)), *parts)
-        text = f"a client sends {server} the request “{event.command}”"
-    elif isinstance(event, service.Reply):
-        parts = (*parts, (CLIENTS, Passed()))
-        text = f"{server} answers the request “{event.command}”"
-    return Action("recover", parts, description=text)
-
-
 class _StalledError(Exception):
     """The recovery ends without reaching a goal."""
 
 
-class _Run:
+class _Run(RecoverySteps):
     """One recovery. `unmet` is the goal that it is working towards, and why that does not hold."""
 
-    def __init__(self, setting: _Setting, attempt: Attempt) -> None:
-        self._setting = setting
-        self._script = attempt.script
-        self._random = attempt.random
+    def __init__(self, setting: Setting, attempt: Attempt) -> None:
+        super().__init__(setting, attempt)
         self._attempt = attempt
         self._start = attempt.script.length
-        self._everyone = [item.id for item in self._script.locals if isinstance(item, Server)]
-        self._names = self._everyone
-        """The servers that take part."""
         self._requests: dict[int, Value | Command] = {}
         """The request that the leader of each term has been sent."""
         self._suffix = ""
@@ -171,7 +148,7 @@ class _Run:
         self.unmet: tuple[str, str] = (ELECTED, say("the cluster has not come to rest"))
 
     def recover(self) -> None:
-        self._attempt.begin(say("All faults end"))
+        self._attempt.begin(FAULTS_END)
         self._heal()
         if self._setting.kinds.isdisjoint({"restart", "change"}):
             self._elect_without_the_crashed()
@@ -185,7 +162,7 @@ class _Run:
         """Serve while a minority is down. Then it returns and catches up, and the group grows."""
         self._without_a_minority(self._serve)
         self._compact_sometimes()
-        self._attempt.begin(say("The other servers return"))
+        self._attempt.begin(MINORITY_RETURNS)
         self._names = self._everyone
         self._requests.clear()
         self._suffix = "b"
@@ -223,7 +200,8 @@ class _Run:
     # Goals
 
     def _without_a_minority(self, reach_goals: Callable[[], None]) -> None:
-        self._attempt.begin(say("A minority stays down"))
+        can_crash = "crash" in self._setting.kinds
+        self._attempt.begin(MINORITY_DOWN if can_crash else MINORITY_CUT_OFF)
         self._heal()
         self._compact_sometimes()
         self._crash_a_minority()
@@ -408,159 +386,6 @@ class _Run:
         leader = self._servers[name]
         is_committed = leader.running().commit_index >= len(leader.durable.log)
         return self._configuration(leader) == target and is_committed
-
-    # The state
-
-    @property
-    def _servers(self) -> dict[Any, Any]:
-        return {name: self._script.local(name) for name in self._names}
-
-    def _leader(self) -> Server | None:
-        leaders: list[Server] = [server for server in self._servers.values() if server.leads()]
-        return max(leaders, key=lambda server: server.durable.current_term, default=None)
-
-    def _term(self, name: ServerId) -> int:
-        return int(self._servers[name].durable.current_term)
-
-    def _configuration(self, server: Server) -> Configuration:
-        return configurations_in(server.durable.log, self._setting.initial)[-1]
-
-    def _members(self, leader: Server) -> list[ServerId]:
-        configuration = self._configuration(leader)
-        members = configuration.voters | configuration.outgoing | configuration.learners
-        return sorted(members.intersection(self._names))
-
-    def _follows(self, name: ServerId) -> bool:
-        """Return whether a server gets the heartbeats of a leader of its term."""
-        server = self._servers[name]
-        return server.running().role is Role.FOLLOWER and any(
-            other.durable.current_term == server.durable.current_term and other.progress_of(name)
-            for other in self._servers.values()
-        )
-
-    def _is_quorum(self, names: Collection[ServerId]) -> bool:
-        """Return whether some servers are a quorum of the configuration of each of them."""
-        configurations = [self._configuration(self._script.local(name)) for name in names]
-        return bool(names) and all(each.has_quorum(frozenset(names)) for each in configurations)
-
-    # Steps
-
-    def _heal(self) -> None:
-        for action in self._script.candidates("heal"):
-            self._script.try_take(action)
-
-    def _compact_sometimes(self) -> None:
-        if "compact" in self._setting.kinds and self._random.random() < 0.5:
-            for name in self._names:
-                self._take(name, Compact())
-
-    def _restart(self) -> None:
-        for name in self._names:
-            self._take(name, events.Restart())
-
-    def _crash_a_minority(self) -> None:
-        """Leave a bare quorum running. A surviving leader mostly restarts, so that there is an election."""
-        servers = self._random.sample([*self._servers.values()], len(self._names))
-        priorities: Sequence[Callable[[Server], Any]] = (
-            lambda server: (server.leads(), server.volatile is None),
-            _freshness,
-            self._is_redundant,
-            lambda _: 0,
-        )
-        for server in sorted(servers, key=self._random.choice(priorities), reverse=True):
-            others = [name for name in self._names if name != server.id]
-            if self._is_quorum(others) and (server.volatile is None or self._crash(server.id)):
-                self._names = others
-        if (leader := self._leader()) and self._random.random() < 0.75:
-            self._crash(leader.id)
-        self._restart()
-
-    def _crash(self, name: ServerId) -> bool:
-        return any(map(self._script.try_take, self._offered(name, events.Crash())))
-
-    def _is_redundant(self, server: Server) -> bool:
-        """Return whether another server has this one's whole log. Without those, the logs conflict."""
-        log = server.durable.log
-        return any(
-            other.durable.log[: len(log)] == log for other in self._servers.values() if other != server
-        )
-
-    def _campaign(self, name: ServerId) -> bool:
-        """Let a server time out until it has tried a term that is new to all. Return whether it timed out.
-
-        Random timeouts allow that sooner or later. In strict turns, it could trail a removed server forever.
-        """
-        highest = max(map(self._term, self._servers))
-        term = self._term(name)
-        if not self._time_out(name):
-            return False
-        while term < self._term(name) <= highest:
-            term = self._term(name)
-            self._time_out(name)
-        return True
-
-    def _time_out(self, name: ServerId) -> bool:
-        """Let the leases on silent leaders expire, and a server campaign. Return whether it did."""
-        if self._follows(name):
-            return False
-        for other in self._servers:
-            if "lease" in self._setting.kinds and not self._follows(other):
-                self._take(other, events.LeaderTimeout())
-            if "expire-promise" in self._setting.kinds and (promise := self._servers[other].promise):
-                while self._take(promise.leader, service.LeaseExpires()):  # a lease ends before its promises
-                    pass
-                self._take(other, service.PromiseExpires(promise.leader))
-        has_campaigned = self._take(name, events.ElectionTimeout())
-        self._deliver()
-        return has_campaigned
-
-    def _settle(self) -> None:
-        """Let every leader do its routine work, until nothing changes. Work without effect is not counted."""
-        is_changing = True
-        while is_changing:
-            is_changing = False
-            for name in self._servers:
-                for event in self._routine(name) if self._servers[name].leads() else ():
-                    before = self._servers
-                    length = self._script.length
-                    self._take(name, event)
-                    self._deliver()
-                    if self._servers == before:
-                        self._script.rewind(length)
-                    else:
-                        is_changing = True
-
-    def _routine(self, leader: ServerId) -> Iterator[Event]:
-        kinds = self._setting.kinds
-        if "transfer" in kinds:
-            yield TransferTimeout()
-        if "leave" in kinds:
-            yield events.LeaveJoint()
-        for peer in self._servers:
-            if peer != leader:
-                yield events.SendAppendEntries(peer)
-                if "send-snapshot" in kinds:
-                    yield SendSnapshot(peer)
-        if "quorum" in kinds:
-            yield events.QuorumTimeout(frozenset(self._members(self._servers[leader])) - {leader})
-
-    def _deliver(self) -> None:
-        while deliveries := self._script.candidates("deliver"):
-            self._random.shuffle(deliveries)
-            if not sum(map(self._script.try_take, deliveries)):
-                return
-
-    def _take(self, name: ProcessId, event: Event) -> bool:
-        return any(map(self._script.try_take, (*self._offered(name, event), _extra_action(name, event))))
-
-    def _offered(self, name: ProcessId, event: Event) -> list[Action]:
-        actions = self._script.with_event(event)
-        return [action for action in actions if (name, event) in action.parts and action.kind != "retry"]
-
-
-def _freshness(server: Server) -> tuple[int, int]:
-    log = server.durable.log
-    return log[-1].term if log else 0, len(log)
 
 
 def _is_read(request: Value | Command) -> bool:
