@@ -149,7 +149,7 @@ class _Searches:
     def with_samples(self, report: Report) -> Report:
         """Add the sampled searches to a report without a violation."""
         result = report.result
-        if result.violated or result.interrupted or not report.case.scenario.sampled_groups({}):
+        if result.violated or report.samples or not report.case.scenario.sampled_groups({}):
             return report
         from seatrial.checker._sampled_report import with_samples  # noqa: PLC0415  # it loads the simulation
 
@@ -158,19 +158,22 @@ class _Searches:
         return with_samples(report, self._samples, self._options.limits) if self._samples else report
 
     def _sample(self, report: Report, share: float) -> None:
-        """Run the sampled searches with a share of the time that is left, unless they have their answer."""
+        """Run the sampled searches with a share of the time that is left, unless they have finished."""
         if not report.case.scenario.sampled_groups({}):
             return
         from seatrial.checker._sampling import sample  # noqa: PLC0415  # it loads the simulation
 
         options = self._options
         earlier = self._samples
-        if earlier is not None and (earlier.finding or earlier.is_interrupted):
+        if earlier is not None and (
+            earlier.is_interrupted or not (earlier.stopped_by and self._deadline.seconds_left)
+        ):
             return
-        if earlier is None or (earlier.stopped_by and self._deadline.seconds_left):
-            self._samples = sample(
-                report.case, options.given, self._limits(share), is_restricted=options.is_restricted
-            )
+        later = sample(report.case, options.given, self._limits(share), is_restricted=options.is_restricted)
+        if earlier is None or later is None or later.runs >= earlier.runs:
+            self._samples = later
+        else:
+            self._samples = evolve(earlier, is_interrupted=later.is_interrupted)
 
     def _limits(self, share: float) -> Limits:
         limits = self._options.limits

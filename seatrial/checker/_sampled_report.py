@@ -31,7 +31,8 @@ def with_samples(report: Report, samples: Samples, limits: Limits) -> Report:
     finding = samples.finding
     if finding is not None and finding.is_verdict:
         found = violation_report(finding.case, finding.violation, finding.trace)
-        return evolve(_after(report, found), samples=samples)
+        result = evolve(found.result, interrupted=report.result.interrupted or samples.is_interrupted)
+        return evolve(_after(report, found), result=result, samples=samples)
     if samples.is_interrupted:
         report = interrupted(report, evolve(report.result, stopped_by=samples.stopped_by, interrupted=True))
     elif samples.stopped_by and not report.cut_short_by and not report.result.stopped_by:

@@ -32,7 +32,8 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         raise KeyboardInterrupt
     if finding is None:
         return
-    is_unrecovered = finding.stall and model.recovery and not disabled_kinds(fuzz.weights)
+    kinds = {action.kind for action in finding.violation.actions}
+    is_unrecovered = finding.stall and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
     if finding.is_verdict or is_unrecovered:
         failure = NotRecovered(unmet_of(finding)) if is_unrecovered else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))

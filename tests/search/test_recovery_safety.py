@@ -49,12 +49,10 @@ def test_an_election_in_a_recovery_is_seen(tmp_path):
     assert 3 == replay(next(tmp_path.iterdir())).seen_after
 
 
-@pytest.mark.parametrize(
-    ("bounds", "has_trace"), [({}, True), ({"entries": 0}, True), ({"requests": 0}, False)]
-)
-def test_built_in_properties_apply_beyond_the_bounds(bounds, has_trace):
+@pytest.mark.parametrize("bounds", [{}, {"entries": 0}, {"requests": 0}])
+def test_built_in_properties_apply_beyond_the_bounds(bounds):
     report = simulate("raft", bounds, ONLY_A_RECOVERY, mutant=f"{__name__}:OneCopyIsEnough")
-    assert (12, has_trace) == (report.exit_code, report.trace is not None)
+    assert (12, "committed-on-majority") == (report.exit_code, report.trace.property)
     assert "VIOLATED: committed-on-majority" in " ".join(render_simulation(report).split())
 
 

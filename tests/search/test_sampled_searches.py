@@ -42,6 +42,16 @@ class CommitsOnTwo(Raft):
         return 2
 
 
+class StallsAndCommitsOnTwo(CommitsOnTwo):
+    def vote_quorum(self):
+        return len(self.servers)
+
+
+class ToleratesOneFailure(Raft):
+    def commit_quorum(self):
+        return max(2, len(self.servers) - 1)
+
+
 class ChangesAtOnce(SingleChange):
     def has_committed_in_term(self, log, commit_index, current_term):
         return True
@@ -191,6 +201,20 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     assert report["stopped_by" if code else "cut_short_by"]
 
 
+def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
+    limits = [LimitReached("a share")]
+    original = RecoveryCheck.sample
+
+    def stop_once(own, seed, **options):
+        if seed == 5 and limits:
+            raise limits.pop()
+        return original(own, seed, **options)
+
+    monkeypatch.setattr(RecoveryCheck, "sample", stop_once)
+    with pytest.raises(CheckFailed, match="VIOLATED: committed-on-majority"):
+        check("raft-election", mutant=StallsAndCommitsOnTwo, seconds=600)
+
+
 def test_the_runs_do_not_depend_on_hashes():
     script = """
 from seatrial.checker._sampling import make_case, sample
@@ -247,6 +271,15 @@ def test_fuzz_can_skip_the_recoveries(tmp_path):
     ("members", "failed"),
     [
         ({"mutant": CommitsOnAll, "recovery_steps": 2000}, "a-request-commits"),
+        (
+            {
+                "mutant": ToleratesOneFailure,
+                "recovery_steps": 2000,
+                "parameters": {"crashes": 1},
+                "weights": {"crash": 0},
+            },
+            "a-request-commits",
+        ),
         ({"mutant": CommitsOnTwo}, "committed-on-majority"),
     ],
 )

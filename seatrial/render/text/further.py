@@ -108,9 +108,10 @@ def cut_short_warning(report: Report) -> str | None:
     """Return the warning for a check that holds although a limit ended its further searches."""
     if report.cut_short_by is None or report.result.verdict is not Verdict.HOLDS:
         return None
-    unfinished = "; ".join(
-        dict.fromkeys(search.purpose for search in report.other_searches if search.result.stopped_by)
-    )
+    purposes = [search.purpose for search in report.other_searches if search.result.stopped_by]
+    if report.samples and report.samples.stopped_by:
+        purposes.append("sampled runs")
+    unfinished = "; ".join(dict.fromkeys(purposes))
     return (
         f"{report.case.name} holds only for the bounds that were finished: {report.cut_short_by} cut short "
         f"the further searches ({unfinished}). Raise the limit to finish them"
