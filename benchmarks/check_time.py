@@ -1,7 +1,8 @@
 """Measure how long ``seatrial check raft`` takes to answer. Run this with two free cores.
 
-    python benchmarks/check_time.py mutants [NAME...]     the command's CPU time, against the call from Python
-    python benchmarks/check_time.py cores OTHER_CHECKOUT  wall-clock time, against release 0.6.0
+    python benchmarks/check_time.py mutants [NAME...]       the command's CPU time, against the call from Python
+    python benchmarks/check_time.py samples OTHER_CHECKOUT  CPU time with the sampled searches, against 0.6.0
+    python benchmarks/check_time.py cores OTHER_CHECKOUT    wall-clock time, against release 0.6.0
 
 The exit code is 1 if a target is missed.
 """
@@ -21,7 +22,9 @@ from seatrial.model.raft.rules import Raft
 HERE = Path(__file__).parent
 MAX_CPU_RATIO = 1.5
 MAX_WALL_RATIO = 0.65
+MAX_SAMPLED_RATIO = 1.4
 TURNS = 3
+FEATURES = ("raft-single-change", "raft-snapshots", "raft-reads", "raft-etcd-server")
 
 CHECK = ("-m", "seatrial", "check", "raft")
 CALL = """
@@ -66,14 +69,32 @@ def compare_cores(other: Path) -> Iterator[bool]:
         yield new / old <= MAX_WALL_RATIO
 
 
+def compare_samples(other: Path) -> Iterator[bool]:
+    def cpu_times(scenario: str) -> list[float]:
+        return [measure(["-m", "seatrial", "check", scenario], path, 0)[0] for path in (other, HERE.parent)]
+
+    unit, new = map(median, zip(*(cpu_times("raft") for _ in range(TURNS)), strict=True))
+    print(f"check raft: {new:.1f} s against {unit:.1f} s, {new / unit:.2f}", flush=True)
+    yield new / unit <= MAX_SAMPLED_RATIO
+    for scenario in FEATURES:
+        old, new = cpu_times(scenario)
+        print(
+            f"check {scenario}: {new:.1f} s against {old:.1f} s, adding {(new - old) / unit:.2f}", flush=True
+        )
+        yield new - old <= unit
+
+
 def main() -> int:
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
     commands = parser.add_subparsers(dest="command", required=True)
     commands.add_parser("mutants").add_argument("names", nargs="*")
     commands.add_parser("cores").add_argument("other", type=Path)
+    commands.add_parser("samples").add_argument("other", type=Path)
     arguments = parser.parse_args()
     if arguments.command == "cores":
         results = list(compare_cores(arguments.other))
+    elif arguments.command == "samples":
+        results = list(compare_samples(arguments.other))
     else:
         results = list(compare_mutants(arguments.names))
     return 0 if all(results) else 1

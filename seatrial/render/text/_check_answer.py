@@ -66,8 +66,10 @@ def _findings(report: Report) -> Iterator[str]:
         yield say("This is not a pass: too little has happened to test the properties.")
     if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
         yield from case.scenario.conclusions(case.parameters, has_moved=report.result.transitions > 0)
-    if report.trace or not (report.samples and report.samples.finding):  # that shows the rule's effect
-        yield from sentences.rule_notes(report)
+    notes = [*sentences.rule_notes(report)]
+    if notes and report.trace is None and report.samples and report.samples.finding:
+        yield say("The following concerns only the exhaustive searches:")
+    yield from notes
     yield from sentences.growth_lines(report)
 
 
