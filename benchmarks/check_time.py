@@ -1,6 +1,6 @@
 """Measure how long ``seatrial check raft`` takes to answer. Run this with two free cores.
 
-    python benchmarks/check_time.py mutants [NAME...]       the command's CPU time, against the call from Python
+    python benchmarks/check_time.py mutants [NAME...]       the command's CPU time, against that from Python
     python benchmarks/check_time.py samples OTHER_CHECKOUT  CPU time with the sampled searches, against 0.6.0
     python benchmarks/check_time.py cores OTHER_CHECKOUT    wall-clock time, against release 0.6.0
 

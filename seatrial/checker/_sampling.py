@@ -152,7 +152,7 @@ class _Sampler:
     def _record(self, check: RecoveryCheck, failure: Failure) -> None:
         """Shrink a failure, and keep it if it is the first, or the verdict."""
         with keeping_failure() as shrinking:
-            failure = _without_endless_steps(check.shrink(failure))
+            failure = _without_endless_steps(check.shrink(_without_duplicates(check, failure)))
         case = self._fitted(check.case_of(failure), failure)
         trace = check.trace_of(failure, case)
         is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
@@ -182,6 +182,15 @@ class _Sampler:
             if follow(fitted.system, actions) == actions:
                 return fitted
         return case
+
+
+def _without_duplicates(check: RecoveryCheck, failure: Failure) -> Failure:
+    """Deliver each message once, if the story fails like that too. Shrinking only removes steps."""
+    deliver = next(kind.for_message for kind in check.run.system.kinds if kind.name == "deliver")
+    assert deliver is not None
+    story = [deliver(step.message) if step.message and not step.consumes else step for step in failure.story]
+    simpler = check.repeat([step for step in story if step], failure.seed)
+    return simpler if simpler and simpler.violation.property == failure.violation.property else failure
 
 
 def _without_endless_steps(failure: Failure) -> Failure:
