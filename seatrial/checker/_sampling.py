@@ -29,7 +29,7 @@ MIN_STEPS = 500
 """The steps at each size. With fewer than the second, building the models is not worthwhile."""
 
 UNCHANGED_SHARE = 0.04
-"""The effort for seatrial's own rules, which ``benchmarks/raft_alarms.py`` tests for far longer."""
+"""The effort for seatrial's own rules, which a benchmark tests for far longer."""
 
 RECOVERY_SHARE = 0.25
 """The share of the steps that goes to stories with a full recovery. Every second of the others is probed."""

@@ -95,7 +95,7 @@ class Report:
             verdict covers only the searches that finished.
         own_result: The result of the first search alone, if another search has made `result` incomplete.
         total_seconds: The time of all searches together.
-        samples: For Raft, the sampled searches at other sizes. Their ``finding`` is None, or a stall or
+        samples: The sampled searches at other sizes, if any. Their ``finding`` is None, or a stall or
             violation with a ``sentence`` and a ``trace``.
 
     Example:

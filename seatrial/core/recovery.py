@@ -54,6 +54,7 @@ class Attempt:
         goals: The goals to check.
         judged: Those that were owed in some state, and were therefore checked.
         captions: The phases so far, each after the number of steps before it.
+        is_brief: Whether the procedure may leave out its costly parts.
     """
 
     script: Script
@@ -61,6 +62,7 @@ class Attempt:
     goals: Collection[str]
     judged: set[str] = Factory(set)
     captions: list[tuple[int, str]] = Factory(list)
+    is_brief: bool = field(default=False, kw_only=True)
 
     @property
     def phase_start(self) -> int:

@@ -211,7 +211,7 @@ def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
         return original(own, seed, **options)
 
     monkeypatch.setattr(RecoveryCheck, "sample", stop_once)
-    with pytest.raises(CheckFailed, match="VIOLATED: committed-on-majority"):
+    with pytest.raises(CheckFailed, match=r"VIOLATED:\s+committed-on-majority"):
         check("raft-election", mutant=StallsAndCommitsOnTwo, seconds=600)
 
 
@@ -292,7 +292,7 @@ def test_fuzz_fails_with_a_trace(tmp_path, members, failed):
 
 @pytest.mark.parametrize(("is_default", "exit_code"), [(False, 13), (True, 20)])
 def test_simulate_fails_only_if_it_was_asked_to_recover(is_default, exit_code):
-    plan = Plan(runs=5, late=None, recovery_steps=2000)
+    plan = Plan(runs=90, late=None, recovery_steps=2000)
     report = simulate("raft+no-op", {}, plan, mutant=f"{__name__}:CommitsOnAll", default_recovery=is_default)
     assert report.exit_code == exit_code
     assert STALL in report.as_json()["answer"]["findings"][0]

@@ -35,6 +35,9 @@ repeat only their incidents, and let the system settle before each."""
 TROUBLE_RATE = 0.6
 """The probability of each trouble in the run that follows a recovery. A pair meets in one of three."""
 
+THOROUGH_INTERVAL = 5
+"""Where recoveries are too costly to follow every run, only one in so many has all its parts."""
+
 SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""
 
@@ -108,6 +111,7 @@ class RecoveryCheck:
         incidents = self.incidents_in([move.action for move in execution.moves()]) if is_paced else []
         self.run.start_at(None if is_paced else execution)
         attempt = Attempt(self.run, Random(seed), self.goals)  # noqa: S311  # not for secrets
+        attempt.is_brief = self.interval > 1 and seed % THOROUGH_INTERVAL != 0
         failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
         if failure is None and self.procedure.troubles:

@@ -114,7 +114,7 @@ class SimulationReport:
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
     verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
     `simulation` describe the first runs, even if the trace comes from the `wide` ones. A stall
-    of Raft is a violation only if the user `demands_recovery`.
+    that no state decides is a violation only if the user `demands_recovery`.
     """
 
     case: Case

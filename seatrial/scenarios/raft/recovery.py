@@ -10,7 +10,6 @@ from collections.abc import Callable, Iterator, Mapping
 from copy import copy
 from functools import partial
 from itertools import product
-from random import Random
 from typing import Any
 
 from seatrial._compat.recoveries import from_a_state
@@ -93,7 +92,8 @@ def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
     start = attempt.script.length
     attempt.judged.update(attempt.goals)
     schedule = copy(attempt.random).randrange(SCHEDULES)  # stored examples rely on the generator's state
-    if stall := _stall_of(_Run(setting, attempt), _Run.recover):
+    stall = _stall_of(_Run(setting, attempt), _Run.recover)
+    if stall is not None or attempt.is_brief:
         return stall
     attempt.script.rewind(start)
     attempt.random.seed(schedule)
@@ -124,7 +124,8 @@ def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
     for start in sorted({script.length, *(start for start, _ in attempt.captions)}, reverse=True):
         for seed, recover in product(range(SCHEDULES), (_Run.recover_with_a_majority, _Run.recover)):
             script.rewind(start)
-            stall = _stall_of(_Run(setting, Attempt(script, Random(seed), ())), recover)  # noqa: S311
+            attempt.random.seed(seed)
+            stall = _stall_of(_Run(setting, Attempt(script, attempt.random, ())), recover)
             if stall is not None and stall.goal == goal.name:
                 return False
     return True

@@ -28,6 +28,8 @@ LIBRARIES = {
 OMITTED = (
     "aio/",
     "audit/templates/",
+    "checker/fuzzing/macro_search.py",
+    "checker/fuzzing/state_machine.py",
     "checker/jit/",
     "checker/proof/",
     "checker/search/compiled/",
@@ -36,6 +38,7 @@ OMITTED = (
     "objects/leaves/",
     "real/go/",
     "render/text/",
+    "scenarios/raft/term_search/",
     "testing/",
 )
 """The parts of seatrial that no page imports."""
