@@ -23,7 +23,7 @@ What they did not check:
   - Step 5 holds for every cluster size, but is only about arithmetic.
 
 Next, run source .venv/bin/activate. Then repeat a command above for its full report, or follow
-docs/start/walkthrough.md to check a model of your own."""
+docs/start/your-own-system.md to check a model of your own."""
 
 
 def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int = 0) -> str:

@@ -28,6 +28,19 @@ PAGES = sorted(
     page for page in ROOT.rglob("*.md") if page.relative_to(ROOT).parts[0] not in {".venv", "build"}
 )
 
+MOVED = {"api.md", "proof.md", "real-code.md"}
+"""Pages that only point to their successor, because 0.1 and 0.2 print their paths."""
+
+PRINTED_BY_RELEASES = {
+    *MOVED,
+    "guides/asyncio.md",
+    "guides/real-code.md",
+    "guides/scripting.md",
+    "models/proofs.md",
+    "reference/api.md",
+}
+"""The pages that a release names in a report, an error or its help."""
+
 
 @pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
 def test_a_page_is_current(page: Path) -> None:
@@ -102,17 +115,23 @@ def test_docs_named_in_the_source_exist() -> None:
     assert [] == sorted(item for item in named if not (ROOT / item[1]).is_file())
 
 
+def test_pages_that_releases_print_exist() -> None:
+    """If you move one of these pages, leave a link in its place, and add it to `MOVED`."""
+    assert [] == [name for name in sorted(PRINTED_BY_RELEASES) if not (site.DOCS / name).is_file()]
+
+
 def test_contents_list_every_page() -> None:
     """The site's navigation follows the contents page, and adds the generated reports."""
     parts = site.navigation()
     assert ["Start", "Guides", "Models", "Reference", "Development"] == list(parts)
-    pages = {page.relative_to(site.DOCS).as_posix() for page in site.DOCS.rglob("*.md")} - {"README.md"}
+    pages = {page.relative_to(site.DOCS).as_posix() for page in site.DOCS.rglob("*.md")}
+    pages -= {"README.md", *MOVED}
     listed = [path for part in parts.values() for path in part.values()]
     assert sorted([*pages, *site.REPORTS.values()]) == sorted(listed)
 
 
 def test_the_site_links_to_the_generated_reports() -> None:
-    links = {link for _, link, _ in site.LINK.findall(site.page(site.DOCS / "models" / "article.md", None))}
+    links = {link for _, link, _ in site.LINK.findall(site.page(site.DOCS / "models" / "sizing.md", None))}
     assert {Path(path).name for path in site.REPORTS.values()} <= links
 
 

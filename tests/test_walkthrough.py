@@ -54,15 +54,8 @@ def matches(shown, output):
     return re.fullmatch(".*".join(parts), " ".join(output.split())) is not None
 
 
-def apply_diff(diff, file):
-    old, new = ("".join(re.findall(rf"^[ {sign}](.*\n)", diff, re.MULTILINE)) for sign in "-+")
-    text = file.read_text(encoding="utf-8")
-    assert 1 == text.count(old)
-    file.write_text(text.replace(old, new), encoding="utf-8")
-
-
 def follow(page, directory, languages=("shell-session",)):
-    """Save, edit and run what the page says, in order. Return the exit code of each command."""
+    """Save and run what the page says, in order. Return the exit code of each command."""
     codes = []
     for name, language, text in BLOCK.findall((DOCS / page).read_text(encoding="utf-8")):
         if language in languages:
@@ -72,8 +65,6 @@ def follow(page, directory, languages=("shell-session",)):
                 output = re.sub(progress, "", ran.stdout)
                 assert matches(shown, output), f"$ {command}\n{ran.stdout}"
                 codes.append(ran.returncode)
-        elif language == "diff":
-            apply_diff(text, directory / name)
         elif name and language in {"python", "toml"}:
             (directory / name).write_text(text, encoding="utf-8")
     return codes
@@ -86,9 +77,9 @@ def directory(tmp_path):
 
 
 def test_the_walkthrough(directory):
-    """The bug is fuzzed, found, cited and drawn. After the fix, the search and the fuzz test pass."""
-    assert [1, 12, 0, 0, 0, 0, 0] == follow("start/walkthrough.md", directory, ("console", "shell-session"))
-    assert "node2 crashes and restarts" in (directory / "bug.svg").read_text(encoding="utf-8")
+    """Four members fail the fuzz test and the check, and five pass. The outage is cited and drawn."""
+    assert [1, 12, 0, 0, 0, 0] == follow("start/walkthrough.md", directory, ("console", "shell-session"))
+    assert "cp2 dies" in (directory / "outage.svg").read_text(encoding="utf-8")
     assert list(directory.glob("seatrial-traces/ST-*.json"))
 
 
@@ -119,9 +110,11 @@ def test_an_invalid_link_is_not_graded_by_the_previous_students_run(directory):
     ids=["repaired", "no crashes", "no property", "no leader"],
 )
 def test_grading_a_repair(directory, old, new, verdict):
-    model = listing("start/walkthrough.md", "election.py")
+    model = (ROOT / "examples" / "election.py").read_text(encoding="utf-8")
     assert old in model
-    (directory / "election.py").write_text(model.replace(old, new), "utf-8")
+    (directory / "election.py").write_text(
+        f"from seatrial import Durable\n{model.replace(old, new)}", "utf-8"
+    )
     (directory / "grade_repair.py").write_text(listing("guides/teaching.md", "grade_repair.py"), "utf-8")
     graded = run("seatrial check grade_repair.py:graded", directory)
     assert f"graded: {verdict}" in graded.stdout

@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Iterator
 from contextlib import chdir
+from copy import copy
 from tempfile import TemporaryDirectory
 
 import click
@@ -25,26 +26,47 @@ JSON_SAMPLES = (
     "topology",
 )
 
+Described = dict[tuple[str, str], str]
+"""The first command that has an option, by the option's usage and help."""
+
 
 def commands() -> Iterator[str]:
     """Yield the help of every command, in the order of ``seatrial --help``."""
     root = click.Context(seatrial, info_name="seatrial", terminal_width=100, **seatrial.context_settings)
+    described: Described = {}
     for title, names in help_data()["commands"].items():
         yield f"## {title}\n"
         for name in names:
-            yield from _help(root, name)
+            yield from _help(root, name, described)
 
 
-def _help(parent: click.Context, name: str) -> Iterator[str]:
-    command = parent.command.get_command(parent, name)
+def _help(parent: click.Context, name: str, described: Described) -> Iterator[str]:
+    command = copy(parent.command.get_command(parent, name))
     context = command.context_class(command, parent, name)
+    repeated = _remove_repeated_options(context, described)
     # Every command has --help. Click caches its spelling from the first context, so it is left out.
     text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
     text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
     yield f"### {context.command_path}\n\n```text\n{text}\n```\n"
+    for path, options in repeated.items():
+        yield f"As for [`{path}`](#{path.replace(' ', '-')}): {', '.join(options)}.\n"
     if isinstance(command, click.Group):
         for subcommand in command.list_commands(context):
-            yield from _help(context, subcommand)
+            yield from _help(context, subcommand, described)
+
+
+def _remove_repeated_options(context: click.Context, described: Described) -> dict[str, list[str]]:
+    """Remove the options whose help an earlier command has shown, and return them by that command."""
+    kept = []
+    repeated: dict[str, list[str]] = {}
+    for parameter in context.command.params:
+        record = parameter.get_help_record(context)
+        if record is not None and described.setdefault(record, context.command_path) != context.command_path:
+            repeated.setdefault(described[record], []).append(f"`{max(parameter.opts, key=len)}`")
+        else:
+            kept.append(parameter)
+    context.command.params = kept
+    return repeated
 
 
 def json_fields() -> list[str]:

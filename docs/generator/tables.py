@@ -14,7 +14,6 @@ from generator.audit_fields import audit_fields
 from generator.cli import commands, json_fields
 from generator.proof import story
 
-from seatrial.article.questions import QUESTIONS
 from seatrial.checker.mutation import zoo
 from seatrial.core import Description
 from seatrial.core.property import Property, PropertyKind
@@ -65,20 +64,20 @@ VARIANTS: tuple[type[Raft], ...] = (
 )
 
 
-def rules() -> Lines:
-    """Tabulate the rules of Raft."""
-    yield from _rules(rules_of(Raft).values())
+def etcd_rules() -> Lines:
+    """Tabulate the rules in which etcd's library differs from the paper."""
+    rows = ((f"`{rule.name}`", rule.description, rule.cites) for rule in _own_rules(Etcd))
+    yield from _table(("rule", "description", "source"), rows)
 
 
 def variants() -> Lines:
-    """Tabulate the rules that each Raft variant overrides."""
+    """Tabulate the Raft variants, with the rules that each overrides or adds."""
+    rows = []
     for protocol in VARIANTS:
-        yield f"### {protocol.__name__}\n"
-        yield f"{description_of(protocol)} (`{protocol.__module__.replace('.', '/')}.py`)\n"
-        overridden = [rule for name, rule in rules_of(protocol).items() if name in vars(protocol)]
-        bases = " and ".join(f"`{base.__name__}`" for base in protocol.__bases__)
-        yield from _rules(overridden) if overridden else [f"It combines {bases}, and overrides no rule."]
-        yield ""
+        link = f"[`{protocol.__name__}`](../../{protocol.__module__.replace('.', '/')}.py)"
+        names = ", ".join(f"`{rule.name}`" for rule in _own_rules(protocol))
+        rows.append((link, description_of(protocol), names))
+    yield from _table(("variant", "description", "rules"), rows)
 
 
 def invariants() -> Lines:
@@ -158,11 +157,6 @@ def mutation_tests() -> Lines:
     )
 
 
-def questions() -> Lines:
-    """Tabulate the operators' questions."""
-    yield from _table(("name", "question"), ((f"`{item.id}`", item.question) for item in QUESTIONS))
-
-
 def hooks() -> Lines:
     """Tabulate the methods of `Description`."""
     methods = {name: value for name, value in vars(Description).items() if inspect.isfunction(value)}
@@ -214,7 +208,7 @@ def _first_sentence(file: Path) -> str:
 
 TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "audit fields": audit_fields,
-    "rules": rules,
+    "etcd rules": etcd_rules,
     "variants": variants,
     "invariants": invariants,
     "witnesses": witnesses,
@@ -225,7 +219,6 @@ TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "mutant sources": mutant_sources,
     "lemmas": lemma_table,
     "mutants": mutation_tests,
-    "questions": questions,
     "hooks": hooks,
     "systems": systems,
     "api": api,
@@ -243,9 +236,8 @@ def _manifest() -> dict[str, dict[str, Any]]:
     return manifest
 
 
-def _rules(selected: Iterable[Rule]) -> Lines:
-    rows = ((f"`{rule.name}`", rule.description, rule.cites) for rule in selected)
-    yield from _table(("rule", "description", "source"), rows)
+def _own_rules(protocol: type[Raft]) -> list[Rule]:
+    return [rule for name, rule in rules_of(protocol).items() if name in vars(protocol)]
 
 
 def _properties(*kinds: PropertyKind) -> Lines:
