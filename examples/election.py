@@ -10,7 +10,6 @@ class Node(Process):
 
     @may
     def campaign(self):
-
         require(not self.has_voted)
         self.has_voted = True
         for peer in self.peers:

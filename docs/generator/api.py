@@ -59,6 +59,12 @@ CONTRACT = {
 }
 """The names of `seatrial.core`."""
 
+SHOWN_IN_THE_GUIDE = {
+    *("ProcessId", "Message", "Receive", "Outcome", "Action", "ActionKind", "Bound", "System"),
+    *("always", "sometimes", "Shape", "leads_to", "Fairness", "Parameter", "Scenario"),
+}
+"""The names of `seatrial.core` whose examples are left out, because low-level-api.md uses them."""
+
 
 def api() -> Iterator[str]:
     """Yield the lines of the reference."""
@@ -84,7 +90,8 @@ def _entry(module: ModuleType, name: str) -> Iterator[str]:
         return
     if not isinstance(value, type) or (hasattr(value, "__attrs_attrs__") and name != "Report"):
         yield f"`{name}({_parameters(value)})`\n"
-    yield _markdown(inspect.getdoc(value) or "")
+    has_example = module is seatrial or name not in SHOWN_IN_THE_GUIDE
+    yield _markdown(inspect.getdoc(value) or "", has_example=has_example)
     for method in METHODS.get(name, ()) if module is seatrial else ():
         member = getattr(value, method)
         yield f"\n#### {name}.{method}{'()' if callable(member) else ''}\n"
@@ -109,11 +116,13 @@ def _parameters(function: Any) -> str:
     return ", ".join(parts)
 
 
-def _markdown(docstring: str) -> str:
+def _markdown(docstring: str, *, has_example: bool = True) -> str:
     """Convert a Google-style docstring to Markdown."""
     sections = re.compile(
         r"^(Args|Attributes|Returns|Raises|Example):\n((?: {4}.*\n?|\n(?= {4}))+)", re.MULTILINE
     )
+    if not has_example:
+        docstring = sections.sub(lambda match: "" if match[1] == "Example" else match[0], docstring)
     return (
         sections.sub(_section, docstring)
         .replace("::\n", ":\n")

@@ -28,7 +28,6 @@ from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.registry.catalogue import find_scenario, lemmas
-from seatrial.scenarios.catalogue import SCENARIOS_OF
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS as KUBERNETES
 from seatrial.scenarios.raft.extensions import EXTENSIONS
 from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS
@@ -85,24 +84,6 @@ def invariants() -> Lines:
     yield from _properties(PropertyKind.ALWAYS, PropertyKind.STEP)
 
 
-def witnesses() -> Lines:
-    """Tabulate Raft's reachability properties."""
-    yield from _properties(PropertyKind.SOMETIMES)
-
-
-def scenarios() -> Lines:
-    """Tabulate the Raft scenarios."""
-    rows = (
-        (
-            f"`{scenario.name}`",
-            scenario.summary,
-            f"`{scenario.protocol.__name__}`" if scenario.protocol else "",
-        )
-        for scenario in (*SCENARIOS_OF["raft"](), *SCENARIOS_OF["ongaro"]())
-    )
-    yield from _table(("scenario", "description", "protocol"), rows)
-
-
 def cluster_scenarios() -> Lines:
     """Tabulate the Kubernetes scenarios. The last column is written in the page, and preserved."""
     page = (ROOT / "docs" / "models" / "kubernetes.md").read_text(encoding="utf-8")
@@ -110,14 +91,13 @@ def cluster_scenarios() -> Lines:
     rows = (
         (
             f"`{scenario.name}`",
-            scenario.expected,
             f"{_manifest()[scenario.name]['states']:,}",
             shows.get(scenario.name, scenario.summary),
         )
         for scenario in KUBERNETES
-        if scenario.expected != "incomplete"
+        if scenario.expected == "holds"
     )
-    yield from _table(("scenario", "expected", "states", "what it shows"), rows)
+    yield from _table(("scenario", "states", "what it shows"), rows)
 
 
 def mutant_sources() -> Lines:
@@ -138,23 +118,19 @@ def lemma_table() -> Lines:
 
 
 def mutation_tests() -> Lines:
-    """Tabulate the mutation tests, using the test manifest and the committed traces."""
+    """Tabulate the mutation tests, using the committed traces."""
     rows = []
     for entry in zoo.zoo_entries():
         trace = json.loads(
             (ROOT / "seatrial" / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8")
         )
         mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhaustible else ""
-        searched = _manifest()[f"{entry.found_as} {entry.name}"] if entry.is_exhaustible else None
         steps = f"{len(trace['actions'])}{star}"
-        method = "fuzzing" if entry.test.needs_fuzzing else "macro-step search"
-        states = f"{searched['states']:,}" if searched else method
         name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
-        bug = f"{mutant.description} (`{mutant.rule}`)"
-        rows.append((name, bug, entry.test.killed_by, f"`{entry.found_as}`", steps, states, mutant.cites))
-    yield from _table(
-        ("mutant", "bug (rule)", "violates", "scenario", "trace length", "states", "source"), rows
-    )
+        rows.append(
+            (name, mutant.description, entry.test.killed_by, f"`{entry.found_as}`", steps, mutant.cites)
+        )
+    yield from _table(("mutant", "bug", "violates", "scenario", "trace length", "source"), rows)
 
 
 def hooks() -> Lines:
@@ -211,8 +187,6 @@ TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "etcd rules": etcd_rules,
     "variants": variants,
     "invariants": invariants,
-    "witnesses": witnesses,
-    "scenarios": scenarios,
     "commands": commands,
     "json fields": json_fields,
     "cluster scenarios": cluster_scenarios,

@@ -29,7 +29,6 @@ SLOW = (
     "seatrial election",
     "seatrial sizing",
     "seatrial prove raft --",
-    "seatrial simulate raft --mutant commit-old-term-by-count",
 )
 """Commands too slow for ``make test-all``. ``make deep`` checks them."""
 

@@ -1,6 +1,12 @@
 """The interaction tests in etcd-io/raft's ``testdata/``, retold on the model with verbs alone.
 
-Each test has the name of its file. docs/reference/real-code.md lists those told in part or not at all.
+Each test has the name of its file, and says if it tells the story only in part. These files are not retold:
+
+- ``heartbeat_resp_recovers_from_probing``, ``replicate_pause`` and ``snapshot_succeed_via_app_resp_behind``
+  need flow control.
+- ``async_storage_writes`` and ``async_storage_writes_append_aba_race`` need storage threads.
+- ``confchange_disable_validation`` needs a configuration that waits to be applied.
+- ``forget_leader_read_only_lease_based`` tests only that the ``ForgetLeader`` call is refused.
 """
 
 import pytest
