@@ -22,8 +22,8 @@ def main() -> None:
         browser = playwright.chromium.launch(executable_path=shutil.which("chromium"))
         page = browser.new_page(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
         page.set_content(recording_html("failover"))
-        page.fill("#time", str(AFTER_FAILOVER_MS))
-        page.locator("#time").blur()
+        page.fill("#slider", str(AFTER_FAILOVER_MS))
+        page.locator("#slider").blur()
         page.screenshot(path=PICTURE)
 
 

@@ -46,6 +46,7 @@ SCRIPTS = (
     "track.js",
     "flight.js",
     "unpack.js",
+    "connection.js",
     "play.js",
 )
 

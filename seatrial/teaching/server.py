@@ -1,6 +1,5 @@
 """A loopback HTTP server for the live play page."""
 
-import json
 from collections.abc import Callable
 from http import HTTPStatus
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -9,11 +8,14 @@ from threading import Lock
 from typing import Any
 
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage
 from seatrial.support.printable import display_json
+from seatrial.teaching._answers import reply_to
 
 MAX_REQUEST_BYTES = 10_000_000
 """Bounds the memory that one request can take. The figure is arbitrary, and meant to be generous."""
+
+REPLY_TYPE = "application/vnd.seatrial.reply+json"
+"""A page accepts this type, and gets the same reply as from the worker of a static site."""
 
 
 class PageServer(ThreadingHTTPServer):
@@ -51,24 +53,23 @@ class _Handler(BaseHTTPRequestHandler):
                 self._send(HTTPStatus.OK, "text/html", self.server.pages[self.path]())
 
     def do_POST(self) -> None:
-        """Send the JSON response, or a model error as plain text."""
+        """Send a page its reply. Other programs get the answer alone, or an error as plain text."""
         if not self._authorize():
             return
         size = self.headers.get("Content-Length", "")
         if not size.isdecimal() or int(size) > MAX_REQUEST_BYTES:
             self.send_error(HTTPStatus.BAD_REQUEST)
             return
-        try:
-            with self.server.lock:
-                response = display_json(
-                    self.server.responders[self.path](json.loads(self.rfile.read(int(size)))), (", ", ": ")
-                )
-        except WrongUsage as error:
-            self._send(HTTPStatus.CONFLICT, "text/plain", str(error))
-        except (LookupError, TypeError, ValueError, RecursionError):  # the last: deeply nested JSON
+        with self.server.lock:
+            reply = reply_to(self.rfile.read(int(size)), self.server.responders[self.path])
+        if self.headers.get("Accept") == REPLY_TYPE:
+            self._send(HTTPStatus.OK, REPLY_TYPE, display_json(reply))
+        elif "answer" in reply:
+            self._send(HTTPStatus.OK, "application/json", display_json(reply["answer"], (", ", ": ")))
+        elif reply["isMalformed"]:
             self.send_error(HTTPStatus.BAD_REQUEST)
         else:
-            self._send(HTTPStatus.OK, "application/json", response)
+            self._send(HTTPStatus.CONFLICT, "text/plain", reply["error"])
 
     def _authorize(self) -> bool:
         if self.headers.get("Host") != self.server.host or self.path not in self.server.pages:

@@ -799,7 +799,7 @@ def test_playground_reaches_violation_by_mouse(tab: Tab) -> None:
     page.click("text=n1 → vote granted, term 1")
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
     link = tab.fragment
-    page.click("#again")
+    page.click("#first")
     assert page.inner_text("#said h2") != "n1 and n3 were both elected in term 1"
     tab.open("play", link).wait_for_selector("#said.broken")  # only the fragment changes, so nothing loads
     assert page.inner_text("#said h2") == "n1 and n3 were both elected in term 1"
@@ -840,7 +840,7 @@ def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
             page.click("[data-place='0'] >> text=time out")
             page.locator("[data-place='0']", has_text=f"term {term}").wait_for()
         assert 0 == page.locator("[aria-disabled]").count()
-        page.click("#again")
+        page.click("#first")
         page.click("#show")
         page.wait_for_selector(".hint")
         while page.locator("#stage .hint").count():

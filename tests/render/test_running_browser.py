@@ -54,7 +54,7 @@ def test_one_click_kills_the_leader_and_another_takes_over(tab):
 
 def test_reduced_motion_starts_paused_and_keys_make_moves(tab):
     with served(tab) as page:
-        assert "Play" == page.inner_text("#pause")
+        assert "Play" == page.inner_text("#play")
         page.get_by_role("button", name="Time out n1").press("Enter")
         page.locator(".packet").nth(3).press("Enter")
         page.locator(".packet").nth(3).wait_for(state="detached")
@@ -79,7 +79,7 @@ def test_request_waits_for_earlier_commands(tab):
     with served(tab) as page:
         page.get_by_role("button", name="Time out n1").click()
         page.evaluate("""() => {
-            for (let step = 0; step < 8; step++) document.querySelector("#advance").click();
+            for (let step = 0; step < 8; step++) document.querySelector("#on").click();
             document.querySelector("#request").click();
         }""")
         page.get_by_text("A client asks n1").wait_for()
@@ -170,7 +170,7 @@ def test_cluster_picture_has_the_height_of_a_projector(tab):
 def test_recorded_failover_plays_offline(tab):
     (tab.directory / "failover.html").write_text(recording_html("failover"), encoding="utf-8")
     page = tab.open("failover")
-    page.fill("#time", "790")
+    page.fill("#slider", "790")
     assert page.get_attribute('[data-role="down"]', "data-server") != page.get_attribute(
         LEADER, "data-server"
     )

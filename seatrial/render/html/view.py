@@ -8,6 +8,7 @@ from typing import Any
 from seatrial.checker.narration.narrative import Narrative, PropertyStatus, StateView
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
@@ -71,6 +72,11 @@ class Page:
     def is_script(self) -> bool:
         """Whether the trace is a scripted run that violates nothing."""
         return self.narrative.property == SCRIPTED
+
+    @property
+    def is_built_in(self) -> bool:
+        """Whether the model is seatrial's own. A user's model may have a bug without any mutant."""
+        return is_own_name(self.narrative.scenario)
 
     @property
     def is_contrast(self) -> bool:

@@ -1,12 +1,17 @@
 // Sends a page's requests to Python: on the server of `seatrial play`, or, on a static `site`, in worker.js.
 // Returns a function from a request to the promise of its answer.
-const connect = (site, { gettext }) => {
+const connect = (site, { gettext, isChinese }) => {
+  // See `seatrial.teaching._answers`. Further lines of an error are for programmers.
+  const unwrap = (reply) => {
+    if ("answer" in reply) return reply.answer;
+    throw new Error(((isChinese() && reply.translation) || reply.error).split("\n")[0]);
+  };
   if (!site) {
     return async (request) => {
-      const answer = await fetch("", { method: "POST", body: JSON.stringify(request) }).catch(() => null);
-      if (answer === null) throw new Error(gettext("The server for this page has stopped. Run the command again."));
-      if (!answer.ok) throw new Error(answer.status === 409 ? (await answer.text()).split("\n")[0] : answer.statusText);
-      return answer.json();
+      const headers = { Accept: "application/vnd.seatrial.reply+json" };
+      const response = await fetch("", { method: "POST", headers, body: JSON.stringify(request) }).catch(() => null);
+      if (!response?.ok) throw new Error(gettext("The server for this page has stopped. Run the command again."));
+      return unwrap(await response.json());
     };
   }
   const loading = document.querySelector("#loading");
@@ -23,9 +28,7 @@ const connect = (site, { gettext }) => {
     else if ("failure" in data) fail(data.failure);
     else {
       loading.hidden = true;
-      const { resolve, reject } = waiting.shift();
-      if ("error" in data) reject(new Error(data.error));
-      else resolve(data.answer);
+      waiting.shift().resolve(data);
     }
   };
   const start = () => {
@@ -47,5 +50,5 @@ const connect = (site, { gettext }) => {
     }
     waiting.push({ resolve, reject });
     worker.postMessage(JSON.stringify(request));
-  });
+  }).then(unwrap);
 };

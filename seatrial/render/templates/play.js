@@ -23,13 +23,8 @@
     deltas.forEach(([model, delta]) => models[model].applyDelta(delta));
     deltaCount += deltas.length;
   };
-  const post = async (model, request) => {
-    const body = JSON.stringify({ model: models.indexOf(model), ...request });
-    const answer = await fetch("", { method: "POST", body }).catch(() => null);
-    if (answer === null) throw new Error(gettext("The server for this page has stopped. Run the command again."));
-    if (!answer.ok) throw new Error(await answer.text());
-    return answer.json();
-  };
+  const send = connect(null, formatter);
+  const post = (model, request) => send({ model: models.indexOf(model), ...request });
   const fetchStates = async (model, states) => receive(await post(model, { states: states.map(({ locals, messages }) => [locals, messages]), has: [deltaCount, texts.length] }));
   const models = packed.models.map((model) => new Model(model, document.body.dataset.live === undefined ? null : fetchStates));
   models.filter((model) => model.hasPictures).forEach((model) => {
@@ -67,13 +62,16 @@
     }
     if (query("#ask").ariaPressed === "true" && pendingAction !== number) {
       pendingAction = number;
+      query("#on").disabled = false;
       drawHeadline();
       return;
     }
     pendingAction = null;
-    route = route[0] === number ? route.slice(1) : [];
+    const isShown = route[0] === number;
+    route = isShown ? route.slice(1) : [];
     notice("");
     const next = await run.after(run.current, step);
+    next.isShown = isShown;
     const startAnimation = animateMessages(run.model, number);
     go(next);
     startAnimation();
@@ -172,7 +170,9 @@
     if (pendingAction === null && current.deviation) lines.push(createElement("p", {}, createElement("mark", {}, gettext("The mutated rule takes effect here")), " ", formatter.describeDeviation(model, current)));
     if (!run.steps().length) lines.push(createElement("p", {}, createElement("strong", {}, gettext("No action is enabled. Undo a step or start over."))));
     if (goal && pendingAction === null && [...current.since.keys()].some(isWanted)) {
-      lines.push(createElement("p", { className: "seen" }, "✓ ", gettext("You did it."), " ", createElement("a", { href: goal.back }, gettext("Back to the lesson"))));
+      const wasShown = run.path().some((item) => item.isShown);
+      const verdict = wasShown ? gettext("That was the solution. Go back to the start, and try it yourself.") : `✓ ${gettext("You did it.")}`;
+      lines.push(createElement("p", { className: wasShown ? "" : "seen" }, verdict, " ", createElement("a", { href: goal.back }, gettext("Back to the lesson"))));
     }
     query("#said").className = broken ? "broken" : current.parent || pendingAction !== null ? "" : "start";
     query("#said").replaceChildren(...lines.filter((line) => line !== null));
@@ -197,16 +197,19 @@
   };
   const drawStage = createStage(formatter, serialized(act));
   const drawTrack = createTimeline(formatter, serialized(jump));
+  const timeline = () => {
+    const nodes = run.path();
+    while (nodes.at(-1).last) nodes.push(nodes.at(-1).last);
+    return nodes;
+  };
   const draw = () => {
     const focused = document.activeElement?.closest("#stage [data-action]")?.dataset.action;
     const { current } = run;
-    const ahead = [];
-    for (let item = current.last; item; item = item.last) ahead.push(item);
     drawHeadline();
     drawStage(run, route[0]);
     drawProperties();
-    drawTrack(run, [...run.path(), ...ahead]);
-    query("#back").disabled = query("#again").disabled = !current.parent;
+    drawTrack(run, timeline());
+    controls.show(current.depth, timeline().length - 1, { canGoOn: Boolean(current.last) || route.length > 0 });
     queryAll("[data-model]").forEach((button) => button.setAttribute("aria-pressed", String(runs[button.dataset.model] === run)));
     history.replaceState(null, "", `#${runs.indexOf(run)}/${run.encoded}`);
     fitLecture();
@@ -214,11 +217,13 @@
   };
 
   // Input
-  const KEYS = {
-    ArrowLeft: () => jump(run.current.parent), PageUp: () => jump(run.current.parent), ArrowRight: forward, PageDown: forward, Home: () => jump(run.first),
-  };
-  query("#back").addEventListener("click", serialized(KEYS.ArrowLeft));
-  query("#again").addEventListener("click", serialized(KEYS.Home));
+  const controls = createControls({
+    first: serialized(() => jump(run.first)),
+    back: serialized(() => jump(run.current.parent)),
+    on: serialized(forward),
+    end: serialized(() => jump(timeline().at(-1))),
+    seek: serialized((depth) => jump(timeline()[depth])),
+  });
   query("#show").addEventListener("click", () => (route.length ? serialized(forward)() : show().catch((error) => notice(error.message))));
   query("#link").addEventListener("click", async () => {
     try {
@@ -236,10 +241,7 @@
   queryAll("[data-model]").forEach((button) => button.addEventListener("click", serialized(() => switchModel(runs[button.dataset.model]))));
   document.addEventListener("keydown", (event) => {
     if (event.ctrlKey || event.metaKey || event.altKey) return;
-    if (KEYS[event.key]) {
-      event.preventDefault();
-      serialized(KEYS[event.key])();
-    } else if (/^[1-9a-z]$/.test(event.key)) {
+    if (/^[1-9a-z]$/.test(event.key)) {
       document.body.classList.add("keys");
       query(`#stage [data-key="${event.key}"]`)?.click();
     }

@@ -11,8 +11,8 @@ const renderLogs = (servers, { gettext }, onInspect) => {
     if (index > log.length) return createElement("span");
     const [term, value] = [log[index - 1], values[index - 1]];
     const label = value.length > MAX_LABEL ? `${value.slice(0, MAX_LABEL - 1)}…` : value;
-    const box = withEpoch(createElement("span", { title: value }, term, createElement("small", {}, label)), term);
-    box.dataset.committed = committed[index - 1];
+    const [box] = renderBoxes([[label, term, committed[index - 1]]]);
+    box.title = value;
     box.classList.toggle("compacted", index <= compacted);
     return box;
   };

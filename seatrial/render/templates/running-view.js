@@ -30,7 +30,9 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
       event.preventDefault();
       onInspect(subject);
     };
-    shape.onkeydown = (event) => event.key === "Enter" && shape.onclick(event);
+    shape.onkeydown = (event) => {
+      if (event.key === "Enter") shape.onclick(event);
+    };
     return shape;
   };
   const setControl = (shape, state, verb, move) => {
@@ -105,7 +107,10 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
   const drawLogs = (servers) => {
     query("#log-table").replaceChildren(...renderLogs(servers, formatter, onInspect));
     const length = Math.max(...servers.map(({ log }) => log.length));
-    if (hasChanged("length", length)) query("#log-scroller").scrollLeft = query("#log-table").offsetWidth;
+    if (!hasChanged("length", length)) return;
+    // Scroll just far enough to show the end of the longest log.
+    const end = query("#log-table").rows[0].cells[length + 1];
+    query("#log-scroller").scrollLeft = end.offsetLeft + end.offsetWidth - query("#log-scroller").clientWidth;
   };
   // While a script plays, its steps are the headlines, and its outcome comes last.
   const headlines = (frame, events) => {
@@ -131,6 +136,14 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
     const summary = query("#checks summary");
     summary.textContent = violated.length ? `✕ ${gettext("Violated in this run: {}", violated.join(", "))}` : `✓ ${gettext("{} safety properties checked, none violated so far", properties.length)}`;
     summary.classList.toggle("violated", violated.length > 0);
+  };
+  const drawBug = ({ bug, time, step }) => {
+    query("#bug").hidden = !bug;
+    if (!bug) return;
+    const isNow = bug.time === time;
+    const earlier = bug.step === null ? gettext("The planted bug acted at {} ms", Math.ceil(bug.time / 1000)) : gettext("The planted bug acted in step {}", bug.step);
+    query("#bug").className = isNow ? "now" : "";
+    query("#bug").replaceChildren(createElement("b", {}, `◆ ${isNow ? gettext("The planted bug acts here") : earlier}`), isNow || step === null ? ` · ${localize(bug.text)}` : "");
   };
   const createPacket = ({ ends, look: [kind, symbol], text }) => {
     const arrow = createShape("path", { class: "arrow", d: "M13-11L29 0L13 11z", transform: `rotate(${degrees(ends)})` });
@@ -163,6 +176,7 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
       servers.forEach((server, index) => drawServer(server, nodes[index], frame.cuts));
       links.forEach((link) => drawLink(link, frame));
       drawPackets(frame.flights, stretch.messages);
+      drawBug(frame);
       if (hasChanged("logs", servers.map(({ log, values, committed, compacted, progress }) => [log, values, committed, compacted, progress]))) drawLogs(servers);
       if (hasChanged("status", [events, frame.violations, frame.step])) drawStatus(frame, events);
     },

@@ -220,9 +220,8 @@
     }
     view.drawMotion(frame, time, reducedMotion.matches);
     furthest = Math.max(furthest, time);
-    query("#time").max = Math.ceil(furthest / MS);
-    query("#time").value = Math.ceil(time / MS);
-    query("#clock").textContent = frame.step === null ? `${Math.ceil(time / MS)} ms` : gettext("step {} of {}", frame.step, details.script.steps);
+    const label = frame.step === null ? `${Math.ceil(time / MS)} ms` : `${frame.step} / ${details.script.steps}`;
+    controls.show(Math.ceil(time / MS), Math.ceil(furthest / MS), { label, canGoOn: !isAtEnd() });
   };
   const drawMutant = () => {
     const choice = query("#mutant");
@@ -235,7 +234,8 @@
   const drawAll = () => {
     frame = null;
     draw();
-    query("#pause").textContent = isPaused ? gettext("Play") : gettext("Pause");
+    controls.showPlaying(!isPaused);
+    controls.mark(frame.step === null ? [] : details.script.bugSteps.map((step) => step / details.script.steps));
     query("#subtitle").textContent = [details.script && localize(details.script.title), isLive ? null : details.mutant].filter(Boolean).map((text) => ` · ${text}`).join("");
     if (isLive) drawMutant();
     if (isPaused) writeAddress();
@@ -263,8 +263,6 @@
     return inspect(null);
   };
   const buttons = {
-    pause: togglePause,
-    advance,
     again: startOver,
     request,
     split: () => makeMove(["split-vote"]),
@@ -285,31 +283,19 @@
     if (mutant) plant(mutant);
   });
   let dragged;
-  query("#time").addEventListener("input", ({ target }) => {
-    dragged = target.value * MS;
-    pauseAt(() => dragged);
+  const onceShown = (action) => (position) => stretch && action(position);
+  const controls = createControls({
+    play: onceShown(togglePause),
+    first: onceShown(() => pauseAt(() => 0)),
+    back: onceShown(rewind),
+    on: onceShown(advance),
+    end: onceShown(() => pauseAt(() => furthest)),
+    seek: onceShown((position) => {
+      dragged = position * MS;
+      pauseAt(() => dragged);
+    }),
   });
-  // These keys work wherever the last click has left the focus. Enter presses a button, and the up and down arrows choose in a menu.
-  const keys = {
-    " ": togglePause,
-    ArrowRight: advance,
-    PageDown: advance,
-    ArrowLeft: rewind,
-    PageUp: rewind,
-    Home: () => pauseAt(() => 0),
-    End: () => pauseAt(() => furthest),
-    Escape: () => inspect(null),
-  };
-  const isForPlayer = (event) => {
-    const isScrolling = event.key.startsWith("Arrow") && event.target.matches("#log-scroller:focus-visible");
-    return stretch && keys[event.key] && !isScrolling && !query("#bugs")?.open && !event.altKey && !event.metaKey && !event.ctrlKey;
-  };
-  document.addEventListener("keydown", (event) => {
-    if (!isForPlayer(event)) return;
-    event.preventDefault();
-    keys[event.key]();
-  });
-  document.addEventListener("keyup", (event) => isForPlayer(event) && event.preventDefault()); // Firefox presses a button then
+  document.addEventListener("keydown", ({ key }) => key === "Escape" && subject && inspect(null));
   const followLink = ({ hash }) => {
     link = null; // the old run must not overwrite this address
     if (!site && /^#\d\//.test(hash)) location.replace(`./${hash}`);

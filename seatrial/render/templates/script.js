@@ -3,7 +3,7 @@ const createElement = (tag, attributes = {}, ...children) => {
   element.append(...children.filter((item) => item !== null));
   return element;
 };
-// Log entries are drawn as boxes and coloured by epoch, as by `epoch_fill` in style.py.
+// A log entry is a box with its epoch above its value, as in the Raft paper. It is coloured by epoch, as by `epoch_fill` in style.py.
 const withEpoch = (element, epoch) => {
   element.dataset.epoch = epoch;
   element.style.setProperty("--hue", (67.5 + 137.5 * epoch) % 360);
@@ -47,6 +47,60 @@ const fitLecture = () => {
   for (let size = Math.ceil(parseFloat(getComputedStyle(root).fontSize)) - 1; size >= 16 && areas.some(overflows); size -= 1) {
     root.style.fontSize = `${size}px`;
   }
+};
+
+// The bar of controls and the keys of every player. `actions` has `first`, `back`, `on`, `end` and `seek(position)`.
+// Unless it has `play`, playing takes a step every few seconds.
+const createControls = (actions) => {
+  const AUTOPLAY_MS = 4000;
+  const element = (id) => document.getElementById(id);
+  let clock = 0;
+  const showPlaying = (isPlaying) => element("play").classList.toggle("playing", isPlaying);
+  const autoplay = (isOn) => {
+    clearInterval(clock);
+    clock = isOn ? setInterval(() => (element("on").disabled ? autoplay(false) : actions.on()), AUTOPLAY_MS) : 0;
+    showPlaying(isOn);
+  };
+  const togglePlay = () => {
+    if (!clock && element("on").disabled) actions.first();
+    autoplay(!clock);
+  };
+  const handlers = { play: togglePlay, ...actions };
+  ["play", "first", "back", "on", "end"].forEach((id) => element(id).addEventListener("click", () => handlers[id]()));
+  element("slider").addEventListener("input", ({ target }) => actions.seek(Number(target.value)));
+
+  // These keys work wherever the last click has left the focus. Enter presses a button, and the up and down arrows choose in a menu.
+  const KEYS = { " ": "play", ArrowLeft: "back", PageUp: "back", ArrowRight: "on", PageDown: "on", Home: "first", End: "end" };
+  const isForPlayer = ({ key, target, altKey, ctrlKey, metaKey, shiftKey }) => {
+    const isScrolling = key.startsWith("Arrow") && target.matches?.("#log-scroller:focus-visible");
+    const isTaken = target.closest?.("textarea, dialog[open]") || (key === " " && target.type === "checkbox");
+    return key in KEYS && !isScrolling && !isTaken && !altKey && !ctrlKey && !metaKey && !shiftKey && element("play");
+  };
+  document.addEventListener("keydown", (event) => {
+    if (!isForPlayer(event)) return;
+    event.preventDefault();
+    handlers[KEYS[event.key]]();
+  });
+  document.addEventListener("keyup", (event) => isForPlayer(event) && event.preventDefault()); // Firefox presses a button then
+
+  const show = (position, last, { label = `${position} / ${last}`, canGoOn = position < last } = {}) => {
+    const focused = document.activeElement;
+    Object.assign(element("slider"), { max: last, value: position, ariaValueText: label });
+    element("where").textContent = label;
+    element("first").disabled = position === 0;
+    element("back").disabled = position === 0;
+    element("on").disabled = !canGoOn;
+    element("end").disabled = position >= last;
+    // A disabled button loses the focus, so move it to the opposite button.
+    if (focused?.matches(".controls :disabled")) element(position ? "back" : "on").focus();
+  };
+  // Marks positions on the slider, as shares of its length.
+  const mark = (shares) => element("marks").replaceChildren(...shares.map((share) => {
+    const diamond = createElement("i", {}, "◆");
+    diamond.style.left = `${100 * share}%`;
+    return diamond;
+  }));
+  return { show, showPlaying, mark };
 };
 
 (() => {
@@ -136,8 +190,7 @@ const fitLecture = () => {
   document.addEventListener("fullscreenchange", () => { if (!document.fullscreenElement && isLecture()) lecture(false); });
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && isLecture()) lecture(false); });
 
-  const slider = query("#slider");
-  if (!slider) return; // the index of a gallery has no steps
+  if (!narrative.states) return; // the rest is for the page of a trace
 
   // A process's field values and figure after a step.
   const local = (number, process) => narrative.drawn[narrative.states[number][process]];
@@ -149,7 +202,6 @@ const fitLecture = () => {
   // Remove the anchors, so that the browser does not scroll to them.
   steps.forEach((step) => step.removeAttribute("id"));
   const reducedMotion = matchMedia("(prefers-reduced-motion: reduce)");
-  const AUTOPLAY_MS = 4000; // per step
 
   // Draw each process and its log below the step's description.
   const textSpan = (className, text) => {
@@ -235,8 +287,8 @@ const fitLecture = () => {
 
   const announceStep = () => {
     const where = gettext("Step {} of {}", current, last);
-    query("#where").textContent = `${current} / ${last}`;
-    slider.setAttribute("aria-valuetext", where);
+    controls.show(current, last);
+    query("#slider").ariaValueText = where;
     const sentence = steps[current].querySelector(".sentence");
     query("#spoken").textContent = `${where}: ${sentence.innerText}`;
     showProperties();
@@ -272,14 +324,10 @@ const fitLecture = () => {
       part.classList.toggle("now", at === current || (since === current && part.classList.contains("flight")));
       part.classList.toggle("ahead", since > current);
     }
-    slider.value = String(current);
     root.classList.toggle("over", current === last);
     if (narrative.play) {
       const [url, run] = narrative.play;
       query("#try").href = run === null ? `${url}${current}` : `${url}#0/${run.split(".").slice(0, current).join(".")}`;
-    }
-    for (const [name, off] of [["first", current === 0], ["back", current === 0], ["on", current === last], ["end", current === last]]) {
-      query(`#${name}`).disabled = off;
     }
     showState();
     announceStep();
@@ -289,35 +337,7 @@ const fitLecture = () => {
     }
   };
 
-  // A disabled button loses the focus, so move it to the opposite button.
-  const bindButton = (name, step, other) => query(`#${name}`).addEventListener("click", () => {
-    go(step());
-    if (query(`#${name}`).disabled) query(`#${other}`).focus();
-  });
-  bindButton("first", () => 0, "on");
-  bindButton("back", () => current - 1, "on");
-  bindButton("on", () => current + 1, "back");
-  bindButton("end", () => last, "back");
-  slider.addEventListener("input", () => go(Number(slider.value)));
-
-  // Autoplay, in lecture mode.
-  let clock = 0;
-  const play = (on) => {
-    clearInterval(clock);
-    clock = on ? setInterval(() => (isLecture() && current < last ? go(current + 1) : play(false)), AUTOPLAY_MS) : 0;
-    query("#play").setAttribute("aria-pressed", String(on));
-  };
-  query("#play").addEventListener("click", () => play(!clock));
-
-  document.addEventListener("keydown", (event) => {
-    if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
-    if (event.target instanceof Element && event.target.closest("input[type=range], select, textarea")) return;
-    const remote = isLecture() ? { PageDown: current + 1, PageUp: current - 1 } : {};
-    const wanted = { ArrowRight: current + 1, ArrowLeft: current - 1, Home: 0, End: last, ...remote }[event.key];
-    if (wanted === undefined) return;
-    event.preventDefault();
-    go(wanted);
-  });
+  const controls = createControls({ first: () => go(0), back: () => go(current - 1), on: () => go(current + 1), end: () => go(last), seek: go });
 
   const stepFromUrl = () => {
     const match = /^#step-(\d{1,6})$/.exec(location.hash);

@@ -25,9 +25,11 @@ const download = async ({ bundle, bytes }) => {
 };
 
 const start = async (site) => {
-  const [{ loadPyodide }, [[, library], ...files]] = await Promise.all([import("./pyodide.mjs"), download(site)]);
+  const parts = await Promise.all([import("./pyodide.js"), import("./pyodide.asm.js"), download(site)]);
+  const [{ loadPyodide }, { default: createPyodideModule }, [[, library], ...files]] = parts;
   const here = new URL(".", location).href;
-  const python = await loadPyodide({ indexURL: here, packageBaseUrl: here, stdLibURL: URL.createObjectURL(new Blob([library])) });
+  const stdLibURL = URL.createObjectURL(new Blob([library]));
+  const python = await loadPyodide({ indexURL: here, packageBaseUrl: here, stdLibURL, createPyodideModule });
   postMessage({ progress: STARTED });
   const directories = new Set(files.map(([name]) => name.slice(0, name.lastIndexOf("/") + 1)));
   directories.forEach((directory) => python.FS.mkdirTree(`${python.FS.cwd()}/${directory}`));

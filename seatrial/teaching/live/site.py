@@ -17,7 +17,7 @@ from seatrial.teaching.gallery import Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
 from seatrial.teaching.live.worker import CLUSTERS, RAFT
-from seatrial.teaching.running.html import record, site_html
+from seatrial.teaching.running.html import HOME, record, site_html
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.story_page import LiveStory
 
@@ -66,7 +66,9 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
     A built-in trace of the gallery is shown before Python has loaded: as a recording, or on its own page.
     """
     bundle = compiled_bundle(pyodide)
-    files = {name: content for name, content in pyodide.items() if name != STANDARD_LIBRARY}
+    files = {  # nginx does not serve .mjs as JavaScript
+        name.replace(".mjs", ".js"): content for name, content in pyodide.items() if name != STANDARD_LIBRARY
+    }
     files |= {BUNDLE: bundle, "worker.js": read("worker.js").encode()}
     previews = {}
     for path, replayed in traces.items():
@@ -80,7 +82,7 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
         "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
         "bytes": len(bundle),
     }
-    links: dict[str, str] = {say("All traces"): "../index.html"}
+    links: dict[str, str] = {HOME: "../index.html"}
     yield PLAYER, site_html({**site, "scenario": RAFT, "previews": previews}, links).encode()
     for scenario in CLUSTERS:
         yield f"{scenario}.html", LiveStory.of(scenario).html(site={**site, "scenario": scenario}).encode()

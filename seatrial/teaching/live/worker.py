@@ -1,12 +1,9 @@
 """Answer a page's requests in the browser. Each page imports only its own model."""
 
-import json
-from collections.abc import Callable
 from functools import cache
-from typing import Any
 
-from seatrial.core.errors import WrongUsage
 from seatrial.support.printable import display_json
+from seatrial.teaching._answers import Responder, reply_to
 
 RAFT = "raft"
 CLUSTERS = ("kubernetes-stacked", "kubernetes-external")
@@ -14,14 +11,11 @@ CLUSTERS = ("kubernetes-stacked", "kubernetes-external")
 
 def respond(scenario: str, request: str) -> str:
     """Return the ``answer`` to a request of a scenario's page, or the ``error``. Both are JSON."""
-    try:
-        return display_json({"answer": _responder(scenario)(json.loads(request))})
-    except WrongUsage as error:
-        return display_json({"error": str(error)})
+    return display_json(reply_to(request, _responder(scenario)))
 
 
 @cache
-def _responder(scenario: str) -> Callable[[Any], dict[str, Any]]:
+def _responder(scenario: str) -> Responder:
     if scenario == RAFT:
         from seatrial.teaching.running.page import RunningPage  # noqa: PLC0415
         from seatrial.teaching.running.setup import DEFAULT_SERVERS, Setup  # noqa: PLC0415

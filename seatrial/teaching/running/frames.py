@@ -20,8 +20,8 @@ from seatrial.model.raft.state import Configuration, Server
 from seatrial.model.raft.transfer.state import TimeoutNow
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render.bilingual import text_pair
-from seatrial.support.text import as_typed, say
-from seatrial.teaching.running.timeline import STEP, Moment, Timeline
+from seatrial.support.text import Identifier, as_typed, say
+from seatrial.teaching.running.timeline import STEP, BugEffect, Moment, Timeline
 from seatrial.teaching.running.timers import ELECTION_TIMEOUT, Timer
 
 
@@ -56,7 +56,8 @@ def encode_run(timeline: Timeline) -> dict[str, Any]:
     captions = [[start, text_pair(text)] for start, text in _captions(timeline, script)]
     title = text_pair(trace.title or as_typed(trace.id))
     details = {"title": title, "steps": steps, "stepTime": STEP, "captions": captions, "ending": ending}
-    return {**run, "script": details}
+    bug_steps = {moment.bug.step for moment in timeline.moments if moment.bug and moment.bug.step}
+    return {**run, "script": {**details, "bugSteps": sorted(bug_steps)}}
 
 
 def _captions(timeline: Timeline, script: Replay) -> list[tuple[int, str]]:
@@ -98,6 +99,7 @@ def encode_stretch(timeline: Timeline, start: int, end: int) -> dict[str, Any]:
             "oneWay": [list(ends) for ends in timeline.environment(moment.state).one_way_cuts],
             "events": [events.setdefault(event, len(events)) for event in moment.notable],
             "violations": {item.prop.name: text_pair(item.message) for item in moment.violations},
+            "bug": moment.bug and _encode_bug(moment.bug),
         }
         for time, moment in moments.items()
     ]
@@ -109,6 +111,13 @@ def encode_stretch(timeline: Timeline, start: int, end: int) -> dict[str, Any]:
         "messages": [_encode_message(message) for message in messages],
         "events": [text_pair(timeline.describer.reword(event)) for event in events],
     }
+
+
+def _encode_bug(bug: BugEffect) -> dict[str, Any]:
+    deviation = bug.deviation
+    rule = Identifier(deviation.rule)
+    text = say("{} returned {}; the correct rule returns {}", rule, deviation.mutated, deviation.correct)
+    return {"time": bug.time, "step": bug.step, "text": text_pair(text)}
 
 
 def _election_timers(moment: Moment) -> dict[str, int]:

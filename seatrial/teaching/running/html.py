@@ -32,6 +32,9 @@ ASSETS = (
     "running.css",
 )
 
+HOME = "seatrial"
+"""The text of the link to a site's index, which begins the header."""
+
 RECORDED_TIME = 2 * SECOND
 
 
@@ -92,6 +95,7 @@ def _page(data: Mapping[str, Any], title: str, language: str | None, links: Mapp
         allow_frames=is_live,
         is_live=is_live,
         bugs=bugs,
-        links={text: url for text, url in links.items() if url},
+        home=links.get(HOME),
+        links={text: url for text, url in links.items() if url and text != HOME},
         packed=pack_data(data),
     )

@@ -15,7 +15,8 @@ from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.script import without_bounds
-from seatrial.checker.narration.description import Describer
+from seatrial.checker.monitoring.deviation import Deviation
+from seatrial.checker.narration.description import Describer, parts_of
 from seatrial.checker.search.inspection import Inspector, Observation
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
@@ -56,6 +57,15 @@ class Pending:
 
 
 @frozen
+class BugEffect:
+    """A step in which the planted bug made a rule return something else than the correct rule."""
+
+    time: int
+    step: int | None
+    deviation: Deviation
+
+
+@frozen
 class Moment:
     """The cluster after a step.
 
@@ -65,6 +75,7 @@ class Moment:
         changed_at: The time of the last move, or of the last step that changed a process.
         step: The number of the script's steps so far, unless the clock has taken over.
         is_idle: Whether the last `PERIOD` repeats from here until the next moment that is stored.
+        bug: The latest effect of the planted bug.
     """
 
     time: int
@@ -76,6 +87,7 @@ class Moment:
     changed_at: int = 0
     step: int | None = None
     is_idle: bool = False
+    bug: BugEffect | None = None
 
     @property
     def servers(self) -> list[Server]:
@@ -228,8 +240,16 @@ class Timeline:
             violations=(*violations.values(), *before.violations),
             notable=before.notable if event is None else (event, *before.notable[:2]),
             changed_at=before.time if has_changed else before.changed_at,
+            bug=self._bug_effect(before, action) or before.bug,
         )
         return self._scheduled(after, self.timers.resets(before.state, action, state))
+
+    def _bug_effect(self, before: Moment, action: Action) -> BugEffect | None:
+        if self.case.rule_monitor is not None:
+            for _, deviations in parts_of(self.system, before.state, action, self.case.rule_monitor):
+                if deviations:
+                    return BugEffect(before.time, before.step, deviations[0])
+        return None
 
     def _next_steps(self, before: Moment) -> list[Moment]:
         """Return the moments after the next message has arrived, or the next timer has run out."""

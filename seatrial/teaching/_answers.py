@@ -1,0 +1,30 @@
+"""Answer a page's request. The local server and the worker of a static site both do it here."""
+
+import json
+from collections.abc import Callable
+from typing import Any
+
+from seatrial.core.errors import WrongUsage
+from seatrial.render.bilingual import text_pair
+from seatrial.support.text import say
+
+Responder = Callable[[Any], Any]
+
+
+def reply_to(request: str | bytes, respond: Responder) -> dict[str, Any]:
+    """Return the ``answer`` to a request in JSON, or an ``error`` and its Chinese ``translation``.
+
+    ``connection.js`` reads the result. A request that no page would send ``isMalformed``.
+    """
+    try:
+        return {"answer": respond(json.loads(request))}
+    except WrongUsage as error:
+        reason = error.args[0] if error.args and error.args[0] == str(error) else str(error)
+        return _error(reason, is_malformed=False)
+    except (LookupError, TypeError, ValueError, RecursionError):  # the last: deeply nested JSON
+        return _error(say("That move is not possible here."), is_malformed=True)
+
+
+def _error(reason: str, *, is_malformed: bool) -> dict[str, Any]:
+    english, chinese = text_pair(reason)
+    return {"error": english, "translation": chinese, "isMalformed": is_malformed}
