@@ -89,7 +89,7 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
     test, model = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
     (empty / "mutex.py").write_text(model, encoding="utf-8")
-    (failure,) = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
+    (failure,) = re.findall(r"“(.*?)”", README)
     (empty / "test_bug.py").write_text(test, encoding="utf-8")
     assert_is_excerpt(failure, run("pytest test_bug.py --hypothesis-seed 2").stdout)
     (empty / "test_correct.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
@@ -98,7 +98,7 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
     assert (0, True) == (example.returncode, "raft: 10 runs" in example.stdout)
     assert ", 6 steps:" in run("seatrial check mutex.py").stdout
     commands = usage_commands()
-    assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new"}
+    assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new", "ask"}
     for command in commands:
         is_server = command.startswith("seatrial play")  # without -o, it runs until Ctrl-C
         result = run(f"{command} -o page.html" if is_server else command)
