@@ -46,6 +46,7 @@ def _help(parent: click.Context, name: str, described: Described) -> Iterator[st
     repeated = _remove_repeated_options(context, described)
     # Every command has --help. Click caches its spelling from the first context, so it is left out.
     text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
+    text = re.sub(r"^Available examples:\n( .*\n)+\n", "", text, flags=re.MULTILINE)  # see models/examples.md
     text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
     yield f"### {context.command_path}\n\n```text\n{text}\n```\n"
     for path, options in repeated.items():

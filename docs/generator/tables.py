@@ -16,7 +16,7 @@ from generator.proof import story
 
 from seatrial.checker.mutation import zoo
 from seatrial.core import Description
-from seatrial.core.property import Property, PropertyKind
+from seatrial.core.property import PropertyKind
 from seatrial.core.rule import Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
@@ -29,8 +29,6 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteO
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 from seatrial.registry.catalogue import find_scenario, lemmas
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS as KUBERNETES
-from seatrial.scenarios.raft.extensions import EXTENSIONS
-from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS
 
 ROOT = Path(__file__).parents[2]
 
@@ -80,8 +78,13 @@ def variants() -> Lines:
 
 
 def invariants() -> Lines:
-    """Tabulate Raft's state and step invariants."""
-    yield from _properties(PropertyKind.ALWAYS, PropertyKind.STEP)
+    """Tabulate the state and step invariants of basic Raft."""
+    rows = (
+        (f"`{prop.name}`", prop.description, prop.cites)
+        for prop in find_scenario("raft").properties
+        if prop.kind in {PropertyKind.ALWAYS, PropertyKind.STEP}
+    )
+    yield from _table(("property", "description", "source"), rows)
 
 
 def cluster_scenarios() -> Lines:
@@ -212,16 +215,6 @@ def _manifest() -> dict[str, dict[str, Any]]:
 
 def _own_rules(protocol: type[Raft]) -> list[Rule]:
     return [rule for name, rule in rules_of(protocol).items() if name in vars(protocol)]
-
-
-def _properties(*kinds: PropertyKind) -> Lines:
-    by_name: dict[str, Property] = {
-        prop.name: prop for scenario in (*RAFT_SCENARIOS, *EXTENSIONS) for prop in scenario.properties
-    }
-    rows = (
-        (f"`{prop.name}`", prop.description, prop.cites) for prop in by_name.values() if prop.kind in kinds
-    )
-    yield from _table(("property", "description", "source"), rows)
 
 
 def _table(head: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> Lines:
