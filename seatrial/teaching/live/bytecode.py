@@ -66,6 +66,7 @@ def compile_imported(site: str) -> None:
     """Start the pages, and compile what they import. This runs in Pyodide."""
     for link in ("", "#v1/trace=ST-2PAWDJDPDQ"):
         respond(RAFT, json.dumps({"wants": "open", "link": link}))
+    import_module("seatrial.teaching._exercises.grading")
     import_module("typeguard")  # most mutants need it
     respond(CLUSTERS[0], json.dumps({"moves": []}))
     imported = {getattr(module, "__file__", None) or "" for module in list(sys.modules.values())}
