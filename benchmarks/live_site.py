@@ -4,9 +4,13 @@ python benchmarks/live_site.py
 
 It needs Node.js, Chromium and the extra `browser`. Each figure is the median of three starts with an empty
 cache. The baseline is Pyodide alone, as npm has it, without any of seatrial.
+
+It then checks every wrong answer of the exercises' tests once. The target for each is twice the CPU time
+that their page needs to start.
 """
 
 import gzip
+import runpy
 import shutil
 import subprocess
 import sys
@@ -19,7 +23,7 @@ from threading import Thread
 from time import monotonic, sleep
 
 import psutil
-from playwright.sync_api import BrowserType, sync_playwright
+from playwright.sync_api import BrowserType, Page, sync_playwright
 
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.teaching.live.pyodide import pyodide_files
@@ -29,7 +33,10 @@ PAGES = {
     "The running Raft": "live/raft.html",
     "A cited link": "live/raft.html#v1/trace=ST-2PAWDJDPDQ",
     "The whole cluster": "live/kubernetes-stacked.html",
+    "Edit a rule": "live/exercises.html",
 }
+
+EXERCISE_TESTS = Path(__file__).parents[1] / "tests" / "render" / "test_exercises.py"
 
 BARE_PAGE = '<script>new Worker("worker.js", { type: "module" });</script>'
 BARE_WORKER = 'import { loadPyodide } from "./pyodide.mjs"; await loadPyodide(); postMessage({ answer: 0 });'
@@ -93,24 +100,57 @@ def start(chromium: BrowserType, url: str) -> tuple[float, float, float]:
     return elapsed, total - before, python
 
 
+def check_answer(page: Page, expression: str, verdict: str) -> tuple[float, float]:
+    """Return the CPU seconds from pressing Check to the verdict: of all of Chromium, and of Python."""
+    editor = page.locator("textarea:visible")
+    editor.fill(f"{editor.input_value().splitlines()[0]}\n    return {expression}")
+    total_before, python_before = browser_seconds()
+    page.click("#check")
+    page.wait_for_selector(f'#result[data-verdict="{verdict}"]')
+    total, python = browser_seconds()
+    return total - total_before, python - python_before
+
+
+def report_answers(chromium: BrowserType, url: str, start_total: float, start_python: float) -> None:
+    """Print the time of the slowest wrong answer to each exercise, relative to the start of the page."""
+    browser = chromium.launch(executable_path=shutil.which("chromium"))
+    for name, answers in runpy.run_path(str(EXERCISE_TESTS))["ANSWERS"].items():
+        page = browser.new_page(viewport={"width": 1280, "height": 720}, reduced_motion="reduce")
+        page.add_init_script(AWAIT_ANSWER)
+        page.goto(f"{url}#{name}")
+        page.evaluate("answered")
+        wrong = [
+            (text, verdict) for verdict, texts in answers.items() if verdict != "holds" for text in texts
+        ]
+        total, python = map(max, zip(*(check_answer(page, *answer) for answer in wrong), strict=True))
+        print(
+            f"{name}, slowest of {len(wrong)} wrong answers: CPU {total:.1f} s ({total / start_total:.2f}x "
+            f"the start), Python {python:.1f} s ({python / start_python:.2f}x)"
+        )
+        page.close()
+    browser.close()
+
+
 def main() -> None:
     """Print the size of a page's downloads, and the times of each page."""
     with TemporaryDirectory() as name, sync_playwright() as playwright:
         build(Path(name))
-        files = (file for file in Path(name, "live").iterdir() if not file.name.startswith("kubernetes"))
+        other_pages = ("kubernetes", "exercises", "counterexample")
+        files = (file for file in Path(name, "live").iterdir() if not file.name.startswith(other_pages))
         print(f"Compressed: {sum(len(gzip.compress(file.read_bytes(), 6)) for file in files) / 1e6:.2f} MB")
         with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=name)) as server:
             Thread(target=server.serve_forever, daemon=True).start()
+            url = f"http://127.0.0.1:{server.server_port}"
             baseline = 0.0
+            starts = {}
             for title, path in PAGES.items():
-                runs = [
-                    start(playwright.chromium, f"http://127.0.0.1:{server.server_port}/{path}")
-                    for _ in range(3)
-                ]
+                runs = [start(playwright.chromium, f"{url}/{path}") for _ in range(3)]
                 elapsed, total, python = map(median, zip(*runs, strict=True))
+                starts[title] = (total, python)
                 baseline = baseline or total
                 cpu = f"CPU {total:.1f} s ({total / baseline:.2f}x), of which Python {python:.1f} s"
                 print(f"{title}: {elapsed:.1f} s; {cpu}")
+            report_answers(playwright.chromium, f"{url}/{PAGES['Edit a rule']}", *starts["Edit a rule"])
             server.shutdown()
 
 

@@ -8,6 +8,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
 from seatrial.teaching._exercises.catalogue import EXERCISES
 from seatrial.teaching._exercises.grading import grade, respond
+from seatrial.teaching._exercises.html import solution, starter
 
 SIZE = "len(self.servers)"
 LAST = "term_at(log, len(log))"
@@ -150,6 +151,13 @@ def test_error_names_its_line(lines, line, text):
 @pytest.mark.parametrize("source", ["", "vote_is_free = True", "def vote_is_free(voted_for, candidate): ..."])
 def test_answer_must_define_the_rule(source):
     assert "def vote_is_free(self, voted_for, candidate):" in english(grade(EXERCISES["one-vote"], source))
+
+
+@pytest.mark.parametrize("name", EXERCISES)
+def test_exercise_begins_with_a_bug_and_shows_a_solution(name):
+    exercise = EXERCISES[name]
+    assert "violated" == grade(exercise, starter(exercise))["verdict"]
+    assert "holds" == grade(exercise, solution(exercise))["verdict"]
 
 
 def test_rule_with_a_memory_is_refused():
