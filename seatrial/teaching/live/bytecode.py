@@ -22,7 +22,8 @@ from seatrial.teaching.live.worker import CLUSTERS, RAFT, respond
 
 SCRIPT = """
 import { loadPyodide } from "./pyodide.mjs";
-const python = await loadPyodide({ indexURL: process.cwd() });
+const env = { PYTHONNODEBUGRANGES: "1" }; // bytecode without column numbers compresses much better
+const python = await loadPyodide({ indexURL: process.cwd(), env });
 python.mountNodeFS("/site", process.cwd());
 python.runPython("import sys; sys.path.insert(0, '/site/packages')");
 python.pyimport("seatrial.teaching.live.bytecode").compile_imported("/site");
