@@ -103,6 +103,38 @@ def test_whole_cluster_runs_in_the_browser(page, url):
     page.locator("#terminal", has_text="NotReady").wait_for()
 
 
+def check_rule(page, body):
+    editor = page.locator("textarea:visible")
+    editor.fill(f"{editor.input_value().splitlines()[0]}\n    {body}")
+    page.click("#check")
+
+
+def test_student_sees_a_counterexample_and_repairs_the_rule(page, url):
+    page.goto(url)
+    page.get_by_role("link", name="Edit a rule").click()
+    page.click("#check")
+    player = page.frame_locator("iframe")
+    player.locator("#end").click()
+    player.locator("#said .violated", has_text="n1 and n2 were both elected in term 1").wait_for()
+    assert 4 == player.locator("[data-server]").count()
+    check_rule(page, "return len(self.servers) /// 2")
+    page.get_by_text("Line 2: SyntaxError").wait_for()
+    check_rule(page, "return len(self.servers) // 2 + 1")
+    page.get_by_text("Your rule holds within these bounds.").wait_for()
+    page.locator("textarea:visible").press("0")
+    assert "" == page.inner_text("#result")
+
+    page.get_by_role("link", name="The commit rule").click()
+    check_rule(page, "while True: pass")
+    page.click("#cancel")
+    page.get_by_text("The check was cancelled.").wait_for()
+    check_rule(page, "return False")
+    page.get_by_text("Your rule is too strict.").wait_for()
+    page.click('[data-speak="zh-Hant"]')
+    page.get_by_text("你的規則太嚴格。").wait_for()
+    assert f"{url}live/exercises.html#commit" == page.evaluate("location.href")
+
+
 def test_a_page_downloads_at_most_ten_megabytes(site):
     files = [file for file in (site / "live").iterdir() if not file.name.startswith(("ST-", "kubernetes"))]
     assert sum(len(gzip.compress(file.read_bytes(), 6)) for file in files) <= 10_000_000

@@ -42,7 +42,7 @@ const connect = (site, { gettext, isChinese }) => {
     worker.onerror = () => fail(gettext("worker.js could not be loaded"));
     worker.postMessage(site);
   };
-  return (request) => new Promise((resolve, reject) => {
+  const send = (request) => new Promise((resolve, reject) => {
     if (!worker && !failure) start();
     if (failure) {
       reject(failure);
@@ -51,4 +51,11 @@ const connect = (site, { gettext, isChinese }) => {
     waiting.push({ resolve, reject });
     worker.postMessage(JSON.stringify(request));
   }).then(unwrap);
+  // Ends Python, even in an endless loop. Open requests get no answer, and the next one starts it again.
+  send.stop = () => {
+    worker?.terminate();
+    worker = null;
+    waiting.length = 0;
+  };
+  return send;
 };

@@ -9,7 +9,8 @@
   const LONGEST_TICK = 250; // real milliseconds, so that a hidden tab does not jump ahead
   const ADDRESS_INTERVAL = 500; // real milliseconds; browsers limit how often an address may change
   const query = (selector) => document.querySelector(selector);
-  const packed = await decompress(query("#packed").textContent);
+  const given = window.frameElement?.recording; // by exercises.js
+  const packed = given ?? await decompress(query("#packed").textContent);
   const { isLive, site } = packed;
   const formatter = createFormatter(JSON.parse(query("#narrative").textContent).messages, []);
   const { gettext, isChinese, capitalize } = formatter;
@@ -28,7 +29,7 @@
   let seed = 1;
   let subject; // of the inspector
   let steps = [];
-  let isPaused = packed.isPaused || reducedMotion.matches || window.parent !== window; // a frame may be out of view
+  let isPaused = packed.isPaused || reducedMotion.matches || (window.parent !== window && !given); // a frame may be out of view
 
   const notify = (text) => query("#notice").replaceChildren(capitalize(text));
   const post = async (wants, more = {}) => {

@@ -13,10 +13,11 @@ from seatrial.render.templating import read
 from seatrial.support.atomic import write_file, write_generated
 from seatrial.support.printable import display_json
 from seatrial.support.text import say
+from seatrial.teaching._exercises.html import exercise_pages
 from seatrial.teaching.gallery import Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
-from seatrial.teaching.live.worker import CLUSTERS, RAFT
+from seatrial.teaching.live.worker import CLUSTERS, EXERCISES, RAFT
 from seatrial.teaching.running.html import HOME, record, site_html
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.story_page import LiveStory
@@ -57,6 +58,7 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
     pages: dict[str, str] = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
     for scenario in CLUSTERS:
         pages[say("Break a Kubernetes cluster: {}", scenario)] = f"{DIRECTORY}/{scenario}.html"
+    pages[say("Edit a rule of Raft")] = f"{DIRECTORY}/{EXERCISES}.html"
     return Live(pages, players)
 
 
@@ -86,4 +88,5 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
     yield PLAYER, site_html({**site, "scenario": RAFT, "previews": previews}, links).encode()
     for scenario in CLUSTERS:
         yield f"{scenario}.html", LiveStory.of(scenario).html(site={**site, "scenario": scenario}).encode()
+    yield from exercise_pages(f"{EXERCISES}.html", {**site, "scenario": EXERCISES})
     yield from files.items()

@@ -6,6 +6,7 @@ from seatrial.support.printable import display_json
 from seatrial.teaching._answers import Responder, reply_to
 
 RAFT = "raft"
+EXERCISES = "exercises"
 CLUSTERS = ("kubernetes-stacked", "kubernetes-external")
 
 
@@ -16,6 +17,10 @@ def respond(scenario: str, request: str) -> str:
 
 @cache
 def _responder(scenario: str) -> Responder:
+    if scenario == EXERCISES:
+        from seatrial.teaching._exercises import grading  # noqa: PLC0415
+
+        return grading.respond
     if scenario == RAFT:
         from seatrial.teaching.running.page import RunningPage  # noqa: PLC0415
         from seatrial.teaching.running.setup import DEFAULT_SERVERS, Setup  # noqa: PLC0415
