@@ -135,8 +135,7 @@ def main() -> None:
     """Print the size of a page's downloads, and the times of each page."""
     with TemporaryDirectory() as name, sync_playwright() as playwright:
         build(Path(name))
-        other_pages = ("kubernetes", "exercises", "counterexample")
-        files = (file for file in Path(name, "live").iterdir() if not file.name.startswith(other_pages))
+        files = (file for file in Path(name, "live").iterdir() if not file.name.startswith("kubernetes"))
         print(f"Compressed: {sum(len(gzip.compress(file.read_bytes(), 6)) for file in files) / 1e6:.2f} MB")
         with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=name)) as server:
             Thread(target=server.serve_forever, daemon=True).start()

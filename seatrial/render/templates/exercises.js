@@ -21,7 +21,7 @@
   };
   const report = (verdict, elements) => {
     query("#result").dataset.verdict = verdict;
-    query("#counterexample").replaceChildren();
+    query("iframe")?.remove();
     render = elements;
     draw();
   };
@@ -36,11 +36,16 @@
     editor().focus();
     editor().setSelectionRange(end - (lines[number - 1] ?? "").trimStart().length, end);
   };
+  const play = (recording) => {
+    const frame = createElement("iframe", { src: site.player, title: gettext("Counterexample"), recording });
+    query("#outcome").append(frame);
+    frame.focus({ preventScroll: true }); // for the player's keys
+  };
   const showAnswer = ({ verdict, sentences, searches = [], line, run }) => {
     const list = () => createElement("ul", {}, ...searches.map((pair) => createElement("li", {}, localize(pair))));
     report(verdict, () => [...paragraphs(...sentences.map(localize)), list()]);
     if (line) selectLine(line);
-    if (run) query("#counterexample").append(createElement("iframe", { src: site.player, title: gettext("Counterexample"), recording: run }));
+    if (run) play(run);
     query("#result").scrollIntoView({ block: run ? "start" : "nearest" });
   };
 
