@@ -6,9 +6,9 @@ from pathlib import Path
 
 import click
 
-from seatrial.checker.proof.exposition import exposition_of
-from seatrial.checker.proof.induction import ObligationResult
-from seatrial.checker.proof.lemmas import ProofOutcome
+from seatrial.checker.proof.exposition import Exposition, exposition_of
+from seatrial.checker.proof.induction import InductionResult, ObligationResult
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.proof.lemmas import prove as run_proof
 from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
 from seatrial.checker.proof.protocol import prove_protocol
@@ -16,6 +16,8 @@ from seatrial.checker.proof.smtlib import smt2_query
 from seatrial.checker.search.verdict import INTERRUPTED, exit_code
 from seatrial.checker.table import confirm
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.errors import describe_user_error
+from seatrial.cli.exit_codes import WRONG_USAGE
 from seatrial.cli.lemma_file import user_lemmas
 from seatrial.cli.options import (
     FORMATS,
@@ -95,8 +97,8 @@ def prove(
     Proofs cover every cluster size, and protocol proofs also cover runs of any length. A mutant is never
     proved: it is only compared with the proof, within bounds.
 
-    Exit codes: 0 every result is as expected; 12 a proof failed; 20 Z3 gave no answer, or the mutant matches
-    the proof within the bounds; 2 invalid usage.
+    Exit codes: 0 every result is as expected; 12 a proof failed; 20 Z3 gave no answer, a lemma is only
+    tested, or the mutant matches the proof within the bounds; 2 invalid usage.
     """
     language = language or ENGLISH
     if mutant is not None and trace is not None:
@@ -118,15 +120,17 @@ def prove(
     protocols = [goal for goal in goals if isinstance(goal, Induction)]
     if protocols:
         _check_protocol_options(form, language)
-    proofs = [run_proof(goal) for goal in goals if isinstance(goal, Lemma)]
+    claims = [goal for goal in goals if isinstance(goal, Lemma)]
+    proofs, expositions, refused = _prove_lemmas(claims, has_expositions=name is not None)
+    if refused and not proofs:
+        return WRONG_USAGE
     not_run = [protocol.name for protocol in protocols if name is None and protocol.refinements]
     results = [prove_protocol(protocol) for protocol in protocols if protocol.name not in not_run]
-    expositions = [exposition_of(proof) for proof in proofs] if name else []
     sections = [
         render_proof(proof, exposition, language) for proof, exposition in zip_longest(proofs, expositions)
     ]
     if proofs:
-        sections.append(render_summary(proofs, language))
+        sections.append(render_summary(proofs, language, [entry["name"] for entry in refused]))
     sections.extend(map(render_induction, results))
     if not_run:
         commands = "".join(f"\n  seatrial prove {protocol}" for protocol in not_run)
@@ -136,6 +140,7 @@ def prove(
         **proofs_json(proofs, expositions),
         "inductions": list(map(induction_json, results)),
         "not_run": not_run,
+        "refused": refused,
     }
     if form == "smt2":
         script = "\n(reset)\n".join(smt2_query(proof.lemma) for proof in proofs)
@@ -147,14 +152,42 @@ def prove(
         lines += lemma_caveats(language) if name and proofs else []
         lines += step_after_proof(results[0]) if name and results else []
         publish(report, lambda _: text, form, output, language=language, summary=lambda _: lines)
+    return WRONG_USAGE if refused else _exit_code(proofs, results)
+
+
+def _exit_code(proofs: list[Proof], results: list[InductionResult]) -> int:
+    unexpected = {proof.outcome for proof in proofs if not proof.as_expected}
     return exit_code(
-        has_violation=any(
-            not proof.as_expected and proof.outcome is not ProofOutcome.UNKNOWN for proof in proofs
-        )
+        has_violation=bool(unexpected - {ProofOutcome.UNKNOWN, ProofOutcome.TESTED})
         or any(ObligationResult.REFUTED in result.unproved_results for result in results),
-        has_undecided=any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
+        has_undecided=ProofOutcome.TESTED in unexpected
+        or any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
         or any(ObligationResult.UNKNOWN in result.unproved_results for result in results),
     )
+
+
+def _prove_lemmas(
+    claims: list[Lemma], *, has_expositions: bool
+) -> tuple[list[Proof], list[Exposition], list[dict[str, str]]]:
+    """Prove each lemma. Print the error of one that is refused, and go on with the others."""
+    proofs = []
+    expositions = []
+    refused = []
+    for claim in claims:
+        try:
+            proof = run_proof(claim)
+            if has_expositions:
+                expositions.append(exposition_of(proof))
+            proofs.append(proof)
+        except MemoryError:
+            raise
+        except Exception as error:
+            message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
+            if message is None:  # a bug in seatrial
+                raise
+            print_error(message)
+            refused.append({"name": claim.name, "error": message})
+    return proofs, expositions, refused
 
 
 def _check_protocol_options(form: str | None, language: str) -> None:

@@ -18,6 +18,7 @@ from seatrial.core.property import Property, instances_in
 from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.support.bindings import is_cached_function
 from seatrial.support.former import former_fields
 
 Definitions = Mapping[str, Callable[..., Any]]
@@ -27,22 +28,34 @@ Definitions = Mapping[str, Callable[..., Any]]
 @former_fields(sentence="description", told="format_counterexample")
 @frozen
 class Lemma:
-    """A formula that Z3 proves by showing that its negation is unsatisfiable.
+    """A claim that Z3 proves for all values of its variables.
 
-    `claim` returns the formula, whose free variables are universally quantified. `format_counterexample`
-    describes a mapping from variable names to values.
+    `claim` is a function of integers that returns a bool. Or it needs no arguments and returns a formula,
+    whose free variables are universally quantified. `format_counterexample` describes a mapping from
+    variable names to values.
     """
 
     name: str = field(converter=comparable)
     description: str
     cites: str
-    claim: Callable[[], Any] = field(eq=False)
+    claim: Callable[..., Any] = field(eq=False)
     format_counterexample: Callable[[Mapping[str, Any]], str] = field(eq=False)
     expected: str = "proved"
-    """``proved``, or ``refuted`` where the point of the lemma is its counterexample."""
+    """``proved``, ``tested``, or ``refuted`` where the point of the lemma is its counterexample."""
     definitions: Definitions = field(factory=dict, eq=False)
     why: str = ""
     origin: Origin | None = field(default=None, eq=False, repr=False)
+
+    @property
+    def variables(self) -> tuple[str, ...]:
+        """The parameters of `claim` that have no default. There are none if it returns a formula."""
+        # A decorator may supply arguments itself, but a cache does not.
+        signature = inspect.signature(self.claim, follow_wrapped=is_cached_function(self.claim))
+        return tuple(
+            item.name
+            for item in signature.parameters.values()
+            if item.default is item.empty and item.kind not in (item.VAR_POSITIONAL, item.VAR_KEYWORD)
+        )
 
 
 _OBSERVER: ContextVar[Callable[[Lemma], None] | None] = ContextVar("lemma_observer", default=None)
@@ -69,26 +82,29 @@ def lemma(
     expected: str = "proved",
     definitions: Definitions | None = None,
     why: str = "",
-) -> Callable[[Callable[[], Any]], Lemma]:
-    """Turn a function that returns a Z3 formula into a lemma, described by its docstring.
+) -> Callable[[Callable[..., Any]], Lemma]:
+    """Turn a function of integers into the claim that it is always true, described by its docstring.
+
+    A parameter that has a default keeps that value. A function without other parameters returns a Z3 formula.
 
     Args:
         format_counterexample: Describes a mapping from variable names to values. By default they are listed.
         cites: The source of the claim.
-        expected: ``proved``, or ``refuted`` if the point of the lemma is its counterexample.
-        definitions: Functions of integers that the printed statement shows by name.
+        expected: ``proved``, ``tested`` if a test of many values is enough, or ``refuted`` if the point of
+            the lemma is its counterexample.
+        definitions: Functions of integers that the report shows, by name.
         why: The reason in prose, shown once the lemma is proved. It is not checked.
 
     Returns:
         A decorator. Pass its result to `check_lemma`, or the file to ``seatrial prove``.
 
     Raises:
-        WrongUsage: If it is used without parentheses, or the function needs arguments.
+        WrongUsage: If it is used without parentheses.
 
     Example:
         >>> @lemma()
-        ... def doubles_are_even():
-        ...     return 2 * symbolic_int("n") % 2 == 0
+        ... def doubles_are_even(n):
+        ...     return 2 * n % 2 == 0
         >>> print(check_lemma(doubles_are_even))
         doubles-are-even is proved
     """
@@ -97,12 +113,8 @@ def lemma(
     if not isinstance(definitions or {}, Mapping):
         raise WrongUsage('definitions must map names to functions; write {"majority": majority}')
 
-    def decorate(claim: Callable[[], Any]) -> Lemma:
+    def decorate(claim: Callable[..., Any]) -> Lemma:
         name = claim.__name__.replace("_", "-")
-        try:
-            inspect.signature(claim, follow_wrapped=False).bind()
-        except TypeError:
-            raise WrongUsage(f"lemma {name} has parameters; create its variables with symbolic_int") from None
         created = Lemma(
             name, description_of(claim), cites, claim, format_counterexample, expected, definitions or {}, why
         )

@@ -72,7 +72,7 @@ def record_origin(lemma: Any) -> Origin:
     call = ClaimCall()
     with ONE_AT_A_TIME:
         bindings = reachable(lemma.claim)[0]
-        if not reads_iterator(bindings):
+        if not lemma.variables and not reads_iterator(bindings):
             with trial_call():  # a helper may be defined later; the proof reports any error that remains
                 call.run(lemma.claim)
         empty = [item.value for item in bindings if type(item.value) in CONTAINERS and not item.value]

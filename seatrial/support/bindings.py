@@ -14,7 +14,7 @@ from warnings import catch_warnings
 
 from attrs import evolve, frozen
 
-LIBRARIES = sys.stdlib_module_names | {"seatrial", "z3"}
+LIBRARIES = sys.stdlib_module_names | {"_pytest", "seatrial", "z3"}
 """The packages whose functions are not searched."""
 
 CONTAINERS = (dict, list, tuple, set, frozenset)

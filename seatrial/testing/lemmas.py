@@ -12,19 +12,19 @@ def check_lemma(lemma: Lemma, *, seconds: float = 10.0) -> Proof:
 
     Args:
         lemma: A function decorated with `lemma`.
-        seconds: The time limit for Z3, or ``math.inf`` for none.
+        seconds: The time limit, or ``math.inf`` for none.
 
     Returns:
         The result. Its ``counterexample`` has the value of each variable of a refuted lemma.
 
     Raises:
-        CheckFailed: If the outcome is not the expected one, as when a premise is false or Z3 gives up.
-        WrongUsage: If the argument is not a lemma, or does not return a formula.
+        CheckFailed: If the outcome is not the expected one, as when the lemma is only tested or Z3 gives up.
+        WrongUsage: If the argument is not a lemma, or returns neither a bool nor a formula.
 
     Example:
         >>> @lemma(expected="refuted")
-        ... def all_are_small():
-        ...     return symbolic_int("n") < 7
+        ... def all_are_small(n):
+        ...     return n < 7
         >>> check_lemma(all_are_small).counterexample
         {'n': 7}
     """

@@ -106,11 +106,11 @@ def test_cvc5_agrees(prove, claim):
 @pytest.mark.parametrize(
     ("arguments", "expected_code", "expected"),
     [
-        ("my_lemmas.py", 0, "witness: PROVED"),
+        ("my_lemmas.py", 0, "even-count-adds-nothing: PROVED"),
         ("test_flexible.py:flexible_quorums", 0, "⇒ |A ∩ B| ≥ 1"),
         ("weights.py", 12, "Counterexample: a = 2, b = 1, c = 1"),
         ("weights.py --format smt2", 12, "(check-sat)"),
-        ("my_lemmas.py:witnes", 2, "did you mean witness"),
+        ("weights.py:weighted_vote", 2, "did you mean weighted-votes"),
         ("raft --format smt2", 2, "exports only lemmas"),
     ],
 )
@@ -127,7 +127,7 @@ def test_command(prove, arguments, expected_code, expected):
         ("LEMMAS = [1]", "not a list of lemmas"),
         ("@lemma\ndef f(): return True", "needs parentheses"),
         ("@lemma\ndef f(n): return n > 0", "needs parentheses"),
-        ("@lemma()\ndef f(n): return n > 0", "has parameters"),
+        ("@lemma()\ndef f(n): n > 0", "returned None for n = 0"),
         ("@lemma()\ndef f(): pass", "returned None"),
         ("@lemma()\ndef f(): return 0 < symbolic_int('n') < 3", "has no truth value"),
         ("@lemma()\ndef f(): return Venn(('A',)).within('A', 'b')", "no set 'b'"),

@@ -6,6 +6,7 @@ from typing import Any
 import z3
 from attrs import frozen
 
+from seatrial.checker.proof._source import source_lines
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome, formula_of, open_quantifier, small_models
 from seatrial.checker.proof.notation import COMPARISON, CONNECTIVE, Notation, evaluate_definitions
 from seatrial.checker.proof.solver import interruptible
@@ -17,16 +18,23 @@ INSTANCES = 3
 
 @frozen
 class Exposition:
-    """Lines of mathematical notation. Only a proved lemma has `instances`."""
+    """Lines of mathematical notation. Only a proved lemma has `instances`.
+
+    A lemma that has parameters has its `source` instead, after that of its definitions.
+    """
 
     definitions: tuple[str, ...]
     statement: tuple[str, ...]
     instances: tuple[str, ...]
+    source: tuple[str, ...] = ()
 
 
 @interruptible()
 def exposition_of(proof: Proof) -> Exposition:
     """Return the notation for a lemma that has been checked."""
+    if proof.lemma.variables:
+        shown = (*proof.lemma.definitions.values(), proof.lemma.claim)
+        return Exposition((), (), (), tuple(line for function in shown for line in source_lines(function)))
     claim = formula_of(proof.lemma)
     functions = {"quotient": quotient, "remainder": remainder, **proof.lemma.definitions}
     notation = Notation(tuple(evaluate_definitions(functions, claim.ctx)))

@@ -3,6 +3,8 @@
 A lemma's free variables are universally quantified. Each premise is also checked for satisfiability, to
 detect vacuous proofs. Every lemma gets a fresh Z3 context and a fixed seed, so results are reproducible.
 Before a lemma is reported as proved, `plain_check` compares its formula with its Python function.
+
+A lemma that has parameters returns no formula. `_paths` decides it.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -14,8 +16,10 @@ from warnings import catch_warnings, warn
 import z3
 from attrs import Factory, evolve, frozen
 
+from seatrial.checker.proof._paths import PathSearch
+from seatrial.checker.proof._queries import minimize, sizes_of, solve_until
 from seatrial.checker.proof.plain_check import PlainCheck
-from seatrial.checker.proof.solver import interruptible, solve, solver_limit
+from seatrial.checker.proof.solver import interruptible
 from seatrial.checker.proof.terms import (
     InvalidLemmaError,
     Value,
@@ -30,9 +34,10 @@ from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
 from seatrial.support.former import former_fields
 from seatrial.support.symbolic import free_variables
-from seatrial.support.text import say
+from seatrial.support.text import Identifier, say
 
-SEED = 0
+SECONDS = 10.0
+"""The default time limit for a lemma."""
 
 
 class ProofOutcome(Enum):
@@ -46,6 +51,8 @@ class ProofOutcome(Enum):
     """There is no counterexample, but a premise is unsatisfiable."""
     UNKNOWN = "unknown"
     """Z3 gave up or timed out."""
+    TESTED = "tested"
+    """A lemma that has parameters is true for all values that were tried, but its paths do not cover all."""
 
 
 @former_fields(told="explanation")
@@ -53,8 +60,9 @@ class ProofOutcome(Enum):
 class Proof:
     """The result of checking a lemma.
 
-    A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous or unknown
-    outcome has a `reason`, and so has a counterexample that may not be the smallest.
+    A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous, unknown or
+    tested outcome has a `reason`, and so has a counterexample that may not be the smallest. `notes` say what
+    the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples.
     """
 
     lemma: Lemma
@@ -63,19 +71,27 @@ class Proof:
     counterexample: Mapping[str, Value] = Factory(dict)
     explanation: str | None = None
     reason: str | None = None
+    notes: tuple[str, ...] = ()
+    is_sampled: bool = False
+
+    @property
+    def verdict(self) -> ProofOutcome:
+        """The outcome as reports name it: TESTED instead of PROVED if the lemma `is_sampled`."""
+        return ProofOutcome.TESTED if self.is_sampled else self.outcome
 
     @property
     def as_expected(self) -> bool:
         """Whether the outcome is the expected one. Some lemmas are deliberately false."""
-        return self.outcome.value == self.lemma.expected
+        is_better = self.outcome is ProofOutcome.PROVED and self.lemma.expected == "tested"
+        return is_better or self.outcome.value == self.lemma.expected
 
     def __str__(self) -> str:
         detail = self.explanation or self.reason
-        return f"{self.lemma.name} is {self.outcome.value}" + (f": {detail}" if detail else "")
+        return f"{self.lemma.name} is {self.verdict.value}" + (f": {detail}" if detail else "")
 
 
 @interruptible()
-def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
+def prove(lemma: Lemma, seconds: float = SECONDS) -> Proof:
     """Prove a lemma or find a minimal counterexample, within about `seconds`.
 
     Minimization considers the sum of the integers' absolute values, then each integer in name order. If it
@@ -88,10 +104,9 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
     with ONE_AT_A_TIME:
         origin = lemma.origin
         replaced = origin.take_replaced() if origin else []
-        call = _call(lemma)
-        proof = _prove_call(lemma, call, seconds)
-        if proof.as_expected and origin is not None and origin.claim is lemma.claim:
-            _reject_late_binding(lemma, origin, call, seconds)
+        if origin is not None and origin.claim is not lemma.claim:
+            origin = None
+        proof = (_prove_function if lemma.variables else _prove_formula)(lemma, origin, seconds)
         for other in replaced if proof.as_expected else ():
             if not (hidden := prove(other, seconds)).as_expected:
                 raise InvalidLemmaError(
@@ -99,6 +114,61 @@ def prove(lemma: Lemma, seconds: float = 10.0) -> Proof:
                     f"{other.claim.__module__} is {hidden.outcome.value}; give each its own name"
                 )
         return proof
+
+
+def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proof:
+    changed = origin.changed if origin and not origin.is_filled_later else []
+    proof = _prove_paths(lemma, seconds)
+    if proof.as_expected and changed:
+        with rebound(changed):
+            earlier = _prove_paths(evolve(lemma, format_counterexample=str), seconds)
+        if not earlier.as_expected:
+            raise _late_binding_error(earlier)
+    return proof
+
+
+def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
+    start = monotonic()
+    search = PathSearch(lemma, seconds).run()
+    notes = []
+    if search.has_fractions:
+        notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
+    if search.counterexample is not None:
+        values = dict(zip(lemma.variables, search.counterexample, strict=True))
+        reason = search.gap and say("a smaller counterexample may exist, because {}", search.gap)
+        if search.is_rounded:
+            reason = say("the claim is true here for exact fractions, but not for Python's rounded floats")
+        explanation = lemma.format_counterexample(values)
+        return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
+    if search.gap:
+        outcome = ProofOutcome.TESTED
+        scope = say(
+            'This is no proof. Inputs tested: {}. To accept that, set expected="tested".', len(search.tested)
+        )
+    else:
+        outcome = ProofOutcome.PROVED
+        names = [Identifier(name) for name in lemma.variables]
+        scope = say("It holds for all integers {}. Paths checked: {}.", names, len(search.paths))
+    if search.is_vacuous():
+        problem = "reaches its claim on no path that ran; check whether its premises can be met"
+        warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
+        notes.append(say("No path reaches the claim, so this says nothing about it."))
+    return Proof(lemma, outcome, monotonic() - start, reason=search.gap, notes=(scope, *notes))
+
+
+def _prove_formula(lemma: Lemma, origin: Origin | None, seconds: float) -> Proof:
+    call = _call(lemma)
+    proof = _prove_call(lemma, call, seconds)
+    if proof.as_expected and origin is not None:
+        _reject_late_binding(lemma, origin, call, seconds)
+    return proof
+
+
+def _late_binding_error(earlier: Proof) -> InvalidLemmaError:
+    return InvalidLemmaError(
+        f"lemma {earlier.lemma.name} reads a variable that changes later, as in a loop, and is "
+        f"{earlier.outcome.value} as it was defined; bind it as a default: def claim(k=k)"
+    )
 
 
 def _reject_late_binding(lemma: Lemma, origin: Origin, current: ClaimCall, seconds: float) -> None:
@@ -115,10 +185,7 @@ def _reject_late_binding(lemma: Lemma, origin: Origin, current: ClaimCall, secon
         if earlier.outcome is ProofOutcome.VACUOUS:
             warn(f"lemma {lemma.name} was vacuous until a variable changed", ModelWarning, stacklevel=1)
         elif not earlier.as_expected:
-            raise InvalidLemmaError(
-                f"lemma {lemma.name} reads a variable that changes later, as in a loop, and is "
-                f"{earlier.outcome.value} as it was defined; bind it as a default: def claim(k=k)"
-            )
+            raise _late_binding_error(earlier)
 
     if origin.is_filled_later:
         warn(f"lemma {lemma.name} reads a collection that is filled later", ModelWarning, stacklevel=1)
@@ -142,11 +209,11 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
     deadline = start + seconds
     claim = _formula(call)
     negation = z3.Not(claim)
-    result, details = _solve(negation, deadline)
+    result, details = solve_until(negation, deadline)
     if result == z3.unknown:
         return finish(ProofOutcome.UNKNOWN, say("Z3 gave up: {}", details))
     if result == z3.sat:
-        model, is_smallest = _minimize(negation, details, _sizes(free_variables(claim)), deadline)
+        model, is_smallest = minimize(negation, details, sizes_of(free_variables(claim)), deadline)
         counterexample = {str(variable): value_in(model, variable) for variable in free_variables(claim)}
         counterexample = PlainCheck(lemma, call).confirmed(counterexample)
         return finish(
@@ -156,7 +223,7 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
             explanation=lemma.format_counterexample(counterexample),
         )
     for premise in _premises(claim):
-        satisfiable, detail = _solve(premise, deadline)
+        satisfiable, detail = solve_until(premise, deadline)
         if satisfiable == z3.unsat:
             return finish(
                 ProofOutcome.VACUOUS, say("its premise is unsatisfiable: {}", " ".join(str(premise).split()))
@@ -166,14 +233,17 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
                 ProofOutcome.UNKNOWN,
                 say("Z3 could not decide whether its premise is satisfiable: {}", detail),
             )
-    if found := PlainCheck(lemma, call).disagreement():
+    plain_check = PlainCheck(lemma, call)
+    if found := plain_check.disagreement():
         return finish(
             ProofOutcome.REFUTED,
             say("the function is false on these plain values. Z3 does not see that it {}", found.construct),
             counterexample=found.values,
             explanation=lemma.format_counterexample(found.values),
         )
-    return finish(ProofOutcome.PROVED)
+    sampled = plain_check.sampled
+    note = say("This is no proof. Only samples were checked where the function {}.", sampled)
+    return finish(ProofOutcome.PROVED, notes=(note,) if sampled else (), is_sampled=bool(sampled))
 
 
 def formula_of(lemma: Lemma) -> Any:
@@ -239,54 +309,16 @@ def _premises(claim: Any, *enclosing: Any, polarity: int = 1) -> Iterator[Any]:
 def small_models(formula: Any, variables: Sequence[Any], count: int, seconds: float = 10.0) -> Iterator[Any]:
     """Yield up to `count` small models of a formula. Every integer grows if it can, or else their sum."""
     deadline = monotonic() + seconds
-    sizes = _sizes(variables)
+    sizes = sizes_of(variables)
     for _ in range(count):
-        result, model = _solve(formula, deadline)
+        result, model = solve_until(formula, deadline)
         if result != z3.sat:
             return
-        model, _is_smallest = _minimize(formula, model, sizes, deadline)
+        model, _is_smallest = minimize(formula, model, sizes, deadline)
         yield model
         if not sizes:
             return
         larger = [size > value_in(model, size) for size in sizes]
         all_larger = z3.And(formula, *larger)
-        result, _model = _solve(all_larger, deadline)
+        result, _model = solve_until(all_larger, deadline)
         formula = all_larger if result == z3.sat else z3.And(formula, larger[0])
-
-
-def _sizes(variables: Sequence[Any]) -> list[Any]:
-    """Return the terms to minimize: the sum of the integers' absolute values, then each of them."""
-    sizes = [z3.If(term < 0, -term, term) for term in variables if z3.is_int(term)]
-    return [z3.Sum(sizes), *sizes] if len(sizes) > 1 else sizes
-
-
-def _minimize(formula: Any, model: Any, sizes: Sequence[Any], deadline: float) -> tuple[Any, bool]:
-    """Shrink a model, and return whether it is known to be the smallest.
-
-    This bisects, because Z3's optimizer does not support quantifiers.
-    """
-    for size in sizes:
-        lowest = 0
-        while lowest < (highest := value_in(model, size)):
-            middle = (lowest + highest) // 2
-            result, smaller = _solve(z3.And(formula, size <= middle), deadline)
-            if result == z3.unknown:
-                return model, False
-            if result == z3.sat:
-                model = smaller
-            else:
-                lowest = middle + 1
-        formula = z3.And(formula, size == lowest)
-    return model, True
-
-
-def _solve(formula: Any, deadline: float) -> tuple[Any, Any]:
-    """Return Z3's result, with the model if sat or the reason if unknown."""
-    solver = z3.Solver(ctx=formula.ctx)
-    solver.set("random_seed", SEED)
-    solver.set("timeout", solver_limit((deadline - monotonic()) * 1000))
-    solver.add(formula)
-    result = solve(solver)
-    if result == z3.sat:
-        return result, solver.model()
-    return result, solver.reason_unknown() if result == z3.unknown else None

@@ -39,9 +39,13 @@ class Disagreement:
 
 
 class PlainCheck:
-    """Compares a lemma's function with the formula that `call` has returned."""
+    """Compares a lemma's function with the formula that `call` has returned.
+
+    After `disagreement`, `sampled` has the constructs that only samples have covered.
+    """
 
     def __init__(self, lemma: Lemma, call: ClaimCall) -> None:
+        self.sampled: list[str] = []
         self._lemma = lemma
         self._call = call
         self._formula = call.result
@@ -112,6 +116,7 @@ class PlainCheck:
         if not constructs and not self._call.operators and (found := self._check_each_variable()):
             return found
         if constructs:
+            self.sampled = constructs
             self._warn(f"{' and '.join(constructs)}, so that was checked only on sample values; {REMEDY}")
         return None
 

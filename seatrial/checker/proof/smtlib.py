@@ -5,7 +5,8 @@ from typing import Any
 
 import z3
 
-from seatrial.checker.proof.lemmas import formula_of
+from seatrial.checker.proof._paths import PathSearch
+from seatrial.checker.proof.lemmas import SECONDS, formula_of
 from seatrial.checker.proof.terms import renamed
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Lemma
@@ -20,7 +21,19 @@ RESERVED = re.compile(
 
 
 def smt2_query(lemma: Lemma) -> str:
-    """Return the lemma's negation as an SMT-LIB script, after checking that Z3 reads it back."""
+    """Return the lemma's negation as an SMT-LIB script, after checking that Z3 reads it back.
+
+    For a lemma that has parameters, the script asks for values outside the paths on which it is true or, if
+    it is refuted, on a path on which it is false. If it is only tested, the script is just a comment.
+    """
+    title = " ".join(lemma.name.split())
+    if lemma.variables:
+        search = PathSearch(lemma, SECONDS).run()
+        if search.gap and search.counterexample is None:
+            return f"; {title}: only tested, so no query expresses it"
+        formula = search.formula
+    else:
+        formula = formula_of(lemma)
     taken: set[str] = set()
 
     def free_name(symbol: Any) -> str:
@@ -30,10 +43,9 @@ def smt2_query(lemma: Lemma) -> str:
         taken.add(name)
         return name
 
-    claim = renamed(formula_of(lemma), free_name)
+    claim = renamed(formula, free_name)
     solver = z3.Solver(ctx=claim.ctx)
     solver.add(z3.Not(claim))
-    title = " ".join(lemma.name.split())
     script = f"; {title}: unsat means that there is no counterexample\n(set-logic ALL)\n{solver.sexpr()}"
     try:
         z3.parse_smt2_string(script, ctx=z3.Context())

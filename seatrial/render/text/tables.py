@@ -1,6 +1,7 @@
 """Render lemma proofs, verified tables and the topology comparison as text and JSON."""
 
 import re
+from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
 from itertools import zip_longest
@@ -18,6 +19,7 @@ from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph, render_rich
+from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say
 
 DIGITS = 9
@@ -33,17 +35,22 @@ def render_proof(proof: Proof, exposition: Exposition | None = None, language: s
 def _proof_lines(proof: Proof, language: str) -> Iterator[str]:
     lemma = proof.lemma
     note = "" if proof.as_expected else localize(say(", but expected: {}", lemma.expected), language)
-    yield f"{lemma.name}: {localize(proof.outcome.value, language).upper()}{note}"
+    yield f"{lemma.name}: {localize(proof.verdict.value, language).upper()}{note}"
     source = f" ({lemma.cites})" if lemma.cites else ""
     yield from paragraph(localize(lemma.description, language) + source, "  ", "  ", language=language)
     if proof.explanation is not None:
         yield from paragraph(say("Counterexample: {}", proof.explanation), "  ", "    ", language=language)
     if proof.reason is not None:
         yield from paragraph(say("Why: {}", proof.reason), "  ", "    ", language=language)
+    for note in proof.notes:
+        yield from paragraph(note, "  ", "    ", language=language)
 
 
 def _exposition_lines(proof: Proof, exposition: Exposition, language: str) -> Iterator[str]:
-    has_reason = proof.lemma.why and proof.outcome is ProofOutcome.PROVED
+    if exposition.source:
+        yield f"  {localize(say('Source code'), language)}"
+        yield from (f"    {printable(line.expandtabs(4))}".rstrip() for line in exposition.source)
+    has_reason = proof.lemma.why and proof.outcome in (ProofOutcome.PROVED, ProofOutcome.TESTED)
     sections = {
         say("Definitions"): exposition.definitions,
         say("Statement, as given to Z3"): exposition.statement,
@@ -59,15 +66,19 @@ def _exposition_lines(proof: Proof, exposition: Exposition, language: str) -> It
             yield from paragraph(Identifier(text), indent, f"{indent}  ", language=language)
 
 
-def render_summary(proofs: Sequence[Proof], language: str = ENGLISH) -> str:
-    """Return a one-line summary of the proof outcomes."""
-    proved, refuted = (
-        sum(proof.outcome is outcome for proof in proofs)
-        for outcome in (ProofOutcome.PROVED, ProofOutcome.REFUTED)
-    )
-    unexpected = ", ".join(proof.lemma.name for proof in proofs if not proof.as_expected)
-    count = say("{} lemma" if len(proofs) == 1 else "{} lemmas", len(proofs))
+def render_summary(proofs: Sequence[Proof], language: str = ENGLISH, refused: Sequence[str] = ()) -> str:
+    """Return a one-line summary of the verdicts, and of the lemmas whose names are in `refused`."""
+    verdicts = Counter(proof.verdict for proof in proofs)
+    proved = verdicts[ProofOutcome.PROVED]
+    refuted = verdicts[ProofOutcome.REFUTED]
+    unexpected = ", ".join([*(proof.lemma.name for proof in proofs if not proof.as_expected), *refused])
+    total = len(proofs) + len(refused)
+    count = say("{} lemma" if total == 1 else "{} lemmas", total)
     summary = say("{}: {} proved, {} refuted by a counterexample", count, proved, refuted)
+    if verdicts[ProofOutcome.TESTED]:
+        summary = say("{}, {} only tested", summary, verdicts[ProofOutcome.TESTED])
+    if refused:
+        summary = say("{}, {} refused", summary, len(refused))
     if unexpected:
         return localize(say("{}; NOT as expected: {}", summary, Identifier(unexpected)), language)
     return localize(say("{}, all as expected", summary), language)
@@ -92,6 +103,7 @@ def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ())
                 "sentence": proof.lemma.description,
                 "cites": proof.lemma.cites,
                 "outcome": proof.outcome.value,
+                "verdict": proof.verdict.value,
                 "expected": proof.lemma.expected,
                 "counterexample": {
                     name: str(value) if isinstance(value, Fraction) else value
@@ -99,6 +111,7 @@ def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ())
                 },
                 "told": proof.explanation,
                 "reason": proof.reason,
+                "notes": list(proof.notes),
                 "seconds": round(proof.seconds, 3),
                 **({**asdict(exposition), "why": proof.lemma.why} if exposition else {}),
             }

@@ -1,0 +1,164 @@
+"""Call a lemma's function of integers, and choose plain values on which to test it."""
+
+import dis
+import inspect
+import sys
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager, redirect_stdout
+from io import StringIO
+from itertools import pairwise, product
+from pathlib import Path
+from random import Random
+from time import thread_time
+from traceback import extract_tb
+from types import CodeType
+from typing import Any
+
+import z3
+
+from seatrial.checker.proof._source import only_asserts
+from seatrial.checker.proof.terms import InvalidLemmaError
+from seatrial.core.lemma import Lemma
+from seatrial.support.bindings import reachable
+from seatrial.support.text import Identifier, say
+
+Point = tuple[int, ...]
+"""A value for each variable."""
+
+SAMPLES = 1000
+"""The number of samples of each kind: the smallest values, and random choices among the likely ones."""
+
+MAX_SMALL = 200
+MAX_CONSTANT = 10**7
+"""The largest samples of each kind. A function may build a list of that length."""
+
+
+class TooCostly(BaseException):
+    """A call needs too much time or memory. It is no Exception, so that the function does not catch it."""
+
+
+def size_of(point: Point) -> tuple[int, ...]:
+    """Return the key by which one counterexample is smaller than another."""
+    sizes = [abs(value) for value in point]
+    return (sum(sizes), *sizes, *(int(value < 0) for value in point))
+
+
+class IntegerFunction:
+    """The function of a lemma that has parameters. Each call may take `seconds` of CPU time."""
+
+    def __init__(self, lemma: Lemma, seconds: float) -> None:
+        self._lemma = lemma
+        self._seconds = seconds
+        self._signature = inspect.signature(lemma.claim)
+        self._accepts_none = only_asserts(lemma.claim)
+        self._objects = reachable(lemma.claim)[1]
+        self.names = lemma.variables
+        for name, parameter in self._signature.parameters.items():
+            is_starred = parameter.kind in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD)
+            is_integer = parameter.annotation in (parameter.empty, int, "int")
+            if is_starred or (name in self.names and not is_integer):
+                raise InvalidLemmaError(
+                    f"lemma {lemma.name} has the parameter {parameter}; each parameter must be one int"
+                )
+
+    def arguments(self, values: Sequence[Any]) -> dict[str, Any]:
+        """Return the value of each parameter, including those that have a default."""
+        defaults = {name: parameter.default for name, parameter in self._signature.parameters.items()}
+        return defaults | dict(zip(self.names, values, strict=True))
+
+    def describe(self, point: Point) -> str:
+        pairs = zip(self.names, point, strict=True)
+        return Identifier(", ".join(f"{name} = {value}" for name, value in pairs))
+
+    def result(self, values: Sequence[Any]) -> Any:
+        """Call the function. A failed assertion means False."""
+        call = inspect.BoundArguments(self._signature, self.arguments(values))
+        try:
+            with redirect_stdout(StringIO()), _time_limit(self._seconds):
+                result: Any = self._lemma.claim(*call.args, **call.kwargs)
+        except AssertionError:
+            return False
+        except (MemoryError, OverflowError, RecursionError):
+            raise TooCostly from None
+        if isinstance(result, z3.BoolRef):  # such as Implies(True, False)
+            simplified = z3.simplify(result)
+            return z3.is_true(simplified) if z3.is_true(simplified) or z3.is_false(simplified) else result
+        return True if result is None and self._accepts_none else result
+
+    def holds(self, point: Point) -> bool:
+        """Return the result for plain integers. Raises InvalidLemmaError if that is not True or False."""
+        name = self._lemma.name
+        try:
+            result = self.result(point)
+        except Exception as error:
+            place = extract_tb(error.__traceback__)[-1]
+            raise InvalidLemmaError(
+                f"lemma {name} raised {type(error).__name__} for {self.describe(point)} "
+                f"({Path(place.filename).name}, line {place.lineno}): {error}; "
+                "correct it, or return True for values that the claim does not concern"
+            ) from error
+        if isinstance(result, bool):
+            return result
+        remedy = "return True or False on every path"
+        if z3.is_expr(result):
+            remedy = "make all its variables parameters, or none"
+        raise InvalidLemmaError(f"lemma {name} returned {result!r} for {self.describe(point)}; {remedy}")
+
+    def samples(self) -> list[Point]:
+        """Return small values and some around the function's constants, the smallest first."""
+        count = len(self.names)
+        radius = min(MAX_SMALL, int((SAMPLES ** (1 / count) - 1) / 2))
+        points = set(product(range(-radius, radius + 1), repeat=count))
+        constants = [value for value in self._objects if type(value) is int and abs(value) <= MAX_CONSTANT]
+        numbers = sorted({*range(-1, 13), *(value + step for value in constants for step in (-1, 0, 1))})
+        random = Random(0)  # noqa: S311  # samples must be reproducible
+        points.update(tuple(random.choices(numbers, k=count)) for _ in range(SAMPLES))
+        return sorted(points, key=size_of)
+
+    def rounding_samples(self) -> list[Point]:
+        """Return larger values, since floats are seldom rounded for the smallest."""
+        random = Random(0)  # noqa: S311  # as above
+        points = {tuple(random.choices(range(MAX_SMALL), k=len(self.names))) for _ in range(SAMPLES)}
+        return sorted(points, key=size_of)
+
+    def blind_spot(self) -> str | None:
+        """Return a reason for which the paths may not show all that the function depends on."""
+        if any(isinstance(value, Random) for value in self._objects):
+            return say("the function uses random numbers")
+        codes = [value for value in self._objects if type(value) is CodeType]
+        home = getattr(inspect.unwrap(self._lemma.claim), "__code__", None)
+        folder = home and Path(home.co_filename).parent
+        if any(Path(code.co_filename).parent == folder and _inspects_objects(code) for code in codes):
+            return say("the function uses type(), id() or `is`; use isinstance or == instead")
+        return None
+
+
+def _inspects_objects(code: CodeType) -> bool:
+    return any(
+        (step.opname == "IS_OP" and previous.argrepr not in ("None", "True", "False"))
+        or (step.opname == "LOAD_GLOBAL" and step.argval in ("type", "id"))
+        for previous, step in pairwise(dis.get_instructions(code))
+    )
+
+
+@contextmanager
+def _time_limit(seconds: float) -> Iterator[None]:
+    """Raise TooCostly in Python code that runs for too long. Unlike a signal, this works in any thread."""
+    deadline = thread_time() + seconds
+    lines = 0
+
+    def check(*_: object) -> Any:
+        nonlocal lines
+        lines += 1
+        if lines % 1000 == 0 and thread_time() > deadline:
+            raise TooCostly
+        return check
+
+    previous = sys.gettrace()
+    sys.settrace(check)
+    try:
+        yield
+    finally:
+        sys.settrace(previous)
+    if thread_time() > deadline:
+        raise TooCostly

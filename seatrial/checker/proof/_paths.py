@@ -1,0 +1,188 @@
+"""Decide a lemma that has parameters, by running every path of its function.
+
+Z3 chooses arguments that no path covers yet. The function runs on them twice: as plain integers, which decide
+whether it holds there, and as `_numbers`, which record the conditions of the path. The lemma is proved when
+Z3 shows that no arguments remain. After a counterexample, the search goes on among the smaller arguments.
+"""
+
+from contextlib import suppress
+from time import monotonic, thread_time
+from typing import Any
+
+import z3
+
+from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly, size_of
+from seatrial.checker.proof._numbers import Integer, Path
+from seatrial.checker.proof._queries import SEED, minimize, sizes_of, solve_until
+from seatrial.checker.proof._source import misses_claim
+from seatrial.checker.proof.solver import solve, solver_limit
+from seatrial.core.lemma import Lemma
+from seatrial.support.text import say
+
+MAX_PATHS = 1000
+
+SHARE = 0.1
+"""The part of a lemma's time that one call may take. So may the samples, and an incremental query."""
+
+
+class _UndecidedError(Exception):
+    """Z3 has given up on a query."""
+
+
+class PathSearch:
+    """The search for the paths of one lemma, which `run` carries out.
+
+    Attributes:
+        paths: The condition of each path on which the function is true.
+        counterexample: The smallest known arguments for which it is false on plain integers.
+        gap: The reason for which the paths prove nothing about some arguments, or None.
+        tested: The plain arguments for which the function was true.
+        has_fractions: Whether a path has used exact fractions for floats.
+        is_rounded: Whether the counterexample is one only because floats are rounded.
+    """
+
+    def __init__(self, lemma: Lemma, seconds: float) -> None:
+        self._lemma = lemma
+        self._share = seconds * SHARE
+        self._deadline = monotonic() + seconds
+        self._function = IntegerFunction(lemma, self._share)
+        self._context = z3.Context()
+        self._variables = [z3.Int(name, self._context) for name in lemma.variables]
+        self._symbols = {f"x{index}": variable for index, variable in enumerate(self._variables)}
+        self._sizes = sizes_of(self._variables)
+        self._signs = [z3.If(variable < 0, 1, 0) for variable in self._variables]
+        self._remaining = z3.Solver(ctx=self._context)
+        self._remaining.set("random_seed", SEED, "timeout", solver_limit(self._share * 1000))
+        self._radius = 0
+        self._narrowed_by: str | None = None
+        self._failing: Any = None
+        self.paths: list[Any] = []
+        self.counterexample: Point | None = None
+        self.gap = self._function.blind_spot()
+        self.tested: set[Point] = set()
+        self.has_fractions = False
+        self.is_rounded = False
+
+    def run(self) -> "PathSearch":
+        """Search until the paths cover all arguments or a limit is reached, and return this search."""
+        self._test(self._function.samples())
+        gap = self._cover()
+        if self.has_fractions and not gap and self.counterexample is None:
+            self._test(self._function.rounding_samples())
+        self.gap = self.gap or gap
+        return self
+
+    @property
+    def formula(self) -> Any:
+        """A claim that is valid if the paths cover everything, or false just on a path that fails."""
+        return z3.Or(self.paths) if self._failing is None else z3.Not(self._failing)
+
+    def is_vacuous(self) -> bool:
+        return misses_claim(self._lemma.claim, map(self._function.arguments, sorted(self.tested)))
+
+    def _test(self, samples: list[Point]) -> None:
+        """Check the function in a way that relies on neither Z3 nor the recording of paths."""
+        deadline = thread_time() + self._share
+        with suppress(TooCostly):
+            for point in samples:
+                if not self._function.holds(point):
+                    self._refute(point)
+                    return
+                self.tested.add(point)
+                if thread_time() > deadline:
+                    return
+
+    def _cover(self) -> str | None:
+        """Run the remaining paths. Return the reason if some are left."""
+        for _ in range(MAX_PATHS):
+            try:
+                point = self._next_point()
+            except _UndecidedError as error:
+                return self._narrowed_by or say("Z3 gave up on path {}: {}", len(self.paths) + 1, str(error))
+            if point is None:
+                return None
+            try:
+                self._visit(point)
+            except TooCostly:
+                return say(
+                    "the function needs too much time or memory for {}", self._function.describe(point)
+                )
+        return self._narrowed_by or say("the function has more than {} paths", MAX_PATHS)
+
+    def _visit(self, point: Point) -> None:
+        if not self._function.holds(point):
+            self._refute(point)
+            return
+        self.tested.add(point)
+        result, condition = self._record(point)
+        if result is not True:
+            self.gap = self.gap or say(
+                "for {}, the function is true on plain integers, but not on exact or symbolic numbers",
+                self._function.describe(point),
+            )
+            condition = self._exactly(point)
+        self.paths.append(condition)
+        self._remaining.add(z3.Not(condition))
+
+    def _record(self, point: Point) -> tuple[Any, Any]:
+        """Return the function's result on recording numbers, and the condition of its path."""
+        path = Path()
+        numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
+        result = None
+        with suppress(Exception):  # a library may accept only a real int
+            result = self._function.result(numbers)
+        is_complete = path.is_recording
+        path.is_recording = False
+        self.has_fractions |= path.has_fractions
+        self._narrowed_by = self._narrowed_by or path.narrowed_by
+        if not is_complete:
+            return result, self._exactly(point)
+        script = f"(assert (and true {' '.join(path.conditions)}))"
+        return result, z3.parse_smt2_string(script, decls=self._symbols, ctx=self._context)[0]
+
+    def _refute(self, point: Point) -> None:
+        """Keep the smallest counterexample on the path of one, and search only below it from now on."""
+        self.counterexample = point
+        self._failing = self._exactly(point)
+        with suppress(TooCostly):
+            result, condition = self._record(point)
+            self.is_rounded = result is True and self.has_fractions
+            status, model = solve_until(z3.And(condition, self._failing), self._deadline)
+            if result is False and status == z3.sat:
+                self._failing = condition
+                model, _ = minimize(condition, model, [*self._sizes, *self._signs], self._deadline)
+                if not self._function.holds(self._point(model)):
+                    self.counterexample = self._point(model)
+        terms = [self._sizes[0], *map(z3.Abs, self._variables), *self._signs]
+        is_smaller = z3.BoolVal(val=False, ctx=self._context)
+        for term, size in reversed(list(zip(terms, size_of(self.counterexample), strict=True))):
+            is_smaller = z3.Or(term < size, z3.And(term == size, is_smaller))
+        self._remaining.add(is_smaller)
+
+    def _next_point(self) -> Point | None:
+        """Return small arguments that no path covers. Large ones could take the function very long."""
+        if (point := self._find(self._sizes[0] <= self._radius)) is not None:
+            return point
+        distant = self._find()
+        while distant is not None and self._radius < size_of(distant)[0]:
+            self._radius += 1 + self._radius // 8
+            if (point := self._find(self._sizes[0] <= self._radius)) is not None:
+                return point
+        return distant
+
+    def _find(self, *bounds: Any) -> Point | None:
+        if monotonic() > self._deadline:
+            raise _UndecidedError("timeout")
+        status = solve(self._remaining, *bounds)
+        details = self._remaining.model() if status == z3.sat else None
+        if status == z3.unknown:  # a new solver has better methods for products of variables
+            status, details = solve_until(z3.And(*self._remaining.assertions(), *bounds), self._deadline)
+        if status == z3.unknown:
+            raise _UndecidedError(details)
+        return self._point(details) if status == z3.sat else None
+
+    def _point(self, model: Any) -> Point:
+        return tuple(model.eval(variable, model_completion=True).as_long() for variable in self._variables)
+
+    def _exactly(self, point: Point) -> Any:
+        return z3.And([variable == value for variable, value in zip(self._variables, point, strict=True)])

@@ -1,0 +1,112 @@
+"""Read the source of a lemma's function: to show it, and to find the claim among its premises."""
+
+import ast
+import inspect
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from textwrap import dedent
+from typing import Any
+
+from seatrial.support.bindings import trial_call
+
+
+def source_lines(function: Callable[..., Any]) -> list[str]:
+    """Return the lines of a function without its decorators and docstring, or none if it has no source."""
+    lines = _source(function).splitlines()
+    definition = _definition(function)
+    if definition is None:
+        return lines
+    hidden = set(range(1, definition.lineno))
+    first = definition.body[0]
+    if ast.get_docstring(definition) and first.lineno > definition.lineno:
+        hidden.update(range(first.lineno, (first.end_lineno or first.lineno) + 1))
+    return [line for number, line in enumerate(lines, 1) if number not in hidden]
+
+
+def only_asserts(function: Callable[..., Any]) -> bool:
+    """Return whether a function states its claim with ``assert``, so that None means success."""
+    definition = _definition(function)
+    statements = list(_statements(definition)) if definition else []
+    results = [item.value for item in statements if isinstance(item, ast.Return) and item.value]
+    has_assert = any(isinstance(item, ast.Assert) for item in statements)
+    # python -O removes assertions.
+    return __debug__ and has_assert and all(isinstance(result, ast.Constant) for result in results)
+
+
+def misses_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, Any]]) -> bool:
+    """Return whether a function has a claim, and evaluates it for none of some arguments.
+
+    A claim is what the function returns or asserts, apart from constants and the operands before an ``or``,
+    or the condition of a ``return False``. A copy of the function runs in which each claim reports itself.
+    """
+    definition = _definition(function)
+    if definition is None:
+        return False
+    marker = _ClaimMarker()
+    for statement in _statements(definition):
+        marker.mark(statement)
+    if not marker.count:
+        return False
+    copy: Any = ast.parse(f"def copy({', '.join(inspect.signature(function).parameters)}): pass")
+    copy.body[0].body = definition.body
+    reached: list[bool] = []
+    with trial_call():  # the copy need not work, as with nonlocal
+        original = inspect.unwrap(function)
+        namespace = {**original.__globals__, **inspect.getclosurevars(original).nonlocals}
+        namespace["_report_claim"] = lambda: reached.append(True)
+        exec(compile(ast.fix_missing_locations(copy), "<lemma>", "exec"), namespace)  # noqa: S102
+        for arguments in calls:
+            namespace["copy"](**arguments)
+            if reached:
+                break
+        if not reached:
+            return True
+    return False
+
+
+class _ClaimMarker:
+    """Rewrites each claim to ``_report_claim() or claim``."""
+
+    def __init__(self) -> None:
+        self.count = 0
+
+    def mark(self, statement: ast.AST) -> None:
+        match statement:
+            case ast.Return(value=ast.expr() as value):
+                statement.value = self._marked(value)
+            case ast.Assert() | ast.If(body=[ast.Return(value=ast.Constant(value=False))]):
+                statement.test = self._marked(statement.test)
+
+    def _marked(self, claim: ast.expr) -> ast.expr:
+        match claim:
+            case ast.Constant():
+                return claim
+            case ast.BoolOp(op=ast.Or(), values=[*premises, last]):
+                return ast.BoolOp(ast.Or(), [*premises, self._marked(last)])
+            case ast.IfExp():
+                return ast.IfExp(claim.test, self._marked(claim.body), self._marked(claim.orelse))
+        self.count += 1
+        return ast.BoolOp(ast.Or(), [ast.parse("_report_claim()", mode="eval").body, claim])
+
+
+def _source(function: Callable[..., Any]) -> str:
+    try:
+        return dedent(inspect.getsource(function))
+    except (OSError, TypeError):
+        return ""
+
+
+def _definition(function: Callable[..., Any]) -> ast.FunctionDef | None:
+    with suppress(SyntaxError):  # the lines of a lambda need not be a statement
+        match ast.parse(_source(function)).body:
+            case [ast.FunctionDef() as definition] if definition.name == function.__name__:
+                return definition
+    return None
+
+
+def _statements(node: ast.AST) -> Iterator[ast.AST]:
+    """Yield the parts of a function, apart from those of the functions in it."""
+    for child in ast.iter_child_nodes(node):
+        if not isinstance(child, ast.FunctionDef | ast.expr):
+            yield child
+            yield from _statements(child)

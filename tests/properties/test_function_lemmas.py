@@ -1,0 +1,331 @@
+"""Lemmas that are plain functions of integers, compared with brute force in plain Python."""
+
+import itertools
+import json
+import random
+import runpy
+import subprocess
+import sys
+import textwrap
+import warnings
+
+import pytest
+import z3
+from tiers import quick_cases
+
+from seatrial import CheckFailed, ModelWarning, WrongUsage, check_lemma, lemma
+from seatrial.checker.proof import _function, _paths
+from seatrial.checker.proof.lemmas import prove
+from seatrial.checker.proof.smtlib import smt2_query
+from seatrial.cli.main import main
+
+HEADER = """
+import copy, dataclasses, functools, itertools, math, random, statistics, z3
+from decimal import Decimal
+from fractions import Fraction
+from seatrial import lemma, symbolic_int
+def majority(n): return n // 2 + 1
+@functools.cache
+def cached_majority(n): return n // 2 + 1
+@dataclasses.dataclass(frozen=True, order=True)
+class Log:
+    term: int
+    index: int
+"""
+
+
+@pytest.fixture(autouse=True)
+def _few_paths(monkeypatch):
+    monkeypatch.setattr(_paths, "MAX_PATHS", 40)
+
+
+@pytest.fixture
+def load(tmp_path):
+    """Return the lemma of a case, which is ``parameters: expression`` or has a body on further lines."""
+
+    def load(case):
+        if "\n" in case:
+            parameters, body = case.split("\n", 1)
+        else:
+            parameters, expression = case.split(": ", 1)
+            body = f"return {expression}"
+        path = tmp_path / f"claim{len(list(tmp_path.iterdir()))}.py"
+        path.write_text(f"{HEADER}@lemma()\ndef claim({parameters}):\n{textwrap.indent(body, '    ')}\n")
+        return runpy.run_path(str(path))["claim"]
+
+    return load
+
+
+def assert_agrees_with_brute_force(proof, radius):
+    """No values of at most a radius may refute a claim that passed, or be a smaller counterexample."""
+    names = proof.lemma.variables
+
+    def holds(values):
+        try:
+            return proof.lemma.claim(**dict(zip(names, values, strict=True))) is not False
+        except AssertionError:
+            return False
+
+    grid = itertools.product(range(-radius, radius + 1), repeat=len(names))
+    sizes = [sum(map(abs, values)) for values in grid if not holds(values)]
+    if proof.outcome.value == "refuted":
+        values = proof.counterexample.values()
+        assert not holds(values)
+        assert proof.reason or all(size >= sum(map(abs, values)) for size in sizes)
+    else:
+        assert not sizes
+
+
+PROVED = {
+    "parity": "n\nif n < 2 or n % 2:\n return True\nreturn n - majority(n) == n - 1 - majority(n - 1)",
+    "chain": "n, a, b: not (majority(n) <= a <= n and majority(n) <= b <= n) or a + b - n >= 1",
+    "min-max-abs": "a, b: max(a, b) - min(a, b) == abs(a - b)",
+    "median": "a, b, c: sum(match >= sorted([a, b, c])[1] for match in (a, b, c)) >= 2",
+    "all": "a, b, c: min(a, b, c) < 1 or all(a + b + c > lost for lost in (a, b, c))",
+    "divmod": "n, k: k == 0 or divmod(n, k)[0] * k + divmod(n, k)[1] == n",
+    "negative-divisor": "n: n % -3 <= 0 and n // -2 == -n // 2",
+    "ceil": "n: math.ceil((n + 1) / 2) == majority(n)",
+    "floor": "n: math.floor(n / 2 + 0.5) == (n + 1) // 2",
+    "trunc": "n: math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
+    "round-to-even": "n: round((2 * n + 1) / 2) % 2 == 0",
+    "ratio": "votes, n: n < 1 or (votes / n > 0.5) == (votes >= majority(n))",
+    "fraction-remainder": "n: (n / 2 % 1 == 0) == (n % 2 == 0)",
+    "square": "n: n**2 >= n and n * (n - 1) % 2 == 0",
+    "grid": "rows, columns: min(rows, columns) < 1 or rows + columns - 1 <= rows * columns",
+    "infinity": "n: min(math.inf, n) == n",
+    "in-tuple": "n: n not in (3, 5, 7) or n % 2 == 1",
+    "in-range": "n: n not in range(3, 8, 2) or n % 2 == 1",
+    "bounded-loop": "n: not 1 <= n <= 9 or sum(range(n)) == n * (n - 1) // 2",
+    "bounded-set": "n: not 3 <= n <= 7 or n not in {3, 5, 7} or cached_majority(n) == (n + 1) // 2",
+    "isinstance": "n: isinstance(n, int) and isinstance(n / 2, float) and not isinstance(n, bool)",
+    "real-bools": "n: (n + 1 > n) is True and (n > 0) | (n <= 0)",
+    "except": "n, k\ntry:\n return abs(n % k) < abs(k)\nexcept ZeroDivisionError:\n return k == 0",
+    "assert": "n\nif n >= 1:\n assert majority(n) <= n",
+    "return-false": "n\nif 2 * majority(n) <= n:\n return False\nreturn True",
+    "match": "n\nmatch n % 2:\n case 0: return n // 2 * 2 == n\n case int(): return n // 2 * 2 < n",
+    "dataclass": "a, b, c: not Log(a, b) < Log(a, c) or b < c",
+    "default": "n, spare=1\nreturn 2 * (n // 2 + spare) > n",
+    "annotations": "n: int, *, f: 'int'\nreturn (n - f >= majority(n)) == (n > 2 * f)",
+    "z3-connectives": "n: z3.Implies(z3.And(n > 0, n < 3), majority(n) == n)",
+}
+
+TESTED = {
+    "loop": ("n: n < 0 or sum(range(n)) == n * (n - 1) // 2", "range"),
+    "while": ("n\nwhile n > 0:\n n -= 1\nreturn n <= 0", "more than"),
+    "int": ("n: n < 0 or int(n / 2) + 1 == majority(n)", "math.trunc"),
+    "set": ("n: n not in {3, 5} or n % 2 == 1", "use a tuple"),
+    "dictionary": ("n: {3: 2, 5: 3}.get(n, majority(n)) == majority(n)", "use a tuple"),
+    "cache": ("n: 2 * cached_majority(n) > n", "cache"),
+    "power": ("n: n < 0 or 2**n > n", "2 ** n"),
+    "text": ("n: f'{n}' != ''", "text"),
+    "float": ("n: n < 1 or 2 / 3 * n < n", "floats"),
+    "root": ("n: n < 0 or math.sqrt(n) <= n", "floats"),
+    "fraction": ("n: n < 1 or Fraction(2, 3) * n < n", "needs the value"),
+    "type": ("n: type(n) is not int or n != 7**9", "type()"),
+    "identity": ("a, b: a is not b or a == b", "`is`"),
+    "random": ("n: n + random.randint(1, 5) > n", "random"),
+    "only-with-rounding": ("n: n != 1 or n / 49 * 49 != n", "exact"),
+}
+
+REFUTED = {
+    "half": ("n: n < 1 or 2 * math.ceil(n / 2) > n", [2]),
+    "spares": ("n, f: f < 1 or n < 3 * f + 1 or 2 * (2 * f + 1) - n > f", [5, 1]),
+    "far": ("a, b: a * 7 + b != 7**9 or b < 0", [7**8, 0]),
+    "far-on-two-paths": ("n: -(7**8) < n < 7**9", [-(7**8)]),
+    "positive-first": ("n: abs(n) != 7**8", [7**8]),
+    "int-truncates": ("n: int(n / 2) == n // 2", [-1]),
+    "round-up": ("n: n < 0 or round(n / 2) == (n + 1) // 2", [1]),
+    "remainder": ("n, k: k == 0 or n % k >= 0", [1, -2]),
+    "set": ("n: n not in {3, 1_000_003} or n < 5", [1_000_003]),
+    "variables-in-a-set": ("a, b: len({a, b}) == 2", [0, 0]),
+    "loop": ("n: all(k * k != 900 for k in range(n))", [31]),
+    "power": ("n: n < 3 or 2**n > n**2", [3]),
+    "rounded-constant": ("n: not 0 <= n <= 100 or n * 0.07 <= 7", [100]),
+    "rounded-quotient": ("n: n / 49 * 49 == n", [1]),
+    "isinstance": ("n: not isinstance(n, int) or n < 7**9", [7**9]),
+    "decimal": ("n: n != Decimal(7)", [7]),
+    "copy": ("n: copy.deepcopy([n]) != [9]", [9]),
+    "except": ("n\ntry:\n return 1 // (n - 7**9) < 2\nexcept Exception:\n return False", [7**9]),
+    "assert": ("n\nassert n < 7**9, f'{n} is large'", [7**9]),
+}
+
+REFUSED = {
+    "forgotten-return": ("n\nif n > 0:\n return n >= 1", "returned None for n = 0"),
+    "no-return": ("n\nn > 0", "returned None"),
+    "assert-and-no-return": ("n\nassert n == n\nif n != 7**9:\n return n == n", "None for n = 40353607"),
+    "number": ("n: majority(n)", "returned 1 for n = 0"),
+    "zero": ("n, k: n // k * k + n % k == n", r"ZeroDivisionError for n = 0, k = 0 \(claim0.py, line"),
+    "far-zero": ("n: 0 / (n - 7**9) == 0", "ZeroDivisionError for n = 40353607"),
+    "typo": ("n: n < 5 or majorty(n) > 0", "NameError for n = 5"),
+    "float": ("p: float\nreturn p * p >= p", "p: float; each parameter must be one int"),
+    "star": ("n, *others: not others", "must be one int"),
+    "mixed": ("n: symbolic_int('k') > n", "make all its variables parameters"),
+}
+
+
+@pytest.mark.parametrize("name", PROVED)
+def test_a_true_claim_is_proved(load, name):
+    with warnings.catch_warnings(action="error"):
+        proof = check_lemma(load(PROVED[name]))
+    assert "proved" == proof.verdict.value
+    assert_agrees_with_brute_force(proof, 8)
+
+
+@pytest.mark.parametrize("name", quick_cases(TESTED, "type", "set"))
+def test_a_claim_without_full_coverage_is_only_tested(load, name):
+    case, reason = TESTED[name]
+    proof = prove(load(case))
+    assert ("tested", False) == (proof.outcome.value, proof.as_expected)
+    assert reason in proof.reason
+
+
+@pytest.mark.parametrize("name", quick_cases(REFUTED, "far", "isinstance"))
+def test_a_false_claim_has_its_smallest_counterexample(load, name):
+    case, values = REFUTED[name]
+    proof = prove(load(case))
+    assert values == list(proof.counterexample.values())
+    assert_agrees_with_brute_force(proof, 8)
+
+
+@pytest.mark.parametrize("name", REFUSED)
+def test_a_mistake_is_refused(load, name):
+    case, message = REFUSED[name]
+    with pytest.raises(WrongUsage, match=message):
+        prove(load(case))
+
+
+def random_number(rng, depth):
+    if depth == 0:
+        return rng.choice(["a", "b", "a", "b", str(rng.randint(-4, 9))])
+    forms = [
+        *("({} + {})", "({} - {})", "min({}, {})", "max({}, {})", "abs({})", "(-{})", "({} * {k})"),
+        *("({} // {k})", "({} % {k})", "divmod({}, {k})[1]", "sorted([{}, {}, 2])[1]", "({} > {})"),
+        *("round({} / {k})", "math.ceil({} / {k})", "math.floor({} / {k} + 0.5)", "math.trunc({} / {k})"),
+        *("({} % ({} % 3 - 1 or 2))", "({} // ({} % 3 - 1 or -2))", "int({} / {k})", "len({{{}, {}}})"),
+    ]
+    operands = [random_number(rng, rng.randrange(depth)) for _ in range(2)]
+    return rng.choice(forms).format(*operands, k=rng.choice([-4, -3, -2, 2, 3, 4]))
+
+
+def random_claim(rng):
+    comparisons = [
+        f"{random_number(rng, 2)} {rng.choice(['<', '<=', '==', '!=', '>='])} {random_number(rng, 1)}"
+        for _ in range(3)
+    ]
+    form = rng.choice(["{} or {} or {}", "not ({} and {}) or {}", "({}) if {} else ({})"])
+    return f"a, b: {form.format(*comparisons)}"
+
+
+@pytest.mark.parametrize("seed", quick_cases(range(30), 0, 1))
+def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
+    """The samples are switched off, so that the paths alone must find each counterexample."""
+    monkeypatch.setattr(_function.IntegerFunction, "samples", lambda _: [])
+    monkeypatch.setattr(_function.IntegerFunction, "rounding_samples", lambda _: [])
+    with warnings.catch_warnings(action="ignore"):
+        proof = prove(load(random_claim(random.Random(seed))))  # noqa: S311
+    assert "exact" not in str(proof.reason)
+    if proof.outcome.value != "tested":
+        assert_agrees_with_brute_force(proof, 20)
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "n\nif n > 5 and n < 3:\n return n == 7\nreturn True",
+        "n\nif n < 2 or n % 2 or n % 2 == 0:\n return True\nassert n == 7",
+        "n: not 5 < n < 3 or all(n == k for k in (1, 2))",
+        "n: n == 7 if majority(n) * 2 < n else True",
+    ],
+)
+def test_a_claim_that_no_path_reaches_gets_a_warning(load, case):
+    with pytest.warns(ModelWarning, match="reaches its claim on no path"):
+        check_lemma(load(case))
+
+
+def test_a_function_that_never_returns_is_stopped(load, monkeypatch):
+    monkeypatch.setattr(_function, "thread_time", itertools.count(step=0.01).__next__)
+    proof = prove(load("n\nwhile n != 0:\n n -= 1\nreturn True"))
+    assert "claim is tested: the function needs too much time or memory for n = -1" == str(proof)
+
+
+def test_a_variable_that_changes_later_cannot_hide_a_false_claim():
+    claims = [lemma()(lambda n: 2 * (n // 2 + extra) > n) for extra in (0, 1)]  # noqa: B023
+    with pytest.raises(WrongUsage, match="changes later"):
+        check_lemma(claims[0])
+
+
+def test_a_test_passes_only_if_it_is_expected():
+    with pytest.raises(CheckFailed, match="TESTED, but expected: proved"):
+        check_lemma(lemma()(lambda n: len(range(n)) >= n))
+    assert "tested" == check_lemma(lemma(expected="tested")(lambda n: len(range(n)) >= n)).outcome.value
+    assert "proved" == check_lemma(lemma(expected="tested")(lambda n: n + 1 > n)).outcome.value
+
+
+@pytest.mark.parametrize(
+    ("case", "expected"), [(PROVED["median"], z3.unsat), ("div, mod: div % 7 < 6 or mod < 9", z3.sat)]
+)
+def test_smtlib(load, case, expected):
+    solver = z3.Solver(ctx=z3.Context())
+    solver.from_string(smt2_query(load(case)))
+    assert expected == solver.check()
+
+
+def test_smtlib_has_no_query_for_a_test(load):
+    assert "(check-sat)" not in smt2_query(load(TESTED["type"][0]))
+
+
+FILE = """
+from z3 import Or
+from seatrial import lemma, symbolic_int
+@lemma()
+def test_forgetful(n): n > 0
+@lemma()
+def test_loop(n): return len(range(n)) >= n
+@lemma()
+def test_formula():
+    a, b = map(symbolic_int, "ab")
+    return Or(len({a, b}) == 2, a == b)
+@lemma()
+def test_halves(n):
+    assert n / 2 + n / 2 == n
+"""
+
+
+@pytest.fixture
+def run(tmp_path, capsys):
+    path = tmp_path / f"{tmp_path.name}.py"
+    path.write_text(FILE)
+
+    def run(selector, *options):
+        with pytest.raises(SystemExit) as stop:
+            main(["prove", f"{path}{selector}", *options])
+        return stop.value.code, *capsys.readouterr()
+
+    return run
+
+
+def test_a_refused_lemma_does_not_stop_its_file(run):
+    code, text, errors = run("")
+    assert 2 == code
+    assert "test-forgetful returned None" in errors
+    assert "test-halves: PROVED" in text
+    assert "exact division" in text
+    assert "    def test_halves(n):\n        assert n / 2 + n / 2 == n\n" in text
+    assert "4 lemmas: 1 proved, 0 refuted by a counterexample, 2 only tested, 1 refused; NOT" in text
+
+
+@pytest.mark.parametrize(("name", "code", "outcome"), [("loop", 20, "tested"), ("formula", 0, "proved")])
+def test_tested_in_each_format(run, name, code, outcome):
+    """A formula keeps the exit code and the outcome that it has always had."""
+    assert run(f":test_{name}")[1].startswith(f"test-{name}: TESTED")
+    assert "僅經測試" in run(f":test_{name}", "--lang", "zh-TW")[1].splitlines()[0]
+    actual, text, _ = run(f":test_{name}", "--format", "json")
+    (report,) = json.loads(text)["lemmas"]
+    assert (code, outcome, "tested") == (actual, report["outcome"], report["verdict"])
+
+
+def test_pytest_checks_functions_with_rewritten_assertions(tmp_path):
+    (tmp_path / "test_claims.py").write_text(FILE.replace("len(range(n)) >= n", "n < 7"))
+    result = subprocess.run([sys.executable, "-m", "pytest"], cwd=tmp_path, capture_output=True, check=False)
+    assert b"Counterexample: n = 7" in result.stdout
+    assert b"2 failed, 2 passed" in result.stdout
