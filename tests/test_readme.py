@@ -87,8 +87,9 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
         )
 
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
-    test, model = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
+    test, model, lemma = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
     (empty / "mutex.py").write_text(model, encoding="utf-8")
+    (empty / "quorums.py").write_text(lemma, encoding="utf-8")
     (failure,) = re.findall(r"“(.*?)”", README)
     (empty / "test_bug.py").write_text(test, encoding="utf-8")
     assert_is_excerpt(failure, run("pytest test_bug.py --hypothesis-seed 2").stdout)
@@ -97,6 +98,7 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
     example = run("pytest --pyargs seatrial.examples.tests --hypothesis-seed 1")
     assert (0, True) == (example.returncode, "raft: 10 runs" in example.stdout)
     assert ", 6 steps:" in run("seatrial check mutex.py").stdout
+    assert "even-count-adds-nothing: PROVED" in run("seatrial prove quorums.py").stdout
     commands = usage_commands()
     assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new", "ask"}
     for command in commands:
