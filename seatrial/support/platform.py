@@ -23,6 +23,7 @@ from typing import Any, TypeVar
 T = TypeVar("T")
 
 WINDOWS = sys.platform == "win32"
+BROWSER = sys.platform == "emscripten"
 
 ASSUMED_MEMORY = 4 * 2**30
 """The size of physical memory, in bytes, if the platform does not report it."""

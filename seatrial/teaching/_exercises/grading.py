@@ -4,7 +4,6 @@ Small searches cannot expose every wrong rule, and no safety property fails for 
 everything. So a rule without a counterexample is also compared with Raft's, call by call.
 """
 
-import platform
 from typing import Any
 
 from attrs import evolve, frozen
@@ -22,6 +21,7 @@ from seatrial.properties.raft import safety
 from seatrial.render.bilingual import text_pair
 from seatrial.scenarios.raft.figures import figure_builder
 from seatrial.scenarios.raft.scenarios import RAFT
+from seatrial.support.platform import BROWSER
 from seatrial.support.text import as_typed, joined, say
 from seatrial.teaching._exercises.answer import InvalidAnswerError, describe_call, protocol_with, result_of
 from seatrial.teaching._exercises.catalogue import EXERCISES, Call, Exercise, Search
@@ -50,7 +50,7 @@ def respond(request: Any) -> dict[str, Any]:
 
     Raises WrongUsage outside a browser, so that no server can be made to run code.
     """
-    if platform.system() != "Emscripten":
+    if not BROWSER:
         raise WrongUsage("a rule runs only in its author's browser; use seatrial gallery --live")
     return grade(EXERCISES[request["exercise"]], request["source"]) if request else {}
 
