@@ -89,7 +89,8 @@ def _grade(exercise: Exercise, protocol: type[Raft]) -> dict[str, Any]:
         return _difference(exercise, min(differences, key=lambda item: item.is_strict))
     headline = say("Your rule holds within these bounds.")
     agreement = say(
-        "No run violates any of {} safety properties. Your rule also agrees with Raft's in {} test calls.",
+        "No run violates any of {} safety properties; no server crashes in these runs. "
+        "Your rule also agrees with Raft's in {} test calls.",
         len(PROPERTIES),
         f"{len(comparisons):,}",
     )
