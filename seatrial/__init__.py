@@ -34,6 +34,7 @@ _COMPONENTS.update(
         "answer": "seatrial.render.text._check_answer:answer_of",
         "simulation answer": "seatrial.render.text._simulation_answer:answer_of",
         "trace": "seatrial.render.formats:trace_text",
+        "short link": "seatrial.checker.scripting._short_link:expand",
         "citation": "seatrial.checker.citation:make_citation",
         "retry": "seatrial.checker.scripting.retry:meets_goal_later",
     }

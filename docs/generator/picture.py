@@ -20,20 +20,34 @@ DARK = {
 }
 """Maps each light-theme colour to its dark-theme replacement."""
 
+DARK_CLUSTER = DARK | {
+    style.HOST: "#262c33",
+    style.ZONE: "#1b2f40",
+    style.DEAD: "#33373c",
+    style.GATEWAY: "#173b39",
+    style.STORE: "#1c3050",
+    style.POD: "#1b3524",
+    style.REQUEST: "#83bce8",
+}
+
 
 def zone_outage_picture() -> str:
     """Return the summary of the outage that the README's check finds, as SVG."""
     report = check("kubernetes-stacked", zones=2, events=1, violates="writes-succeed")
     replayed = replay(report.trace)
-    return summary_svg(summarize(replayed), narrate(replayed)) + "\n"
+    return with_dark_theme(summary_svg(summarize(replayed), narrate(replayed)), DARK_CLUSTER)
 
 
 def picture(trace: Path) -> str:
     """Return the picture of a trace as SVG."""
-    narrative = narrate(replay(trace))
+    return with_dark_theme(trace_svg(narrate(replay(trace))), DARK)
+
+
+def with_dark_theme(svg: str, palette: dict[str, str]) -> str:
+    """Return an SVG file whose colours follow the reader's theme."""
     colours = "\n".join(
         f'[fill="{light}"] {{ fill: {dark} }} [stroke="{light}"] {{ stroke: {dark} }}'
-        for light, dark in DARK.items()
+        for light, dark in palette.items()
     )
     sheet = f"<style>\n@media (prefers-color-scheme: dark) {{\n{colours}\n}}\n</style>"
-    return trace_svg(narrative).replace("</title>", f"</title>\n{sheet}", 1) + "\n"
+    return svg.replace("</title>", f"</title>\n{sheet}", 1) + "\n"

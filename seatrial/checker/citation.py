@@ -11,10 +11,11 @@ from seatrial._compat.migrations import is_former_wording, released_model
 from seatrial.checker._event_command import event_command
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.reproduction import command_and_files, options_of, reproducing_command, search_command
+from seatrial.checker.scripting._short_link import shortest_field
 from seatrial.checker.search.checkpoint import version
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import find_trace, is_shipped
-from seatrial.checker.trace.link import encode_link, is_link, trace_field
+from seatrial.checker.trace.link import encode_link, is_link
 from seatrial.checker.trace.replay import (
     MISMATCH_HINT,
     Replay,
@@ -126,7 +127,7 @@ def _link(trace: Trace, address: str) -> str:
             "the trace needs your own code; to hand it out as one page, use seatrial replay TRACE --play -o "
             "page.html if it can be animated, or else seatrial show TRACE -o page.html"
         )
-    return address + encode_link({"trace": trace_field(trace.as_json())})
+    return address + encode_link({"trace": shortest_field(trace)})
 
 
 def _title(trace: Trace, replayed: Replay) -> str:

@@ -17,7 +17,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import recorded_run
 from seatrial.checker.trace.file import Trace, make_trace, serialize
-from seatrial.checker.trace.link import encode_link, is_link
+from seatrial.checker.trace.link import FIELDS, decode_link, encode_link, is_link
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import trust_options
 from seatrial.cli.errors import mentioning_mutant
@@ -28,13 +28,16 @@ from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
+from seatrial.teaching._origin import Origin, is_cluster_trace, with_shape
 from seatrial.teaching.play import LivePage, encode_run, play_html
+from seatrial.teaching.running.address import follow_link
 from seatrial.teaching.running.html import recording_from
 from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.saving import trace_until
 from seatrial.teaching.running.setup import DEFAULT_SERVERS, SETTINGS, Setup, is_playable
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link
-from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
+from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, play_command, story_html
 
 STORY_ROUTE = "story"
 RUNNING_ROUTE = "live"
@@ -107,7 +110,9 @@ def play(  # noqa: PLR0917  # click passes every option by name
         if events is not None and not (is_story and output and run is None):
             raise WrongUsage("--events applies only to a whole cluster's page that -o writes; remove it")
         if run is not None:
-            document = serialize(trace_from_link(run, case))
+            document = serialize(
+                _timed_trace(run, setup) if setup and is_link(run) else trace_from_link(run, case)
+            )
         elif output is None:
             story = None if console is None else LiveStory(case)
             running = None if setup is None else RunningPage(setup.checked(), is_paused=has_logs)
@@ -136,7 +141,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
 
 
 def play_trace(replayed: Replay, output: Path | None) -> int:
-    """Serve a trace until Ctrl-C, or write its recording. Raft's plays in the animation."""
+    """Serve a trace until Ctrl-C, or write its recording. Raft and a whole cluster have their own players."""
     is_raft = is_playable(replayed)
     if output is not None:
         if not is_raft:
@@ -157,6 +162,9 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
         route = RUNNING_ROUTE + encode_link({"trace": replayed.trace.id})
         serve(LivePage(case), route, None, None, running, steps=steps)
+    elif is_cluster_trace(replayed):
+        route = STORY_ROUTE + encode_link({"trace": replayed.trace.id})
+        serve(LivePage(case), route, None, LiveStory(case, replayed), steps=steps)
     else:
         serve(LivePage(case), steps)
     return 0
@@ -228,13 +236,46 @@ def serve(
         server.shutdown()
 
 
+def _played_fields(link: str) -> dict[str, str]:
+    """Return the fields of a link. One that names a trace could be a copy of the solution, and is refused."""
+    fields = decode_link(link)
+    if "trace" in fields:
+        raise WrongUsage(
+            "invalid --run: this link starts from a recorded trace, as after Show me. Play from the start; "
+            "or open the link, and choose Save as a trace."
+        )
+    return fields
+
+
+def _timed_trace(link: str, setup: Setup) -> Trace:
+    """Return the run in a link of the running Raft, up to the link's time."""
+    fields = _played_fields(link)
+    if not fields.keys() <= FIELDS:
+        raise WrongUsage("invalid --run: this link is from a whole cluster's page; use that scenario")
+    if (fields.get("mutant", setup.mutant) or None) != setup.mutant:
+        found = f"the mutant {fields['mutant']}" if fields["mutant"] else "no mutant"
+        raise WrongUsage(f"invalid --run: this run has {found}. Use the page's parameters and mutant.")
+    return trace_until(*follow_link(setup.checked(), fields))
+
+
+def _story_of(link: str, case: Case) -> str:
+    """Return the moves in a link of the cluster's page, which must have the shape of the case."""
+    fields = _played_fields(link)
+    if "cluster" not in fields or not fields.keys() <= {"cluster", "story"}:
+        raise WrongUsage("invalid --run: this link holds a timed run; use seatrial play raft without bounds")
+    linked = with_shape(case, fields["cluster"])
+    if Origin.healthy(linked).shape != Origin.healthy(case).shape:
+        raise WrongUsage(f"invalid --run: this run has another cluster; use {play_command(linked)}")
+    return LINK_PREFIX + fields.get("story", "")
+
+
 def trace_from_link(link: str, case: Case) -> Trace:
     """Convert a play page's link into a trace.
 
     Raises WrongUsage if the run is impossible, or if its single steps do not end in a violation or witness.
     """
     if is_link(link):
-        raise WrongUsage("invalid --run: this link holds a timed run; open it, and choose Save as a trace")
+        link = _story_of(link, case)
     if LINK_PREFIX in link:
         return trace_from_story_link(link, case)
     match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)

@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 
 from attrs import frozen
 
-from seatrial.core.picture import Picture
+from seatrial.core.picture import Picture, Route
 
 
 @frozen
@@ -36,6 +36,14 @@ class Control:
     calls: tuple[Call, ...]
     target: str = ""
     group: str = ""
+
+
+@frozen
+class Refusal:
+    """The result of a request that fails: a sentence with the reason, and the route up to where it stops."""
+
+    reason: str
+    route: Route
 
 
 class Console(ABC):
@@ -72,6 +80,10 @@ class Console(ABC):
 
         Unless `is_exact`, they must also hold in the states that a search merges with this one.
         """
+
+    def refusal(self, calls: Sequence[Call]) -> Refusal | None:  # noqa: ARG002  # for subclasses
+        """Explain calls that were not possible in this state, if they are a request that has failed."""
+        return None
 
     def terminal(self) -> Sequence[str]:
         """Return the lines of a status command and its output, if there is one."""

@@ -1,9 +1,10 @@
 """`Picture`, the drawing of a whole state as rows of hosts, which `Description.picture` returns."""
 
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 from typing import Any, Literal
 
-from attrs import field, frozen
+from attrs import evolve, field, frozen
 
 Wire = Literal["connected", "cut", "unused"]
 """The state of a host's connection to the row above or below it."""
@@ -109,11 +110,42 @@ class Route:
         stops: The components on the path, starting with the sender.
         actor: The component to mark, if any.
         is_routine: Whether it is background traffic, such as a heartbeat.
+        label: The request, in words, if the route carries one from its sender.
+        is_refused: Whether the request fails at the last stop.
+        number: The number to write on a route of one hop, if any.
     """
 
     stops: tuple[str, ...] = field(converter=_hashable)
     actor: str = ""
     is_routine: bool = False
+    label: str = field(default="", eq=False)
+    is_refused: bool = False
+    number: int = 0
+
+
+def requests_in(routes: Iterable[Route]) -> list[list[Route]]:
+    """Group the routes of successive steps by request, and return the numbered hops of each.
+
+    Routine requests are left out. Hops that leave the same component, as in replication, share a number.
+    """
+    requests: list[list[Route]] = []
+    hops: list[Route] = []
+    for route in routes:
+        if route.label and route.is_routine:
+            hops = []
+            continue
+        is_continued = bool(hops) and (hops[0].label, hops[0].stops[0]) == (route.label, route.stops[0])
+        if route.label and not is_continued and len(route.stops) > 1:
+            hops = [Route(route.stops[:2], label=route.label, number=1)]
+            requests.append(hops)
+        for source, target in pairwise(route.stops):
+            numbers = {hop.stops[1]: hop.number for hop in hops}
+            if source in numbers and target not in numbers:
+                hops.append(Route((source, target), label=hops[0].label, number=numbers[source] + 1))
+        if route.is_refused and hops and hops[0].stops[0] == route.stops[0]:
+            hops[-1] = evolve(hops[-1], is_refused=True)
+            hops = []
+    return requests
 
 
 def main_routes(routes: Sequence[Route]) -> tuple[Route, ...]:

@@ -21,6 +21,7 @@ Role = Literal[
     "logs",
     "recordings",
     "retry",
+    "short link",
 ]
 
 COMPONENTS: dict[Role, str] = {}

@@ -15,11 +15,13 @@ from urllib.parse import quote
 from attrs import evolve, frozen
 from cattrs import structure
 from cattrs.errors import BaseValidationError
+from markupsafe import Markup
 
 from seatrial.checker.case import make_case, recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
@@ -30,6 +32,7 @@ from seatrial.render.html.page import render, trace_html
 from seatrial.render.html.view import Page
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
 from seatrial.render.pictures.layout import lay_out
+from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_text
 from seatrial.support.text import as_typed
 from seatrial.teaching.course import Course, Lesson, load_courses, quiz_answer
@@ -39,6 +42,12 @@ from seatrial.teaching.recordings import recording_html
 from seatrial.teaching.story_page import story_html
 
 INDEX = "index.html"
+
+CATALOGUE = "index-of-traces.html"
+"""The page that lists the traces, if the index has courses or live pages to offer instead."""
+
+OUTAGE = "ST-7M3BDLCELN"
+"""The built-in trace in which a cluster loses a zone. It is the picture on the index of a live site."""
 
 CAPTIONS = "captions.json"
 """Optional file that maps relative trace paths to the captions shown above them."""
@@ -194,13 +203,47 @@ def gallery_files(
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
-    yield INDEX, index_html(entries.values(), courses=courses, live=live)
+    if not (live.pages or any(course.lesson for course in courses)):
+        yield INDEX, index_html(entries.values())
+        return
+    yield CATALOGUE, index_html(entries.values(), home=INDEX)
+    yield INDEX, _front_html(entries, [course for course in courses if course.lesson], live)
+
+
+def _front_html(entries: Mapping[str, GalleryEntry], courses: Sequence[Course], live: Live) -> str:
+    """Render the index: a picture, the places to start, and the lessons."""
+    lessons = (lesson for course in courses for lesson in course.lesson)
+    walks = [(lesson, walk) for lesson in lessons for walk in lesson.watch if walk.pictures]
+    figures = []
+    if live.pages:
+        replayed = replay(OUTAGE)
+        summary = summarize(replayed)
+        narrative = narrate(replayed)
+        figures = [
+            summary_svg(summary, narrative, language, has_classes=False) for language in HTML_LANGUAGES
+        ]
+    elif walks:
+        lesson, walk = walks[0]
+        narrative = entries[walk.trace].narrative
+        figures = [walkthrough_svg(lesson.title, walk, narrative, language) for language in HTML_LANGUAGES]
+    return render(
+        "index.html.jinja",
+        to_bilingual("See how distributed systems fail"),
+        assets=("gallery.css", "gallery.js"),
+        figures=[Markup(figure) for figure in figures],  # noqa: S704  # the XML writer has escaped all text
+        courses=courses,
+        live=live.pages,
+        catalogue=CATALOGUE,
+        count=len(entries),
+    )
 
 
 def _check_page_names(traces: Path, paths: Iterable[Path]) -> None:
     names = [f"{path.stem}.html" for path in paths]
-    if INDEX in names:
-        raise WrongUsage(f"{traces}: the page of index.json would replace the index; rename that file")
+    for name in {INDEX, CATALOGUE}.intersection(names):
+        raise WrongUsage(
+            f"{traces}: the page of {Path(name).stem}.json would replace the index; rename that file"
+        )
     duplicate = next((name for name in names if names.count(name) > 1), None)
     if duplicate is not None:
         raise WrongUsage(f"{traces}: two traces would both be written to {duplicate}; rename one of them")
@@ -258,6 +301,7 @@ def lesson_html(
         lesson.title,
         assets=("gallery.css",),
         index=INDEX,
+        catalogue=CATALOGUE,
         lesson=lesson,
         lessons=lessons,
         number=lessons.index(lesson) + 1,
@@ -316,8 +360,9 @@ def index_html(
     *,
     courses: Sequence[Course] = (),
     live: Live = NOT_LIVE,
+    home: str | None = None,
 ) -> str:
-    """Render the index: courses, mutants in catalogue order, other traces. `lessons` form one more course."""
+    """Render the list of traces, mutants first, below any courses. `lessons` form one more course."""
     rank = {mutant.name: number for number, mutant in enumerate(zoo_entries())}
     in_order = sorted(entries, key=lambda entry: (rank.get(entry.name, len(rank)), entry.name))
     sections: dict[str, list[GalleryEntry]] = {}
@@ -331,6 +376,7 @@ def index_html(
         assets=("gallery.css", "gallery.js"),
         courses=[course for course in (Course(tuple(lessons)), *courses) if course.lesson],
         live=live.pages,
+        home=home,
         sections=sections,
         introduction=introduction,
         count=count,

@@ -15,9 +15,12 @@ from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.scripting.run import Run
+from seatrial.checker.start import follow
 from seatrial.checker.trace.file import Trace
-from seatrial.core.console import Call, Console
+from seatrial.checker.trace.replay import NotPossible
+from seatrial.core.console import Call, Console, Refusal
 from seatrial.core.errors import WrongUsage
+from seatrial.core.system import Action
 
 LINK_PREFIX = "#story/"
 
@@ -47,6 +50,19 @@ class Story(Cluster):
         story = cls(case.name, **_keywords(case))
         return story.after(require_console(case).opening)
 
+    @classmethod
+    def along(cls, case: Case, run: Sequence[Action]) -> list[Self]:
+        """Return the story before a run and after each of its steps. Raises WrongUsage if one fails."""
+        stories = [cls(case.name, **_keywords(case))]
+        for action in follow(stories[0].run.system, run):
+            story = stories[-1].copy()
+            with suppress(Violated):
+                story.run.take_first([action], f"take {action}")
+            stories.append(story)
+        if len(stories) <= len(run):
+            raise WrongUsage(f"a story cannot take step {len(stories)} of this trace")
+        return stories
+
     @property
     def run(self) -> Run:
         return self._run
@@ -58,6 +74,16 @@ class Story(Cluster):
             for call in calls:
                 getattr(story, call.verb)(*call.arguments)
         return story
+
+    def attempt(self, calls: Sequence[Call]) -> tuple[Self, Refusal | None]:
+        """Like `after`, but a request that fails is a result: this story, with the refusal."""
+        try:
+            return self.after(calls), None
+        except NotPossible:
+            refusal = require_console(self.run.case)(self.view, self.run.locals).refusal(calls)
+            if refusal is None:
+                raise
+            return self, refusal
 
 
 def given_parameters(case: Case) -> dict[str, Any]:
@@ -131,7 +157,7 @@ def trace_from_story_link(link: str, case: Case) -> Trace:
         if any(call.verb not in verbs for call in calls):
             raise invalid
         try:
-            story = story.after(calls)
+            story, _ = story.attempt(calls)
         except TypeError as error:  # the wrong number of arguments
             raise invalid from error
     return story.trace

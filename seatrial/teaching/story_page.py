@@ -6,21 +6,26 @@ Both describe a state to ``story.js`` in the same way.
 
 import shlex
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Self
 
-from attrs import evolve
+from attrs import evolve, frozen
 
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
-from seatrial.checker.trace.file import serialize
-from seatrial.core.console import SETTLE, Call, Console, Control
+from seatrial.checker.trace.file import read, serialize
+from seatrial.checker.trace.link import damaged_link, decode_link, linked_trace
+from seatrial.checker.trace.replay import Replay, replay_stored
+from seatrial.core.console import SETTLE, Call, Console, Control, Refusal
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
-from seatrial.core.picture import Route
+from seatrial.core.picture import Route, requests_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.support.text import Identifier, joined, say
+from seatrial.teaching._origin import Origin, with_shape
+from seatrial.teaching._scene import encode_scene
 from seatrial.teaching.picture_table import draw_bilingual
 from seatrial.teaching.story import (
     Story,
@@ -35,16 +40,31 @@ if TYPE_CHECKING:
     from seatrial.teaching.play import Goal
 
 DEFAULT_DEPTH = 2
-ASSETS = ("unpack.js", "format.js", "links.js", "pictures.js", "connection.js", "story.js", "story.css")
+MAX_ORIGINS = 16
+ASSETS = ("unpack.js", "format.js", "links.js", "cluster.js", "connection.js", "story.js", "story.css")
+
+
+@frozen
+class _Place:
+    """A state of the page, with the one `before` it, and the `refusal` of the move between them."""
+
+    story: Story
+    before: Story
+    refusal: Refusal | None = None
 
 
 class LiveStory:
-    """A page whose moves run on the server. It accepts only the moves that it has listed for a state."""
+    """A page whose moves run on the server. It accepts only the moves that it has listed for a state.
 
-    def __init__(self, case: Case) -> None:
+    A link can name the `trace` by its id, even if that is not built in.
+    """
+
+    def __init__(self, case: Case, trace: Replay | None = None) -> None:
         self._case = case
-        self._console = require_console(case)
-        self._stories: dict[tuple[str, ...], Story] = {}
+        self._trace = trace
+        require_console(case)
+        self._origin = lru_cache(MAX_ORIGINS)(self._load_origin)
+        self._places: dict[tuple[Story, str], _Place] = {}
 
     @classmethod
     def of(cls, scenario: str) -> Self:
@@ -53,44 +73,70 @@ class LiveStory:
 
     def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
         """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""
-        data = {} if site is None else {"site": site, "first": self.respond({"moves": []})}
+        data = {} if site is None else {"site": site, "first": self.respond({"moves": [], "wants": "scene"})}
         return _page(self._case, data, language)
 
+    def preview(self, trace: str) -> dict[int, Any]:
+        """Return the scene at each stop of a trace, which a static site shows while Python loads."""
+        request = {"trace": trace, "moves": [], "wants": "scene"}
+        return {step: self.respond({**request, "step": step}) for step in self._origin(trace, None).stops}
+
     def respond(self, request: Any) -> dict[str, Any]:
-        """Return the state after some ``moves``, or what the page ``wants``: its ``trace`` or its ``steps``.
+        """Return the state after some ``moves``, or what the page ``wants`` of it.
 
-        Raises LookupError or TypeError for a malformed request, and WrongUsage if a verb is refused.
+        The moves start at the ``step`` of a ``trace``, or in a ``cluster`` of another shape. These are fields
+        of a link. Raises LookupError or TypeError for a malformed request, and WrongUsage for a bad link.
         """
-        moves = tuple(request["moves"])
-        story = self._follow(moves)
-        if request.get("wants") == "trace":
-            return {"trace": serialize(story.trace)}
-        if request.get("wants") == "steps":
-            return {"controls": [_encode_control(control) for control in self._steps(story)]}
-        console = self._console(story.view, story.run.locals)
-        violation = story.run.violation
-        start = len(self._follow(moves[:-1]).run.actions)
-        routes = Describer(self._case.scenario).routes_since(story.run.system, story.run.actions, start)
-        return {
-            **_encode_state(console, is_exact=True, routes=routes),
-            "controls": [] if violation else [_encode_control(control) for control in console.controls()],
-            "events": _sentence(console.events(self._follow(moves[:-1]).view)),
-            "violation": violation and [violation.property, text_pair(violation.message)],
-        }
-
-    def _follow(self, moves: tuple[str, ...]) -> Story:
-        if not self._stories:
-            self._stories[()] = Story.begin(self._case)
-        path: tuple[str, ...] = ()
+        wants = request["wants"] if "wants" in request else "picture"  # noqa: SIM401  # it may be no object
+        if wants == "fields":
+            return decode_link(str(request["link"]))
+        moves = request["moves"]
+        origin = self._origin(request.get("trace"), request.get("cluster"))
+        step = origin.stops[0] if request.get("step") is None else request["step"]
+        if step not in range(len(origin.stories)):
+            raise WrongUsage(say("this run has only {} steps", len(origin.stories) - 1))
+        is_single = bool(request.get("isSingle")) or step not in origin.stops
+        earlier = [step - 1] if is_single else [stop for stop in origin.stops if stop < step]
+        place = _Place(origin.stories[step], origin.stories[max([0, *earlier])])
         for move in moves:
-            story = self._stories[path]
-            path = (*path, move)
-            if path not in self._stories:
-                self._stories[path] = story.after(self._find(story, move).calls)
-        return self._stories[path]
+            place = self._after(place.story, move)
+        story = place.story
+        match wants:
+            case "trace":
+                cited = origin.cited if story is origin.stories[-1] else None
+                return {"trace": serialize((cited or story).trace)}
+            case "opening":
+                return {"header": story_header(origin.case), "opening": statements(origin.opening(step))}
+            case "steps":
+                return {"controls": [_encode_control(control) for control in self._steps(story)]}
+            case "picture":  # for the programs of earlier releases
+                picture = draw_bilingual(_console_in(story).picture())
+                return {**_encode_place(place, is_start=not moves), "picture": picture}
+            case "scene":
+                state = _encode_place(place, is_start=not moves and not earlier)
+                if not moves:
+                    state |= origin.encode_step(step, is_single=is_single)
+                return {**state, "about": origin.encode(), "step": step}
+            case unknown:
+                raise LookupError(unknown)
+
+    def _load_origin(self, trace: str | None, cluster: str | None) -> Origin:
+        if trace is None:
+            return Origin.healthy(self._case if cluster is None else with_shape(self._case, cluster))
+        if cluster is not None:
+            raise damaged_link()
+        if self._trace is not None and self._trace.trace.id == trace:
+            return Origin.citing(self._trace)
+        return Origin.citing(replay_stored(read(linked_trace(str(trace)), "the link"), "the link"))
+
+    def _after(self, story: Story, move: str) -> _Place:
+        if (story, move) not in self._places:
+            after, refusal = story.attempt(self._find(story, move).calls)
+            self._places[story, move] = _Place(after, story, refusal)
+        return self._places[story, move]
 
     def _find(self, story: Story, move: str) -> Control:
-        for controls in (self._console(story.view, story.run.locals).controls(), self._steps(story)):
+        for controls in (_console_in(story).controls(), self._steps(story)):
             for control in controls:
                 if encode_move(control.calls) == move:
                     return control
@@ -99,8 +145,39 @@ class LiveStory:
     def _steps(self, story: Story) -> Iterator[Control]:
         actions = {} if story.run.violation else {str(action): action for action in story.run.enabled()}
         for text, action in actions.items():
-            label = self._case.scenario.description.reword(text)
+            label = story.run.case.scenario.description.reword(text)
             yield Control(label, (Call("take", (text,)),), group=Identifier(action.kind))
+
+
+def _console_in(story: Story) -> Console:
+    return require_console(story.run.case)(story.view, story.run.locals)
+
+
+def _encode_place(place: _Place, *, is_start: bool) -> dict[str, Any]:
+    """Describe a state. At the start, the cluster's own work of settling is left out."""
+    run = place.story.run
+    console = _console_in(place.story)
+    describer = Describer(run.case.scenario)
+    start = place.before.run.length
+    state = place.before.run.state
+    routes = [] if place.refusal is None else [place.refusal.route]
+    for action in run.actions[start:]:
+        result = run.system.step(state, action)
+        assert result is not None, "the story has taken this step"
+        routes += describer.routes(state, result[0], action)
+        state = result[0]
+    requests = requests_in(routes)
+    if is_start:
+        client = console.picture().client
+        requests = [hops for hops in requests if hops[0].stops[0] == client]
+    violation = run.violation
+    return {
+        **_encode_state(console, is_exact=True, requests=requests),
+        "controls": [] if violation else [_encode_control(control) for control in console.controls()],
+        "events": _sentence([] if is_start else console.events(place.before.view)),
+        "refusal": place.refusal and text_pair(place.refusal.reason),
+        "violation": violation and [violation.property, text_pair(violation.message)],
+    }
 
 
 def story_html(
@@ -125,13 +202,9 @@ def story_html(
         if state.violation is not None:  # the graph is incomplete
             raise WrongUsage(f"{case.name} violates {state.violation.property}; omit -o to play it live")
     consoles = [console_type(state.run.view, state.run.locals) for state in graph.states]
-    lines: dict[str, int] = {}  # pictures share most of their lines
     states = []
     for state, console in zip(graph.states, consoles, strict=True):
         encoded = _encode_state(console, is_exact=False)
-        encoded["picture"] = [
-            [lines.setdefault(line, len(lines)) for line in svg.split("\n")] for svg in encoded["picture"]
-        ]
         states.append({**encoded, "controls": [], "outage": state.outage and text_pair(state.outage)})
     for source, incident, target, _ in graph.edges:
         states[source]["controls"].extend(
@@ -148,10 +221,9 @@ def story_html(
         raise WrongUsage(f"{case.name} has no outage within a depth of {depth}; raise it")
     data = {
         "states": states,
-        "lines": list(lines),
         "depth": depth,
         "fewest": fewest if goal else None,
-        "command": _command(case),
+        "command": play_command(case),
     }
     return _page(case, data, language, goal)
 
@@ -176,7 +248,8 @@ def _fewest_failures(states: Sequence[dict[str, Any]], depth: int) -> int | None
     return min((count for index, count in reached if states[index]["outage"]), default=None)
 
 
-def _command(case: Case) -> str:
+def play_command(case: Case) -> str:
+    """Return the command that opens the page of a case."""
     words = ["seatrial", "play", case.name]
     options = {parameter.name: parameter.option for parameter in case.scenario.parameters}
     for name, value in given_parameters(case).items():
@@ -204,9 +277,11 @@ def _page(case: Case, data: dict[str, Any], language: str | None, goal: "Goal | 
     )
 
 
-def _encode_state(console: Console, *, is_exact: bool, routes: Sequence[Route] = ()) -> dict[str, Any]:
+def _encode_state(
+    console: Console, *, is_exact: bool, requests: Sequence[Sequence[Route]] = ()
+) -> dict[str, Any]:
     return {
-        "picture": draw_bilingual(evolve(console.picture(), routes=routes)),
+        "scene": encode_scene(console.picture(), requests),
         "terminal": [text_pair(line) for line in console.terminal()],
         "assertions": list(console.assertions(is_exact=is_exact)),
     }

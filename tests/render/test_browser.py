@@ -467,7 +467,7 @@ def test_autoplay(tab: Tab) -> None:
     assert "#step-5" == tab.fragment
     page.clock.run_for(12000)
     assert "#step-6" == tab.fragment
-    assert "false" == page.locator("#play").get_attribute("aria-pressed")
+    assert "Play" == page.inner_text("#play")
 
 
 # Small screens, accessibility and printing
@@ -522,7 +522,7 @@ def test_tab_order_and_focus_outline(tab: Tab) -> None:
             """() => {
                 const el = document.activeElement;
                 const style = getComputedStyle(el);
-                const name = el.id || el.dataset.speak || el.className || el.tagName;
+                const name = el.id || el.dataset.speak || el.matches("body") && "BODY" || el.className;
                 return [name, style.outlineStyle, style.outlineWidth];
             }"""
         )
@@ -701,14 +701,17 @@ def test_user_model_shows_lost_message(tab: Tab) -> None:
 @pytest.mark.usefixtures("gallery")
 def test_gallery_navigation(tab: Tab) -> None:
     page = tab.open("site/index")
+    assert page.locator(".hero svg:visible").count() == 1
+    page.get_by_role("link", name="All traces").click()
     page.locator("article", has_text="duplicate-votes-counted").click()
     page.wait_for_url("**/duplicate-votes-counted.html")
     page.keyboard.press("End")
     assert 8 == tab.step
-    page.get_by_role("link", name="All traces").click()
+    page.get_by_role("link", name="seatrial").click()
     page.wait_for_url("**/index.html")
     page.get_by_role("button", name="繁體中文").click()
-    assert page.get_by_role("heading", level=1).inner_text() == "課程"
+    assert page.get_by_role("heading", level=1).inner_text() == "看分散式系統如何故障"
+    page.click("#traces")
     page.get_by_role("link", name="vote-twice", exact=True).focus()
     page.keyboard.press("Enter")
     page.wait_for_url("**/vote-twice.html")
@@ -719,7 +722,7 @@ def test_gallery_navigation(tab: Tab) -> None:
 @pytest.mark.usefixtures("gallery")
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("width", [390, 1280])
-@pytest.mark.parametrize("name", ["index", "lesson-figure-7", "lesson-restart"])
+@pytest.mark.parametrize("name", ["index", "index-of-traces", "lesson-figure-7", "lesson-restart"])
 def test_gallery_layout_and_contrast(
     browser: Any, directory: Path, name: str, width: int, scheme: str
 ) -> None:
@@ -742,7 +745,7 @@ def test_gallery_layout_and_contrast(
 @pytest.mark.usefixtures("gallery")
 def test_gallery_filters(tab: Tab) -> None:
     """Only traces that match every filter remain, and empty sections are hidden."""
-    page = tab.open("site/index")
+    page = tab.open("site/index-of-traces")
     page.get_by_label("Property").select_option("leader-completeness")
     page.get_by_label("Source").select_option(index=1)
     page.get_by_label("Search").fill("etcd# disk")
@@ -870,6 +873,21 @@ def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
     tab.context.close()
 
 
+def test_show_me_does_not_earn_the_praise(tab: Tab) -> None:
+    goal = Goal("election-safety", Bilingual("Elect two."), Bilingual("Lesson"), "lesson.html")
+    html = play_html(make_case("raft", {}, PLAIN), goal=goal)
+    (tab.directory / "goal.html").write_text(html, encoding="utf-8")
+    page = tab.open("goal")
+    page.click("#show")
+    page.get_by_text("6 steps from here").wait_for()
+    for _ in range(6):
+        page.keyboard.press("ArrowRight")
+    page.get_by_text("That was the solution").wait_for()
+    assert "You did it" not in page.inner_text("#said")
+    page.goto("about:blank")
+    assert "You did it" in tab.open("goal", "#0/0.0.1.4.1.1").inner_text("#said")
+
+
 def test_ask_first_in_lecture_mode(tab: Tab) -> None:
     """Lecture mode hides the introduction, but keeps the button that reveals the first step."""
     page = tab.open("play")
@@ -957,7 +975,7 @@ def test_two_clicks_replace_the_pod_of_a_dead_worker(tab):
         assert trace.id == trace_from_link(tab.fragment, case).id
         page.reload()
         page.locator("#terminal", has_text="timed out").wait_for()
-        page.get_by_role("button", name="Undo").click()
+        page.get_by_role("button", name="Previous step").click()
         page.locator("#terminal", has_text="Running").wait_for()
 
 

@@ -13,14 +13,21 @@ from threading import Thread
 import pytest
 from console import assert_usage_error, run_in_process, start_subprocess, wait_for_exit
 from prerequisites import required_program
-from test_browser import Tab
+from test_browser import Tab, make_moves, run_saved_test
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
 
 from seatrial import Cluster, replay
+from seatrial.checker.case import make_case
 from seatrial.checker.citation import make_citation
 from seatrial.checker.trace.library import SHIPPED, traces_in
+from seatrial.cli.play import make_server
+from seatrial.teaching.gallery import OUTAGE
 from seatrial.teaching.live import pyodide
 from seatrial.teaching.live.bundle import installed_files
+from seatrial.teaching.play import LivePage
+from seatrial.teaching.running.page import RunningPage
+from seatrial.teaching.running.setup import Setup
+from seatrial.teaching.story_page import LiveStory
 
 pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("live-site")]
 
@@ -54,10 +61,10 @@ def url(site):
 
 
 @pytest.fixture
-def page(browser, tmp_path, url):
+def page(browser, tmp_path):
     tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
     yield tab.page
-    own = (f"external request: {url}", f"external request: blob:{url.partition('/some')[0]}")
+    own = ("external request: http://127.0.0.1:", "external request: blob:http://127.0.0.1:")
     assert [] == [error for error in tab.errors if not error.startswith(own) and "404" not in error]
     tab.context.close()
 
@@ -80,27 +87,81 @@ def test_recording_plays_before_python_has_loaded(page, url):
     page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
     page.goto(f"{url}vote-twice.html#step-5")
     page.click("#try")
-    page.get_by_text("step 5 of 6").wait_for()
+    page.get_by_text("5 / 6").wait_for()
     assert page.locator("#loading progress").is_visible()
 
 
-def test_link_holds_a_trace_of_another_model(page, url, tmp_path):
+def test_outage_is_shown_before_python_has_loaded(page, url):
+    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    page.goto(f"{url}#v1/trace={OUTAGE}")
+    page.get_by_text("The cluster is healthy").wait_for()
+    page.keyboard.press("End")
+    page.locator("#stage .refuses").wait_for()
+    assert page.locator("#loading progress").is_visible()
+
+
+def test_site_needs_no_media_type_that_nginx_lacks(site):
+    assert {file.suffix for file in site.rglob("*.*")} <= {".html", ".js", ".json", ".wasm", ".bin"}
+
+
+@pytest.fixture(params=["server", "site"])
+def player(request, page):
+    """The address that opens links: on the server of ``play``, or on the static site."""
+    if request.param == "site":
+        yield request.getfixturevalue("url")
+        return
+    case = make_case("raft", {})
+    with make_server(LivePage(case), LiveStory(case), running=RunningPage(Setup({"servers": 5}))) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        yield f"{server.address}live"
+        page.close()
+        server.shutdown()
+
+
+SMALLEST_TEXT = """() => Math.min(...Array.from(document.querySelectorAll("body *"))
+    .filter((item) => item.checkVisibility() && [...item.childNodes].some((node) => node.data?.trim()))
+    .map((item) => parseFloat(getComputedStyle(item).fontSize)))"""
+
+
+def test_a_lecture_on_an_outage(page, player):
+    page.goto(f"{player}#v1/trace={OUTAGE}")
+    page.get_by_text("The cluster is healthy").wait_for()
+    assert page.inner_text("h1").startswith("After the zone a is lost, etcd has no quorum")
+    assert 0 == page.locator("#stage :is(.alarming, .down, .refuses)").count()
+    assert ["1", "2", "3", "4", "4"] == page.locator("#stage .badge").all_text_contents()
+    picture = page.locator("#stage .rows").bounding_box()
+    assert picture["width"] * picture["height"] > 1280 * 720 * 0.45
+    assert page.evaluate(SMALLEST_TEXT) >= 16
+
+    page.keyboard.press("ArrowRight")
+    page.locator("#said h2", has_text="The zone a is lost").wait_for()
+    make_moves(page, "Create a pod")
+    assert "No pod is created, because etcd has no quorum" in page.inner_text("#said")
+    assert "etcd" in page.inner_text("#stage .refuses")
+    make_moves(page, "restart cp1", "Let time pass", "Create a pod")
+    assert 0 == page.locator("#stage .refuses").count()
+    assert "assert cluster.outage is None" in run_saved_test(page)
+
+    page.select_option("#control-planes", "4")
+    page.get_by_role("button", name="crash cp4").wait_for()
+    page.get_by_role("button", name="繁體中文").click()
+    page.evaluate(f"location.hash = '#v1/trace={OUTAGE}/step=999'")
+    page.get_by_text("這次執行只有 117 步").wait_for()
+
+
+def test_a_short_link_opens_at_its_step(page, player, tmp_path):
     cluster = Cluster("kubernetes-stacked")
+    cluster.settle()
     cluster.crash("w2")
     trace = cluster.save(tmp_path / "trace.json", title="<i>w2</i> fails")
-    page.goto(make_citation(trace, tmp_path / "trace.json", url).link)
-    frame = page.frame_locator("iframe")
-    assert "<i>w2</i> fails" in frame.locator("h1").inner_text()
-    frame.locator("#end").click()
-    frame.get_by_text("1 / 1").wait_for()
+    page.goto(make_citation(trace, tmp_path / "trace.json", player).link + "/step=5")
+    page.get_by_text("step 5 of").wait_for()
+    assert "<i>w2</i> fails" == page.inner_text("h1")
 
 
-def test_whole_cluster_runs_in_the_browser(page, url):
-    page.goto(url)
-    page.get_by_role("link", name="kubernetes-stacked").click()
-    page.get_by_role("button", name="crash w1").click()
-    page.get_by_role("button", name="Let time pass").click()
-    page.locator("#terminal", has_text="NotReady").wait_for()
+def test_a_link_of_another_model_opens_at_its_step(page, player):
+    page.goto(f"{player}#v1/trace=ST-INCHUDUPM3/step=5")
+    page.frame_locator("iframe").get_by_text("5 / 14").wait_for()
 
 
 def check_rule(page, body):

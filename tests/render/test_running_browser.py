@@ -129,7 +129,7 @@ def test_show_me_plays_the_counterexample_of_a_planted_bug(tab):
         row = page.locator("#bugs li", has_text="commit-old-term-by-count")
         assert "counting replicas" in row.inner_text()
         row.get_by_role("button", name="Show me").click()
-        page.get_by_text("step 0 of").wait_for()
+        page.get_by_text("0 / 26").wait_for()
         page.keyboard.press("End")
         page.locator("#checks summary", has_text="leader-completeness").wait_for()
         assert page.locator("#log-table .next").count() == 2
@@ -160,11 +160,25 @@ def test_damaged_link_is_explained_and_left_in_the_address(tab):
         page.locator('[data-server="n5"]').wait_for()
 
 
-def test_cluster_picture_has_the_height_of_a_projector(tab):
-    with served(tab, "kubernetes-stacked", "story") as page:
-        picture = page.locator("#stage svg").bounding_box()
-        assert picture["height"] > 690
-        assert picture["x"] + picture["width"] <= page.locator("header").bounding_box()["x"]
+def test_tab_leaves_the_picture_and_a_phone_shows_short_logs(tab):
+    tab.page.set_viewport_size({"width": 390, "height": 844})
+    with served(tab, route="live#v1/trace=ST-6EB5ZGRGYS/step=26") as page:
+        shape = page.locator("#cluster [role=button]").first
+        shape.focus()
+        page.keyboard.press("Tab")
+        assert not shape.evaluate("shape => shape === document.activeElement")
+        entry = page.locator("#log-table .box").first.bounding_box()
+        name = page.locator("#log-table th[scope=row]").first.bounding_box()
+        assert entry["x"] >= name["x"] + name["width"]
+
+
+def test_the_step_at_which_the_planted_bug_acts_is_marked(tab):
+    with served(tab, route="live#v1/trace=ST-2PAWDJDPDQ/step=4") as page:
+        assert (False, 1) == (page.is_visible("#bug"), page.locator("#marks i").count())
+        page.keyboard.press("ArrowRight")
+        page.get_by_text("vote_is_free returned True; the correct rule returns False").wait_for()
+        page.keyboard.press("ArrowRight")
+        page.get_by_text("The planted bug acted in step 5").wait_for()
 
 
 def test_recorded_failover_plays_offline(tab):

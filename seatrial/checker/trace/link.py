@@ -1,7 +1,7 @@
 """Read and write links: the part of an address that holds a trace or a played run.
 
-A link is ``#v1`` followed by ``/name=value`` fields; see ``docs/reference/formats.md``. It is data from a
-stranger, so it can name only the models and mutants of seatrial itself.
+A link is ``#v1`` or ``#v2`` followed by ``/name=value`` fields; see ``docs/reference/formats.md``. It is data
+from a stranger, so it can name only the models and mutants of seatrial itself.
 """
 
 import json
@@ -9,17 +9,38 @@ import re
 import zlib
 from base64 import b64decode, urlsafe_b64encode
 from collections.abc import Mapping
+from pkgutil import resolve_name
 from urllib.parse import quote, unquote
 
 from seatrial.checker.trace.library import find_trace, is_shipped, is_trace_id
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.components import COMPONENTS
 from seatrial.support.text import say
 
 VERSION = 1
+"""The version of every link that does not need `CLUSTER_VERSION`."""
+
+CLUSTER_VERSION = 2
+"""The version of the links that only the page of a whole cluster plays."""
 
 FIELDS = frozenset({"trace", "mutant", "start", "seed", "moves", "time", "step"})
+CLUSTER_FIELDS = frozenset({"trace", "step", "cluster", "story"})
+
+SHORT = "short."
+"""Begins a trace field whose actions are abbreviated; see `seatrial.checker.scripting._short_link`."""
+
+SHORT_DICTIONARY = (
+    b'kubernetes-external","control-planes":"members":"workers":"title":"unbounded":true,"scripted-run"'
+    b'is cut off from the others returns dies no API server is up {"format_version":5,"id":"ST-","scenario":'
+    b'"kubernetes-stacked","parameters":{"batches":100,"capacity":3,"cuts":4,"deaths":4,"failures":1,'
+    b'"placements":1,"pods":10,"returns":4,"revision":2,"terms":12,"user-pods":1,"writes":5,"zones":2},'
+    b'"mutant":null,"property":"writes-succeed","finding":"etcd has no quorum: 1 of 3 members is up",'
+    b'"actions":[["settle",90],["write",20],"steps":[],"captions":[{"start":0,"text":"the cluster settles"},'
+    b'{"start":110,"text":"the zone a is lost"}],"settled":true}'
+)
+"""The preset dictionary with which such a field is compressed. It is part of the format: never change it."""
 
 MAX_LENGTH = 32_000
 """The most characters in a link. Every current browser accepts an address of that length."""
@@ -41,7 +62,9 @@ def damaged_link() -> WrongUsage:
 def encode_link(fields: Mapping[str, object]) -> str:
     """Return the link with these fields. Raises WrongUsage if it is too long."""
     parts = (f"{name}={quote(str(value), safe=':')}" for name, value in fields.items())
-    link = "/".join([f"#v{VERSION}", *parts])
+    is_short = str(fields.get("trace")).startswith(SHORT)
+    version = CLUSTER_VERSION if is_short or not fields.keys() <= FIELDS else VERSION
+    link = "/".join([f"#v{version}", *parts])
     _check_length(link)
     return link
 
@@ -53,13 +76,14 @@ def decode_link(address: str) -> dict[str, str]:
     version, *parts = link.removesuffix(".").split("/")  # a sentence may end with the link
     if not re.fullmatch(r"v\d{1,4}", version):
         raise damaged_link()
-    if version != f"v{VERSION}":
-        message = "this link has format {}, but this release reads only v{}; use a newer seatrial"
-        raise WrongUsage(say(message, version, VERSION))
+    known = {f"v{VERSION}": FIELDS, f"v{CLUSTER_VERSION}": CLUSTER_FIELDS}.get(version)
+    if known is None:
+        message = "this link has format {}, but this release reads only up to v{}; use a newer seatrial"
+        raise WrongUsage(say(message, version, CLUSTER_VERSION))
     fields: dict[str, str] = {}
     for part in parts:
         name, separator, value = part.partition("=")
-        if not separator or name not in FIELDS or name in fields:
+        if not separator or name not in known or name in fields:
             raise damaged_link()
         fields[name] = unquote(value)
     return fields
@@ -71,17 +95,18 @@ def _check_length(link: str) -> None:
         raise WrongUsage(say(message, f"{MAX_LENGTH:,}"))
 
 
-def pack(content: Json) -> str:
+def pack(content: Json, dictionary: bytes = b"") -> str:
     """Return the value of a field that holds JSON. The checksum of zlib reveals any damage to it."""
     data = json.dumps(content, separators=(",", ":")).encode()
     if len(data) > MAX_UNPACKED_BYTES:
         raise WrongUsage(say("this run is too long for a link; share it as a trace file"))
-    return urlsafe_b64encode(zlib.compress(data, 9)).decode().rstrip("=")
+    stream = zlib.compressobj(9, zdict=dictionary) if dictionary else zlib.compressobj(9)
+    return urlsafe_b64encode(stream.compress(data) + stream.flush()).decode().rstrip("=")
 
 
-def unpack(value: str) -> Json:
+def unpack(value: str, dictionary: bytes = b"") -> Json:
     """Return the JSON in a field. Raises WrongUsage if it is damaged."""
-    stream = zlib.decompressobj()
+    stream = zlib.decompressobj(zdict=dictionary)
     padding = "=" * (-len(value) % 4)
     try:
         compressed = b64decode(value + padding, altchars="-_", validate=True)
@@ -119,11 +144,12 @@ def linked_trace(field: str) -> Json:
     if is_trace_id(field):
         message = "this release has no built-in trace {}; check that the link is complete"
         raise WrongUsage(say(message, field))
-    content = unpack(field)
+    is_short = field.startswith(SHORT)
+    content = unpack(field.removeprefix(SHORT), SHORT_DICTIONARY) if is_short else unpack(field)
     if not isinstance(content, dict) or "trace" in content:  # a report would hide the names that it uses
         raise damaged_link()
     _check_names(content)
-    return content
+    return resolve_name(COMPONENTS["short link"])(content) if is_short else content
 
 
 def _check_names(content: Mapping[str, Json]) -> None:

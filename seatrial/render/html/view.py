@@ -11,6 +11,7 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
+from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
@@ -56,11 +57,15 @@ class Page:
 
     @property
     def headline(self) -> Bilingual:
-        """The claim or the first sentence of the bug's description, without revealing the outcome."""
+        """The claim or the first sentence of the bug's description, or else what happened."""
         if self.claim is not None:
             return self.claim.statement
         if self.narrative.title:
             return to_bilingual(as_typed(self.narrative.title))
+        is_violation = not self.is_script and self.narrative.property_kind is not PropertyKind.SOMETIMES
+        if is_violation and self.narrative.reproduces and not self.narrative.bug:
+            # The description of the property would state the opposite.
+            return self.sentence(what_happened(self.narrative.captions, self.narrative.headline))
         fallback = self.message if self.is_script else self.narrative.property
         text = to_bilingual(self.narrative.bug or self.narrative.property_description or fallback)
         if not self.narrative.bug:

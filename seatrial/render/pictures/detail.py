@@ -5,8 +5,29 @@ from attrs import evolve
 from seatrial.core.picture import Host, Part, Picture
 
 
+def essentials(picture: Picture, *, is_brief: bool = False) -> Picture:
+    """Omit the agents that every node runs, unless one has failed by itself or sends a request.
+
+    A worker keeps those that a request can name. If the picture `is_brief`, they go too, as do controllers.
+    """
+    stops = {stop for route in picture.routes for stop in route.stops}
+
+    def matters(host: Host, part: Part) -> bool:
+        omitted = {"agent", "controller"} if is_brief else {"agent"}
+        if part.kind not in omitted or part.shape != "program" or part.is_alarming:
+            return True
+        is_worker = all(other.kind == "agent" for other in host.parts)
+        is_needed = part.is_down != host.is_down or bool(stops & {*part.ids})
+        return is_needed or len(host.parts) == 1 or (not is_brief and is_worker and bool(part.ids))
+
+    def reduced(host: Host) -> Host:
+        return evolve(host, parts=[part for part in host.parts if matters(host, part)])
+
+    return evolve(picture, rows=tuple(tuple(map(reduced, row)) for row in picture.rows))
+
+
 def only_changes(picture: Picture, previous: Picture) -> Picture:
-    """Omit what `previous` already shows, except for workloads, failures and the stops of requests."""
+    """Omit what `previous` already shows, except for workloads, stores, failures and requests' stops."""
     before = {host.name: host for row in previous.rows for host in row}
     stops = {stop for route in picture.routes for stop in (route.actor, *route.stops)}
     hosts = [host for row in picture.rows for host in row]
@@ -14,6 +35,8 @@ def only_changes(picture: Picture, previous: Picture) -> Picture:
         return picture
 
     def matters(host: Host, part: Part) -> bool:
+        if part.kind == "store":  # the members that are left decide the quorum
+            return True
         if part.shape != "program" or part.is_alarming or part.is_down != host.is_down or stops & {*part.ids}:
             return True
         return part not in before[host.name].parts and bool(part.notes or not host.is_down)

@@ -38,6 +38,9 @@ GAP, INSET, HEADER = 10, 5, 22
 WIRE = 14
 """The length of the wire from a host to the line that joins its row."""
 
+HOP_LENGTH = 46
+"""The length of a straight arrow, with room for its number."""
+
 STAR = "★"
 
 
@@ -88,7 +91,9 @@ def draw_changes(
     return [painter.draw(rows) for painter, rows in zip(painters, heights, strict=True)]
 
 
-def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple[Block, str]]:
+def picture_legend(
+    pictures: Sequence[Picture], language: str, *, marks_changes: bool = True
+) -> Iterator[tuple[Block, str]]:
     """Yield a sample and the meaning of each symbol in the pictures that is not labelled in place."""
     hosts = [host for picture in pictures for row in picture.rows for host in row]
     parts, first = [part for host in hosts for part in host.parts], pictures[0]
@@ -108,7 +113,7 @@ def picture_legend(pictures: Sequence[Picture], language: str) -> Iterator[tuple
         ),
         (any(host.is_cut_off for host in hosts), cross(10, 10, "cross"), say("cut link")),
         (
-            len({*pictures}) > 1,
+            marks_changes and len({*pictures}) > 1,
             _marked(rectangle(26, 14, "part fresh")).at(0, 2),
             say("just changed"),
         ),
@@ -133,15 +138,25 @@ class _Painter:
             following = rows[index + 1] if index + 1 < len(rows) else ()
             blocks += (self._row(row, height).named(f"row {index}"), self._wires(row, following))
         body = self._in_zones(stack(blocks)) if self.picture.zones else stack(blocks)
-        client = self._text(self.picture.client, self.width, SMALL, "bold").at(GAP, 1)
-        if self.picture.client:
-            box = overlay(rectangle(client.width + INSET, 20, "part", rx=4), client)
-            body = stack((box.named(self.picture.client, "row -1").at(INSET, 0), body), GAP)
+        if self.picture.client and self.picture.client not in body.areas:
+            body = stack((self._client().named("row -1").at(INSET, 0), body), GAP)
         bands = [area for name, area in body.areas.items() if name.startswith("row ")]
         arrows = overlay(*draw_routes(self.picture.routes, body.areas, bands))
         body = evolve(body, elements=(*body.elements, *arrows.elements))
         facts = stack(map(self._fact, self.picture.facts), 2)
         return overlay(stack((body, self._logs(), facts), GAP), Block(self.width)).grouped("picture")
+
+    def _client(self) -> Block:
+        name = self._text(self.picture.client, self.width, SMALL, "bold").at(GAP, 1)
+        return overlay(rectangle(name.width + INSET, 20, "part", rx=4), name).named(self.picture.client)
+
+    def _beside_client(self, row: Sequence[Host], hosts: Block) -> Block | None:
+        """Put the client before the row at which its numbered request arrives, if there is room."""
+        ids = [name for host in row for name in host.ids]
+        if not any(route.number == 1 and route.stops[-1] in ids for route in self.picture.routes):
+            return None
+        pair = beside((self._client(), hosts), HOP_LENGTH, centred=True)
+        return pair if pair.width <= self.width else None
 
     def _logs(self) -> Block:
         hosts = [host for row in self.picture.rows for host in row]
@@ -158,6 +173,7 @@ class _Painter:
                 *(self._host(host, width, height).at(x - width / 2, 0) for x, host in self._centres(row))
             )
         hosts = beside((self._host(host, width, height) for host in row), GAP)
+        hosts = self._beside_client(row, hosts) or hosts
         hosts = hosts.at((self.width - hosts.width) / 2, 0)
         if not self.picture.zones:
             return hosts
@@ -217,7 +233,7 @@ class _Painter:
     def draw_host(self, host: Host, old: Host, width: float, height: float) -> Block:
         inner = width - 2 * INSET
         is_changed = (old.is_down, old.is_cut_off, old.note) != (host.is_down, host.is_cut_off, host.note)
-        if not (host.parts or old.parts or host.is_down):
+        if not (host.parts or old.parts or host.is_down or host.zone):
             return self._label(host, width, is_changed=is_changed)
         header = self._header(host, width)
         note = self._text(host.note, inner, SMALL, "bad bold") if host.note else Block()

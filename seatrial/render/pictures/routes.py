@@ -4,10 +4,13 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from seatrial.core.picture import Route
-from seatrial.render.pictures.blocks import Area, Block, rectangle, svg_element
+from seatrial.render.pictures.blocks import SMALL, Area, Block, circle, overlay, rectangle, svg_element, text
 
 LANE, CHANNEL = 8.0, 6.0
 """The distances of a vertical line from its component, and of a horizontal line from its row."""
+
+BADGE = 8.5
+"""The radius of the circle around the number of a hop."""
 
 Point = tuple[float, float]
 
@@ -19,6 +22,28 @@ def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequen
     paths = ([areas[stop] for stop in route.stops if stop in areas] for route in routes)
     for source, target in dict.fromkeys(hop for path in paths for hop in pairwise(path)):
         yield arrow(_corners(source, target, rows))
+    for route in routes:
+        if route.number and {*route.stops} <= areas.keys():
+            yield _badge(route, areas[route.stops[0]], areas[route.stops[-1]])
+
+
+def _badge(hop: Route, source: Area, target: Area) -> Block:
+    """Write the number of a hop on a straight arrow or else in its target. Outline a target that refuses."""
+    left = target.right - 4 * BADGE  # which leaves room for a star
+    if _is_next_to(source, target):
+        left = source.right + BADGE
+    kind = "refused" if hop.is_refused else "tip"
+    label = text(str(hop.number), 2 * BADGE, SMALL, "bold inverse", centred=True)
+    badge = overlay(circle(BADGE, BADGE, BADGE, kind), label).at(left, target.top + 1)
+    if not hop.is_refused:
+        return badge
+    frame = rectangle(target.right - target.left, target.bottom - target.top, "fatal", rx=4)
+    return overlay(frame.at(target.left, target.top), badge)
+
+
+def _is_next_to(source: Area, target: Area) -> bool:
+    """Return whether a straight arrow fits between two boxes of one row, with nothing else between them."""
+    return abs(source.top - target.top) < BADGE and 4 * BADGE < target.left - source.right < 6 * BADGE
 
 
 def arrow(points: Sequence[Point]) -> Block:
@@ -32,6 +57,9 @@ def arrow(points: Sequence[Point]) -> Block:
 
 def _corners(source: Area, target: Area, rows: Sequence[Area]) -> list[Point]:
     """Leave on the right and arrive on the left, unless the hop stays in its column or passes a row."""
+    if _is_next_to(source, target):
+        y = (source.top + source.bottom) / 2
+        return [(source.right, y), (target.left, y)]
     first, last = (sum(row.top <= area.top + 1 for row in rows) - 1 for area in (source, target))
     start, end = source.top + 14, target.top + 7
     if first == last and source.left == target.left:

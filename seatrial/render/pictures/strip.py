@@ -98,7 +98,7 @@ def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None =
 
 
 def strip_layouts(
-    panels: Sequence[Panel], language: str, initial: Picture | None = None
+    panels: Sequence[Panel], language: str, initial: Picture | None = None, *, marks_changes: bool = True
 ) -> Iterator[list[Block]]:
     """Arrange panels in full, then narrower, then with only their changes.
 
@@ -107,7 +107,7 @@ def strip_layouts(
     pictures = [panel.picture for panel in panels]
     if not any(picture.client in route.stops for picture in pictures for route in picture.routes):
         pictures = [evolve(picture, client="") for picture in pictures]
-    previous = [initial, *pictures[:-1]]
+    previous = [initial, *pictures[:-1]] if marks_changes else [None] * len(pictures)
     counts = range(1, min(len(panels), MAX_COLUMNS) + 1)
     narrow = max(picture_width(picture, is_narrow=True) for picture in pictures)
     widths = dict.fromkeys((max(map(picture_width, pictures)), narrow))

@@ -14,6 +14,10 @@ REQUEST, EDGE = "#0b4fc4", "#8b97a5"
 ZONE = "#e8eef4"
 NO_EPOCH = "#eceae4"
 WORKLOAD = "#cfe3f3"
+HOST = "#f3f5f8"
+GATEWAY = "#d2ecea"
+STORE = "#d6e4fa"
+POD = "#e0f1e0"
 
 EPOCHS = (NO_EPOCH, WORKLOAD, "#fbe0a3", "#d3eacb", "#e5d5f5", "#f7d3c2")
 """The palette of earlier releases, kept for their programs."""
@@ -41,7 +45,7 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "box": {"stroke": QUIET, "stroke-width": "0.8"},
     "final": {"stroke": INK, "stroke-width": "2.6"},
     # Pictures of hosts.
-    "host": {**_stroke(EDGE, 1), "fill": "#f3f5f8"},
+    "host": {**_stroke(EDGE, 1), "fill": HOST},
     "zone": {**_stroke("#c3ceda", 1), "fill": ZONE},
     "dead": {"fill": DEAD},
     "apart": {**_stroke(BAD, 2.6, "7 4"), "fill": STRIPE},
@@ -52,14 +56,15 @@ ATTRIBUTES: dict[str, dict[str, str]] = {
     "struck": {"text-decoration": "line-through"},
     "part": {**_stroke(EDGE, 0.8), "fill": PAPER},
     "agent": {"fill": PAPER, "stroke": "#c3cad3"},
-    "gateway": {"fill": "#d2ecea", "stroke": "#79b3ae"},
+    "gateway": {"fill": GATEWAY, "stroke": "#79b3ae"},
     "controller": {"fill": "#ebe4f7", "stroke": "#b3a3d4"},
-    "store": {"fill": "#f9dfc8", "stroke": "#d3a071"},
+    "store": {"fill": STORE, "stroke": "#7f9fd0"},
     "alarm": {**_stroke(BAD, 1), "fill": BAD_SOFT},
     "actor": {**_stroke(REQUEST, 3.4), "pointer-events": "none"},
     "request": {**_stroke(REQUEST, 2.2), "stroke-linejoin": "round", "pointer-events": "none"},
+    "refused": {"fill": BAD},
     "tip": {"fill": REQUEST},
-    "workload": {"fill": WORKLOAD, "stroke": "#4f7fa8"},
+    "workload": {"fill": POD, "stroke": "#5d9468"},
     "absent": {"stroke": INK, "stroke-dasharray": "4 3"},
     "fresh": {"fill": FRESH, "stroke": INK, "stroke-width": "1.2"},
     "mark": {"fill": INK, "stroke": PAPER, "stroke-width": "1"},

@@ -9,6 +9,7 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
+from seatrial.render._outage import is_outage, what_happened
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import (
     SMALL,
@@ -82,7 +83,9 @@ def draw_frame(narrative: Narrative, body: Block, legend: Legend, extent: str, l
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     is_example = narrative.property == SCRIPTED or narrative.property_kind is PropertyKind.SOMETIMES
-    if narrative.reproduces and not is_example:
+    if narrative.reproduces and not is_example and is_outage(narrative.captions):
+        message = what_happened(narrative.captions, message)
+    elif narrative.reproduces and not is_example:
         message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
     heading = text(phrases.sentence(message, language), width, TITLE, "bold")
     if narrative.title:

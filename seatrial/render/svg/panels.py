@@ -8,7 +8,9 @@ from attrs import evolve
 
 from seatrial.checker.narration.narrative import Moment, Narrative, StateView, picture_after
 from seatrial.checker.narration.summary import Phase, Summary
+from seatrial.core.picture import requests_in
 from seatrial.render import phrases
+from seatrial.render._outage import is_outage
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (
     MAX_COLUMNS,
@@ -24,6 +26,7 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.detail import essentials
 from seatrial.render.pictures.hosts import picture_legend, picture_width
 from seatrial.render.pictures.links import draw_network, network_legend, networks_of
 from seatrial.render.pictures.states import BOX_STYLES, LogGrid, box_legend, draw_name, draw_note, draw_role
@@ -42,7 +45,12 @@ PADDING = 6
 
 
 def summary_svg(
-    summary: Summary, narrative: Narrative, language: str = ENGLISH, *, for_paper: bool = False
+    summary: Summary,
+    narrative: Narrative,
+    language: str = ENGLISH,
+    *,
+    for_paper: bool = False,
+    has_classes: bool = True,
 ) -> str:
     """Return the summary of a trace as an SVG file. `narrative` is that of the full trace."""
     draw = _pictures if narrative.moments[0].picture else _processes
@@ -57,7 +65,8 @@ def summary_svg(
         body = stack((panels, text(remark, max(panels.width, MIN_WIDTH), SMALL, "quiet")), PADDING)
         return draw_frame(narrative, body, legend, extent, language)
 
-    return document(frame(best_layout(layouts, frame, for_paper=for_paper)), narrative.id, language)
+    figure = frame(best_layout(layouts, frame, for_paper=for_paper))
+    return document(figure, narrative.id, language, has_classes=has_classes)
 
 
 def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
@@ -139,6 +148,8 @@ def _pictures(
     """Draw the whole system after each phase, and at the start if there is room and the run is no script."""
     initial = narrative.moments[0].picture
     assert initial is not None
+    if is_outage(narrative.captions):
+        return _outage(narrative, phases, violation, language)
     panels, width = list[Panel](), picture_width(initial, is_narrow=True)
     for phase in phases:
         assert phase.picture is not None
@@ -149,6 +160,26 @@ def _pictures(
         panels.insert(0, Panel(initial, say("The initial state")))
     legend = picture_legend([initial, *(panel.picture for panel in panels)], language)
     return strip_layouts(panels, language, initial), list(legend)
+
+
+def _outage(
+    narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
+) -> tuple[Layouts, Legend]:
+    """Draw the essentials of a cluster after each phase, with the user's last request and no other marks."""
+    panels = []
+    for phase in phases:
+        assert phase.picture is not None
+        moments = (narrative.moments[number] for number in phase.numbers)
+        requests = requests_in(
+            route for moment in moments if moment.picture for route in moment.picture.routes
+        )
+        own = [hops for hops in requests if hops[0].stops[0] == phase.picture.client]
+        picture = essentials(evolve(phase.picture, routes=own[-1] if own else ()), is_brief=True)
+        note = violation if phase is phases[-1] else None
+        remarks = _remarks(phase, (), note, picture_width(picture, is_narrow=True), language)
+        panels.append(Panel(picture, heading(phase), remarks, "fatal" if note else "frame"))
+    legend = picture_legend([panel.picture for panel in panels], language, marks_changes=False)
+    return strip_layouts(panels, language, marks_changes=False), list(legend)
 
 
 def _processes(

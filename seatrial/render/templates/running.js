@@ -97,8 +97,14 @@
     view = createRunningView(opened, formatter, { onMove: isLive ? makeMove : null, onInspect: inspect, isInspecting });
     query("main").hidden = false;
   };
-  const showPage = (page) => {
-    const src = URL.createObjectURL(new Blob([page], { type: "text/html" }));
+  const stepFragment = (address) => address.match(/\/step=(\d+)/)?.[1].replace(/^/, "#step-") ?? "";
+  const openCluster = (address) => {
+    link = null;
+    location.replace(`${site ? site.cluster : "story"}${address}`);
+    return new Promise(() => {});
+  };
+  const showPage = (page, address) => {
+    const src = URL.createObjectURL(new Blob([page], { type: "text/html" })) + stepFragment(address);
     document.body.replaceChildren(createElement("iframe", { src, title: document.title, allow: "fullscreen" }));
     document.querySelector("iframe").focus();
     isPaused = true;
@@ -106,14 +112,15 @@
     link = null;
   };
   const ask = async (address) => {
-    const answer = await send({ wants: "open", link: address });
+    const answer = await send({ wants: "open", link: address, forwards: true });
+    if (answer.isCluster) return openCluster(address);
     if (answer.refusal) throw new Error(localize(answer.refusal));
     return answer;
   };
   const open = async (address) => {
     const opened = await ask(address);
     if (opened.page) {
-      showPage(opened.page);
+      showPage(opened.page, address);
       return;
     }
     const recording = await send({ wants: "frames", run: opened.run, time: opened.time });
@@ -127,8 +134,9 @@
     if (!address) return packed;
     const [, id, unit, amount] = address.match(/^#v1\/trace=([\w-]+)(?:\/(step|time)=(\d+))?$/) ?? [];
     if (!Object.hasOwn(site.previews, id)) return null;
+    if (site.previews[id] === site.cluster) return openCluster(address);
     if (site.previews[id].endsWith(".html")) {
-      location.replace(site.previews[id]);
+      location.replace(site.previews[id] + stepFragment(address));
       return new Promise(() => {});
     }
     const preview = await fetch(site.previews[id]).then((answer) => answer.json()).catch(() => null);
@@ -301,6 +309,7 @@
     link = null; // the old run must not overwrite this address
     if (!site && /^#\d\//.test(hash)) location.replace(`./${hash}`);
     else if (!site && hash.startsWith("#story/")) location.replace(`story${hash}`);
+    else if (hash.startsWith("#v2/")) openCluster(hash);
     else if (query("iframe")) location.reload();
     else openAddress(hash);
   };

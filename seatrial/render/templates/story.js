@@ -7,152 +7,234 @@
   const formatter = createFormatter(JSON.parse(query("#narrative").textContent).messages, []);
   const { gettext, isChinese, capitalize } = formatter;
   const localize = (pair) => pair[Number(isChinese())];
-  const renderPicture = createPicture(formatter);
+  const drawCluster = createCluster(query("#stage"), formatter);
   const PREFIX = "#story/";
-  let current; // a state, with the controls that led to it in `path` and its predecessor in `parent`
+  const SHAPE = ["topology", "control-planes", "members", "zones"].map((id) => query(`#${id}`));
+  let origin = {}; // the `trace` or the `cluster` of the link
+  let stored = {}; // the site's scenes by step, which are shown while Python loads
+  let current; // a state, at a `step` of the trace and after the controls in `path`
+  let ahead = []; // the controls that were undone
+  let chosenRequest = null;
 
+  const isSingle = () => query("#single")?.ariaPressed === "true";
   const movesOf = (path) => path.map((control) => control.move);
   const send = connect(packed.site, formatter);
-  const post = (path, wants) => send({ moves: movesOf(path), wants });
+  const post = ({ step, path }, wants) => send({ ...origin, step, moves: movesOf(path), isSingle: isSingle(), wants });
   const lookUp = (path) => {
     const { to, events } = path.at(-1) ?? { to: 0 };
-    const { picture, controls, ...state } = packed.states[to];
-    return {
-      ...state,
-      events,
-      controls: path.length < packed.depth ? controls : [],
-      picture: picture.map((drawing) => drawing.map((line) => packed.lines[line]).join("\n")),
-    };
+    const { controls, ...state } = packed.states[to];
+    return { ...state, events, step: 0, about: { stops: [0] }, controls: path.length < packed.depth ? controls : [] };
   };
-  const load = async (path, parent) => ({ ...(isLive ? await post(path) : lookUp(path)), path, parent });
+  const go = async (step, path) => {
+    const known = !path.length && !isSingle() && stored[step ?? Object.keys(stored)[0]];
+    current = { ...(known || (isLive ? await post({ step, path }, "scene") : lookUp(path))), path };
+    if (path.length) path.at(-1).isRefused = Boolean(current.refusal);
+    chosenRequest = null;
+  };
   const loadSteps = async () => {
-    current.steps ??= isLive ? (await post(current.path, "steps")).controls : [];
+    current.steps ??= isLive ? (await post(current, "steps")).controls : [];
     return current.steps;
   };
   const advance = async (move) => {
     const matches = (control) => control.move === move;
     const control = current.controls.find(matches) ?? (await loadSteps()).find(matches);
     if (!control) throw new Error(gettext("That move is not possible here."));
-    current = await load([...current.path, control], current);
+    await go(current.step, [...current.path, { ...control }]);
+    ahead = [];
+  };
+
+  // The positions of the slider: the stops of the trace, up to where the viewer has taken over, and then the moves.
+  const positions = () => {
+    const { step, path, about: { stops } } = current;
+    const moves = [...path, ...ahead];
+    const all = isSingle() ? Array.from({ length: stops.at(-1) + 1 }, (_, index) => index) : [...new Set([...stops, step])].sort((a, b) => a - b);
+    const steps = all.filter((other) => !moves.length || other <= step);
+    return { moves, steps, position: steps.indexOf(step) + path.length, last: steps.length - 1 + moves.length };
+  };
+  const seek = async (wanted) => {
+    const { moves, steps, last } = positions();
+    const position = Math.max(0, Math.min(wanted, last));
+    const count = position - (steps.length - 1);
+    await go(steps[position] ?? steps.at(-1), moves.slice(0, Math.max(count, 0)));
+    ahead = count < 0 || (origin.trace && !count) ? [] : moves.slice(count); // back in the trace, it goes on as recorded
   };
 
   // Handlers run one at a time, because a move may wait for the server. The page is redrawn after each.
   let queue = Promise.resolve();
-  const report = (error) => query("#refusal").replaceChildren(error.message);
-  const handler = (work) => () => {
+  const report = (error) => query("#refusal").replaceChildren(capitalize(error.message));
+  const handler = (work) => (...values) => {
     queue = queue.then(() => {
       query("#refusal").replaceChildren();
-      return work();
+      return work(...values);
     }).catch(report).then(() => current && draw()).catch(report);
   };
 
   // Rendering
+  const paragraph = (text, className = "") => createElement("p", { className }, text);
   const verdict = () => {
     const count = current.path.filter((control) => control.isFailure).length;
-    if (count > packed.fewest) return createElement("p", {}, gettext("Failures used: {}. Fewer are enough; try again.", count));
-    return createElement("p", { className: "seen" }, "✓ ", gettext("You did it."), " ", gettext("Failures used: {}. Fewer are not enough.", count));
+    if (count > packed.fewest) return paragraph(gettext("Failures used: {}. Fewer are enough; try again.", count));
+    return paragraph(`✓ ${gettext("You did it.")} ${gettext("Failures used: {}. Fewer are not enough.", count)}`, "seen");
   };
   const drawHeadline = () => {
-    const { path, events, outage, violation } = current;
-    const paragraph = (text, className = "") => createElement("p", { className }, text);
-    const lines = path.length
-      ? [createElement("h2", {}, capitalize(localize(path.at(-1).text))), paragraph(localize(events))]
-      : [createElement("h2", {}, gettext("You choose what fails.")), paragraph(gettext("Click a box or a shaded link in the picture to make it fail, and again to repair it. Tab and Enter work too."))];
-    if (path.length && !violation && !events[0] && current.picture[0] === current.parent.picture[0]) lines.push(paragraph(gettext("The picture does not change.")));
-    if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
+    const { path, title, events, outage, violation, finding, refusal, about } = current;
+    const heading = finding?.[1] ?? path.at(-1)?.text ?? title;
+    const lines = [createElement("h2", { className: finding ? "outage" : "" }, heading ? capitalize(localize(heading)) : gettext("You choose what fails."))];
+    if (!heading) lines.push(paragraph(gettext("Click a host, a zone or a link to make it fail, and again to repair it.")));
+    else if (refusal) lines.push(paragraph(localize(refusal), "outage"));
+    else if (events[0]) lines.push(paragraph(capitalize(localize(events))));
+    else if (title && current.step === about.stops[0]) lines.push(paragraph(gettext("Press → to see what happens, or click a host to take over.")));
+    if (finding) lines.push(paragraph(`${finding[0]} ${gettext("is violated here")}`, "quiet"));
+    else if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
     if (outage) lines.push(paragraph(gettext("An outage: {}", localize(outage)), "outage"));
     if (outage && packed.fewest !== null) lines.push(verdict());
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
+    query("#heading").textContent = about.heading ? capitalize(localize(about.heading)) : "";
+    query("#heading").hidden = !about.heading;
+    query("#subject").hidden = Boolean(about.heading);
   };
-  const activate = (shape, control) => {
-    const title = createShape("title", {}, localize(control.text));
-    const act = handler(() => advance(control.move));
-    shape.prepend(title);
-    shape.setAttribute("role", "button");
-    shape.setAttribute("tabindex", "0");
-    shape.setAttribute("aria-label", title.textContent);
-    shape.dataset.focus = control.target;
-    shape.addEventListener("click", act);
-    shape.addEventListener("keydown", (event) => {
-      if (event.key !== "Enter" && event.key !== " ") return;
-      event.preventDefault();
-      act();
+  const drawShape = () => {
+    const { shape } = current.about;
+    query("#shape").hidden = !shape;
+    if (!shape) return;
+    SHAPE.forEach((select, index) => {
+      if (!Array.from(select.options).some(({ value }) => value === shape[index])) select.append(createElement("option", {}, shape[index]));
+      select.value = shape[index];
     });
+    query("#members").disabled = shape[0] === "stacked";
+    query("#scenario").textContent = `kubernetes-${shape[0]}`;
   };
-  const renderButton = (control) => {
-    const button = createElement("button", { type: "button", onclick: handler(() => advance(control.move)) }, capitalize(localize(control.text)));
-    button.dataset.focus = control.move;
+  const renderButton = (focus, text, action, attributes = {}) => {
+    const button = createElement("button", { type: "button", onclick: handler(action), ...attributes }, text);
+    button.dataset.focus = focus;
     return button;
   };
   const drawButtons = (controls) => {
     const opened = Array.from(document.querySelectorAll("#groups [open] summary"), (summary) => summary.textContent);
-    const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(renderButton);
+    const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(({ move, text }) => renderButton(move, capitalize(localize(text)), () => advance(move)));
     const groups = [...new Set(controls.map((control) => localize(control.group)))].filter(Boolean);
     query("#buttons").replaceChildren(...buttonsOf(""));
     query("#groups").replaceChildren(...groups.map((group) => createElement("details", { open: opened.includes(group) }, createElement("summary", {}, group), createElement("div", {}, ...buttonsOf(group)))));
   };
+  // One request is drawn at a time: at first the user's, if there is one. Returns the controls that have no shape.
+  const drawStage = () => {
+    const { scene, controls } = current;
+    const { requests } = scene;
+    const index = chosenRequest ?? Math.max(0, requests.findLastIndex(({ hops }) => hops[0].ends[0] === scene.client));
+    const buttons = new Map(controls.filter(({ target }) => target).map(({ target, move, text }) => (
+      [target, renderButton(target, "", () => advance(move), { title: localize(text), ariaLabel: localize(text) })]
+    )));
+    const hops = drawCluster(scene, requests[index], buttons);
+    const turn = (by, symbol, ariaLabel) => renderButton(symbol, symbol, () => { chosenRequest = (index + by + requests.length) % requests.length; }, { ariaLabel });
+    const pager = requests.length > 1 ? [turn(-1, "‹", gettext("Previous request")), `${index + 1}/${requests.length}`, turn(1, "›", gettext("Next request"))] : [];
+    const items = [...Map.groupBy(hops, ({ number }) => number)].map(([number, same]) => createElement(
+      "li",
+      {},
+      createElement("i", {}, number),
+      createElement("span", {}, number === 1 ? `${same[0].names[0]} → ` : "→ ", same.map(({ names }) => names[1]).join(", "), same.at(-1).isRefused ? createElement("b", { className: "outage" }, ` ✕ ${gettext("stops here")}`) : null),
+    ));
+    query("#request").hidden = !hops.length;
+    if (hops.length) query("#request").replaceChildren(createElement("p", {}, createElement("b", {}, capitalize(localize(requests[index].label))), ...pager), createElement("ol", {}, ...items));
+    return controls.filter(({ target }) => !buttons.get(target)?.isConnected);
+  };
+  const address = () => {
+    const story = movesOf(current.path).join("/");
+    if (!origin.trace && !origin.cluster) return PREFIX + story;
+    const fields = Object.entries({ ...origin, step: origin.trace && String(current.step), story }).filter(([, value]) => value);
+    const version = story || origin.cluster || origin.trace.includes(".") ? 2 : 1;
+    return `#v${version}/${fields.map(([name, value]) => `${name}=${encodeURIComponent(value).replaceAll("%3A", ":")}`).join("/")}`;
+  };
   const draw = async () => {
-    const steps = query("#single")?.ariaPressed === "true" ? await loadSteps() : [];
+    const steps = isSingle() ? await loadSteps() : [];
     const focused = document.activeElement?.dataset.focus;
-    const figure = renderPicture({ current });
-    figure.querySelector("svg").setAttribute("role", "group"); // an image would hide its buttons from screen readers
-    const shapes = new Map(Array.from(figure.querySelectorAll("[data-target]"), (shape) => [shape.dataset.target, shape]));
-    current.controls.filter(({ target }) => shapes.has(target)).forEach((control) => activate(shapes.get(control.target), control));
-    query("#stage").replaceChildren(figure);
-    drawButtons([...current.controls.filter(({ target }) => !shapes.has(target)), ...steps]);
     drawHeadline();
+    drawShape();
+    drawButtons([...drawStage(), ...steps]);
     query("#terminal").textContent = current.terminal.map(localize).join("\n");
     query("#moves").replaceChildren(...current.path.map((control) => createElement("li", {}, localize(control.text))));
-    query("#back").disabled = !current.parent;
-    query("#again").disabled = !current.parent;
-    history.replaceState(null, "", PREFIX + movesOf(current.path).join("/"));
+    const { position, last } = positions();
+    const isInTrace = origin.trace && !current.path.length;
+    bar.show(position, last, isInTrace ? { label: gettext("step {} of {}", current.step, current.about.stops.at(-1)) } : {});
+    if (!isOpening) history.replaceState(null, "", address());
     if (focused) (query(`[data-focus="${CSS.escape(focused)}"]`) ?? query("#stage")).focus({ preventScroll: true });
   };
 
   // Saving
   const download = (name, text) => createElement("a", { download: name, href: URL.createObjectURL(new Blob([text])) }).click();
-  const testSource = () => {
+  const testSource = ({ header, opening }) => {
     const indent = (line) => `    ${line}`;
-    const moves = [packed.opening, ...current.path.map((control) => control.code)];
+    const moves = [opening, ...current.path.filter(({ isRefused }) => !isRefused).map((control) => control.code)];
     const { violation, assertions } = current;
     const ending = violation
       ? [`with pytest.raises(CheckFailed, match=${JSON.stringify(violation[0])}):`, ...moves.pop().map(indent)]
       : assertions.map((condition) => `assert ${condition}`);
     const imports = violation ? "import pytest\n\nfrom seatrial import CheckFailed, Cluster" : "from seatrial import Cluster";
-    return `${imports}\n\n\n${packed.header}${[...moves.flat(), ...ending].map(indent).join("\n")}\n`;
+    return `${imports}\n\n\n${header}${[...moves.flat(), ...ending].map(indent).join("\n")}\n`;
   };
   // The graph merges equivalent states, so only the model can give the steps of the player's own path.
   const saveTrace = async () => {
-    if (isLive) download("trace.json", (await post(current.path, "trace")).trace);
+    if (isLive) download("trace.json", (await post(current, "trace")).trace);
     else query("#refusal").append(gettext("This command saves the trace:"), createElement("code", {}, `${packed.command} --run "${location.hash}" -o trace.json`));
   };
 
   // Input
+  let isOpening = false; // a link stays in the address until it has opened
+  const readLink = async (hash) => {
+    if (!isLive || !/^#v\d/.test(hash)) return { story: hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : "" };
+    const [, trace, step] = hash.match(/^#v1\/trace=([\w-]+)(?:\/step=(\d+))?$/) ?? [];
+    return trace ? { trace, step } : send({ wants: "fields", link: hash });
+  };
+  const loadStored = async () => {
+    if (!origin.trace) return packed.first && !origin.cluster ? { 0: packed.first } : {};
+    if (!packed.site?.previews.includes(origin.trace)) return {};
+    return fetch(`${origin.trace}.json`).then((response) => response.json()).catch(() => ({}));
+  };
+  const open = async ({ trace, cluster, step, story = "" }) => {
+    const before = [origin, stored];
+    origin = { trace, cluster };
+    stored = await loadStored();
+    try {
+      await go(step === undefined ? undefined : Number(step), []);
+    } catch (error) {
+      [origin, stored] = before;
+      throw error;
+    }
+    ahead = [];
+    if (packed.site) post(current, "opening").catch(report); // starts Python
+    for (const move of story.split("/").filter(Boolean)) await advance(move);
+  };
   const loadFromUrl = () => {
     const { hash } = location;
     if (isLive && !packed.site && /^#\d\//.test(hash)) {
       location.replace(`./${hash}`); // a link to single steps
       return;
     }
+    isOpening = true;
     handler(async () => {
-      current = await load([]);
-      const moves = hash.startsWith(PREFIX) ? hash.slice(PREFIX.length).split("/") : [];
-      for (const move of moves.filter(Boolean)) await advance(move);
+      await open(await readLink(hash));
+      isOpening = false;
     })();
   };
-  const undo = handler(() => { current = current.parent ?? current; });
-  query("#back").addEventListener("click", undo);
-  query("#again").addEventListener("click", handler(async () => { current = await load([]); }));
+  const moving = (target) => handler((value) => current && seek(target(positions(), value)));
+  const bar = createControls({
+    first: moving(() => 0),
+    back: moving(({ position }) => position - 1),
+    on: moving(({ position }) => position + 1),
+    end: moving(({ last }) => last),
+    seek: moving((_, position) => position),
+  });
+  const restart = (fields) => handler(async () => {
+    await open(fields);
+    isOpening = false;
+  })();
+  SHAPE.forEach((select) => select.addEventListener("change", () => restart({ cluster: SHAPE.map(({ value }) => value).join(":") })));
+  query("#again").addEventListener("click", () => restart(origin));
   query("#save-trace").addEventListener("click", handler(saveTrace));
-  query("#save-test").addEventListener("click", handler(() => download("test_story.py", testSource())));
-  query("#single")?.addEventListener("click", handler(() => { query("#single").ariaPressed = String(query("#single").ariaPressed !== "true"); }));
-  document.addEventListener("keydown", (event) => { if (event.key === "ArrowLeft" && !event.altKey && !event.metaKey) undo(); });
+  query("#save-test").addEventListener("click", handler(async () => download("test_story.py", testSource(isLive ? await post(current, "opening") : packed))));
+  query("#single")?.addEventListener("click", handler(() => { query("#single").ariaPressed = String(!isSingle()); }));
   new MutationObserver(handler(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
+  addEventListener("resize", () => current && drawStage());
   addEventListener("hashchange", loadFromUrl);
-  if (packed.first && location.hash.length <= PREFIX.length) { // shown while Python loads
-    current = { ...packed.first, path: [] };
-    draw();
-  }
   loadFromUrl();
 })();

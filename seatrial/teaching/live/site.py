@@ -6,7 +6,8 @@ from hashlib import sha256
 from pathlib import Path
 from urllib.parse import quote
 
-from seatrial.checker.trace.link import encode_link, is_built_in, trace_field
+from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.trace.link import encode_link, is_built_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
 from seatrial.render.templating import read
@@ -14,7 +15,8 @@ from seatrial.support.atomic import write_file, write_generated
 from seatrial.support.printable import display_json
 from seatrial.support.text import say
 from seatrial.teaching._exercises.html import exercise_pages
-from seatrial.teaching.gallery import Live
+from seatrial.teaching._origin import is_cluster_trace
+from seatrial.teaching.gallery import OUTAGE, Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
 from seatrial.teaching.live.worker import CLUSTERS, EXERCISES, RAFT
@@ -25,6 +27,9 @@ from seatrial.teaching.story_page import LiveStory
 DIRECTORY = "live"
 PLAYER = f"{RAFT}.html"
 """The page that opens links. The gallery's index forwards them to it."""
+
+CLUSTER = f"{CLUSTERS[0]}.html"
+"""The page to which the `PLAYER` forwards the links of a whole cluster."""
 
 BUNDLE = "seatrial.bin"
 
@@ -51,13 +56,15 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
             f"{directory} cannot be written: {error.strerror}; choose another directory"
         ) from error
     players = {}
-    for replayed in filter(is_playable, traces.values()):
-        with suppress(WrongUsage):  # it needs the user's code
-            link = encode_link({"trace": trace_field(replayed.trace.as_json()), "step": ""})
-            players[replayed.trace.id] = f"{DIRECTORY}/{PLAYER}{link}"
+    for replayed in traces.values():
+        if is_playable(replayed) or is_cluster_trace(replayed):
+            with suppress(WrongUsage):  # it needs the user's code
+                link = encode_link({"trace": shortest_field(replayed.trace), "step": ""})
+                page = PLAYER if is_playable(replayed) else CLUSTER
+                players[replayed.trace.id] = f"{DIRECTORY}/{page}{link}"
     pages: dict[str, str] = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
-    for scenario in CLUSTERS:
-        pages[say("Break a Kubernetes cluster: {}", scenario)] = f"{DIRECTORY}/{scenario}.html"
+    pages[say("Break a Kubernetes cluster")] = f"{DIRECTORY}/{CLUSTER}"
+    pages[say("Watch an outage: a zone is lost")] = f"{DIRECTORY}/{CLUSTER}{encode_link({'trace': OUTAGE})}"
     pages[say("Edit a rule of Raft")] = f"{DIRECTORY}/{EXERCISES}.html"
     return Live(pages, players)
 
@@ -72,21 +79,30 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
         name.replace(".mjs", ".js"): content for name, content in pyodide.items() if name != STANDARD_LIBRARY
     }
     files |= {BUNDLE: bundle, "worker.js": read("worker.js").encode()}
+    cluster = LiveStory.of(CLUSTERS[0])
     previews = {}
+    outages = [OUTAGE]
     for path, replayed in traces.items():
         trace = replayed.trace
         if is_built_in(trace.as_json()) and is_playable(replayed):
             previews[trace.id] = f"{trace.id}.json"
             files[previews[trace.id]] = display_json(record(Setup.playing(replayed))).encode()
+        elif is_built_in(trace.as_json()) and is_cluster_trace(replayed):
+            outages.append(trace.id)
         elif is_built_in(trace.as_json()):
             previews[trace.id] = f"../{quote(path.stem)}.html"
+    for outage in outages:
+        previews[outage] = CLUSTER
+        files[f"{outage}.json"] = display_json(cluster.preview(outage)).encode()
     site = {
         "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
         "bytes": len(bundle),
     }
     links: dict[str, str] = {HOME: "../index.html"}
-    yield PLAYER, site_html({**site, "scenario": RAFT, "previews": previews}, links).encode()
+    raft = {**site, "scenario": RAFT, "previews": previews, "cluster": CLUSTER}
+    yield PLAYER, site_html(raft, links).encode()
     for scenario in CLUSTERS:
-        yield f"{scenario}.html", LiveStory.of(scenario).html(site={**site, "scenario": scenario}).encode()
+        page = LiveStory.of(scenario).html(site={**site, "scenario": scenario, "previews": outages})
+        yield f"{scenario}.html", page.encode()
     yield from exercise_pages(f"{EXERCISES}.html", {**site, "scenario": EXERCISES})
     yield from files.items()

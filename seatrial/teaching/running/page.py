@@ -6,7 +6,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.checker.trace.file import read, serialize
-from seatrial.checker.trace.link import damaged_link, decode_link, linked_trace
+from seatrial.checker.trace.link import FIELDS, damaged_link, decode_link, linked_trace
 from seatrial.checker.trace.replay import Replay, replay_stored
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.bilingual import text_pair
@@ -68,7 +68,7 @@ class RunningPage:
             return {"run": self._add(Timeline(setup, next(self._seeds)), None)}
         if request["wants"] == "open":
             try:
-                return self._open(str(request["link"]))
+                return self._open(str(request["link"]), forwards=bool(request.get("forwards")))
             except WrongUsage as error:
                 return {"refusal": text_pair(error.args[0])}
         if request["run"] not in self._runs:
@@ -79,9 +79,14 @@ class RunningPage:
             raise ValueError(time)
         return _answer(*self._runs[request["run"]], time, request)
 
-    def _open(self, link: str) -> dict[str, Any]:
-        """Return the run of a link. A trace that is not Raft's gets a ``page`` instead."""
+    def _open(self, link: str, *, forwards: bool) -> dict[str, Any]:
+        """Return the run of a link. A trace that is not Raft's gets a ``page`` instead.
+
+        If the page `forwards`, it is told when a trace ``isCluster``, and opens the cluster's page.
+        """
         fields = decode_link(link) if link else {}
+        if not fields.keys() <= FIELDS:
+            raise damaged_link()
         field = fields.get("trace")
         if field is None:
             mutant = fields.get("mutant", self._setup.mutant) or None
@@ -93,8 +98,11 @@ class RunningPage:
         else:
             replayed = self._replay(field)
             if not is_playable(replayed):
+                from seatrial.teaching._origin import is_cluster_trace  # noqa: PLC0415
                 from seatrial.teaching.running.html import linked_page  # noqa: PLC0415
 
+                if forwards and is_cluster_trace(replayed):
+                    return {"isCluster": True}
                 return {"page": linked_page(replayed, link)}
             setup = Setup.playing(replayed)
         timeline, time = follow_link(setup, fields)

@@ -1,9 +1,11 @@
 """Derive the path of a request through a cluster from a step of the model."""
 
+from attrs import evolve
+
 from seatrial.core.picture import Route
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.api.objects import Lease
-from seatrial.model.kubernetes.api.requests import Ask, Heartbeat
+from seatrial.model.kubernetes.api.requests import Ask, Heartbeat, Result
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
@@ -12,12 +14,34 @@ from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.network import is_local
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in
+from seatrial.support.text import say
 
 CLIENT = "kubectl"
 
 
 def route_of(before: Locals, after: Locals, action: Action) -> Route | None:
     """Return the route of a step. Failures, repairs and lost messages have none."""
+    route = _path(before, after, action)
+    if _has_failed(before, after) and (route is None or route.stops[0] != CLIENT):
+        route = Route([CLIENT])
+    if route is None:
+        return None
+    if action.message is not None and isinstance(action.message.payload, Ask):
+        route = evolve(route, label=say("{}", action.message.payload.request))
+    return evolve(route, is_refused=_has_failed(before, after))
+
+
+def _has_failed(before: Locals, after: Locals) -> bool:
+    """Return whether a step has ended a user's request without success."""
+    return any(
+        result is not Result.ACKNOWLEDGED
+        for old, new in zip(before, after, strict=True)
+        if isinstance(new, User)
+        for _, result in new.outcomes[len(old.outcomes) :]
+    )
+
+
+def _path(before: Locals, after: Locals, action: Action) -> Route | None:
     old, new, message = store_in(before), store_in(after), action.message
     servers = {str(server_of(index)): f"etcd-{member.id}" for index, member in enumerate(new.members)}
     users = {str(user.id): CLIENT for user in after if isinstance(user, User) and not host_of(user.id)}

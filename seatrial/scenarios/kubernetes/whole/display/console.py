@@ -5,11 +5,11 @@ from itertools import combinations
 
 from attrs import evolve
 
-from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
+from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, Refusal, reconnecting
 from seatrial.core.headline import Importance
-from seatrial.core.picture import Host, Picture, wire_target
+from seatrial.core.picture import Host, Picture, Route, wire_target
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
-from seatrial.model.kubernetes.spec import BALANCER, USER
+from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import EXPIRY
 from seatrial.model.kubernetes.whole.layout import INTRUDERS
@@ -20,11 +20,14 @@ from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import store_in
 from seatrial.scenarios.kubernetes.display.headlines import etcd_events, host_events, worker_events
 from seatrial.scenarios.kubernetes.display.links import host_names
+from seatrial.scenarios.kubernetes.display.routes import CLIENT
 from seatrial.scenarios.kubernetes.whole.display.headlines import endpoint_events
 from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
 from seatrial.scenarios.kubernetes.whole.faults import VERBS, Situation, possible_verbs
 from seatrial.scenarios.kubernetes.whole.health import reaches_api
 from seatrial.support.text import Identifier, joined, say
+
+CREATE_POD = Call("create_pod")
 
 
 class WholeClusterConsole(Console):
@@ -56,7 +59,7 @@ class WholeClusterConsole(Console):
 
     def controls(self) -> Iterator[Control]:
         yield Control(say("let time pass"), (SETTLE,))
-        yield Control(say("create a pod"), (Call("create_pod"),))
+        yield Control(say("create a pod"), (CREATE_POD,))
         if self.view.cut_links:
             yield Control(say("restore all links"), (HEAL,))
         yield from self._fault_controls()
@@ -124,6 +127,25 @@ class WholeClusterConsole(Console):
             return Control(say("reconnect {} and {}", *names), reconnecting([ends], self.view.cut_links))
         return Control(say("disconnect {} and {}", *names), (Call("cut", ends),))
 
+    def refusal(self, calls: Sequence[Call]) -> Refusal | None:
+        outage = self.view.outage
+        if tuple(calls) != (CREATE_POD,) or outage is None:
+            return None
+        stops = [CLIENT, BALANCER]
+        for host in self._reached_apiservers()[:1]:
+            stops.append(apiserver_on(host))
+            members = [member.name for member in self.view.etcd.members if member.is_up]
+            if not self._network.has(EXPIRY):
+                stops += [f"etcd-{member}" for member in ([host] if host in members else members[:1])]
+        route = Route(stops, label=say("create a pod"), is_refused=True)
+        return Refusal(say("No pod is created, because {}.", outage), route)
+
+    def _reached_apiservers(self) -> list[str]:
+        """Return the hosts of the running API servers at which a user's request can arrive."""
+        hosts = [host.name for host in self.view.control_planes]
+        reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
+        return [host for host in reached if self.view[host].runs("apiserver")]
+
     def events(self, old: KubernetesView) -> Iterator[str]:
         new = self.view
         for headline in (*host_events(old, new), *etcd_events(old, new, store_in(self.locals))):
@@ -168,11 +190,9 @@ class WholeClusterConsole(Console):
         command = Identifier("$ kubectl get nodes,pods")
         outage = self.view.outage
         if outage and not (self._network.is_over_quota and reaches_api(self.view, self._network)):
-            hosts = [host.name for host in self.view.control_planes]
-            reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
             if self._network.has(EXPIRY):
                 error = "Unable to connect to the server: x509: certificate has expired"
-            elif any(self.view[host].runs("apiserver") for host in reached):
+            elif self._reached_apiservers():
                 error = "Error from server: etcdserver: request timed out"
             else:
                 error = "Unable to connect to the server: i/o timeout"
@@ -198,4 +218,4 @@ class WholeClusterConsole(Console):
 def _table(last_column: str, rows: Sequence[tuple[str, str, str]]) -> Iterator[str]:
     if rows:
         for name, status, last in (("NAME", "STATUS", last_column), *rows):
-            yield Identifier(f"{name:11} {status:13} {last}")
+            yield Identifier(f"{name:9} {status:12} {last}")

@@ -1,0 +1,122 @@
+"""Abbreviate the actions of a whole cluster's trace, so that its link fits on a slide.
+
+Most of them are routine. ``["settle", 90]`` stands for the first 90 steps of that verb, and any other
+action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result.
+"""
+
+from base64 import urlsafe_b64encode
+from collections.abc import Iterator, Sequence
+from contextlib import suppress
+from hashlib import sha256
+
+from seatrial._compat.hooks import hook
+from seatrial.checker.case import make_case, recorded_case
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting.run import Run
+from seatrial.checker.trace.file import Trace, canonical, encode_action, trace_id
+from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, damaged_link, is_built_in, pack, trace_field
+from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
+from seatrial.core.system import Action
+from seatrial.registry.catalogue import recorded_scenario
+
+VERBS = ("settle", "write", "create_pod")
+
+DIGEST_BYTES = 3
+
+MAX_ITEMS = 500
+"""Bounds the work of opening a link."""
+
+
+def shortest_field(trace: Trace) -> str:
+    """Return the trace field of a link. Raises WrongUsage if the trace needs code that is not seatrial's."""
+    content = trace.as_json()
+    whole = trace_field(content)
+    if is_built_in(content):
+        return whole
+    case = recorded_case(trace)
+    console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
+    if console is None or not console.is_default:
+        return whole
+    with suppress(WrongUsage):  # such as a trace of an earlier model, which has no verbs
+        short = {**content, "actions": list(_abbreviate(Run(case), trace)), "steps": []}
+        expand(short)
+        return min(whole, SHORT + pack(short, SHORT_DICTIONARY), key=len)
+    return whole
+
+
+def _abbreviate(run: Run, trace: Trace) -> Iterator[Json]:
+    starts = {caption.start for caption in trace.captions}
+    may_be_verb = True  # trying the verbs after every step would be slow
+    while run.length < len(trace.actions):
+        rest = trace.actions[run.length :]
+        matches = {verb: _matching(_steps_of(run, verb), rest) for verb in VERBS if may_be_verb}
+        verb = max(matches, key=lambda name: len(matches[name]), default="")
+        steps = matches.get(verb, [])
+        if len(steps) > 1:
+            yield [verb, len(steps)]
+            may_be_verb = True
+        else:
+            yield _digest(rest[0])
+            steps = [_enabled_action(run, _digest(rest[0]))]
+            may_be_verb = not starts.isdisjoint({run.length, run.length + 1}) or run.system.is_fault(steps[0])
+        _take(run, steps)
+
+
+def expand(content: Json) -> Json:
+    """Return the JSON of a trace with its actions in full. Raises WrongUsage if they are not the trace's."""
+    try:
+        name = content["scenario"]
+        parameters = recorded_scenario(name).from_stored(content["parameters"])
+        run = Run(make_case(name, parameters, content["mutant"]))
+        if len(content["actions"]) > MAX_ITEMS:
+            raise damaged_link()
+        for item in content["actions"]:
+            match item:
+                case [str(verb), int(count)] if verb in VERBS:
+                    _take(run, _steps_of(run, verb)[:count])
+                case _:
+                    _take(run, [_enabled_action(run, item)])
+        actions = [encode_action(action) for action in run.actions]
+        if trace_id(name, content["parameters"], content["mutant"], actions) != content["id"]:
+            raise damaged_link()
+    except (LookupError, TypeError, AttributeError) as error:
+        raise damaged_link() from error
+    return {**content, "actions": actions}
+
+
+def _steps_of(run: Run, verb: str) -> list[Action]:
+    """Return the steps that a verb would take, as far as it gets."""
+    fork = run.fork()
+    verbs = run.case.scenario.description.cluster_verbs(fork)
+    with suppress(Violated, WrongUsage):
+        getattr(verbs, verb)()
+    return fork.actions[run.length :]
+
+
+def _matching(steps: Sequence[Action], recorded: Sequence[Json]) -> list[Action]:
+    """Return the first steps, as far as they are the recorded ones."""
+    matching = []
+    for step, wanted in zip(steps, recorded, strict=False):
+        if canonical(encode_action(step)) != canonical(wanted):
+            break
+        matching.append(step)
+    return matching
+
+
+def _enabled_action(run: Run, digest: str) -> Action:
+    for action in run.enabled():
+        if _digest(encode_action(action)) == digest:
+            return action
+    raise damaged_link()
+
+
+def _digest(action: Json) -> str:
+    return urlsafe_b64encode(sha256(canonical(action).encode()).digest()[:DIGEST_BYTES]).decode()
+
+
+def _take(run: Run, steps: Sequence[Action]) -> None:
+    with suppress(Violated):  # by the last step of a counterexample
+        for step in steps:
+            if not run.try_take(step):
+                raise damaged_link()

@@ -1,0 +1,159 @@
+"""Where the cluster's page starts: at a healthy cluster of some shape, or at any step of a cited trace."""
+
+import re
+from collections.abc import Sequence
+from typing import Any, Self
+
+from attrs import frozen
+
+from seatrial.checker.case import Case, make_case, recorded_case
+from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.link import damaged_link
+from seatrial.checker.trace.replay import Replay
+from seatrial.core.console import Call
+from seatrial.core.errors import WrongUsage
+from seatrial.render._outage import what_happened
+from seatrial.render.bilingual import text_pair
+from seatrial.support.text import as_typed, joined, say
+from seatrial.teaching.story import Story, console_of, given_parameters, require_console
+
+STACKED = "kubernetes-stacked"
+EXTERNAL = "kubernetes-external"
+
+MAX_NAMED_FAULTS = 2
+
+SHAPE_PARAMETERS = (
+    "control-planes",
+    "members",
+    "zones",
+    "control-plane-zones",
+    "member-zones",
+    "worker-zones",
+)
+
+
+def is_cluster_trace(replayed: Replay) -> bool:
+    """Return whether the cluster's page can play a trace. Those of an earlier model have no verbs."""
+    if replayed.is_earlier_model or replayed.scenario.is_outdated(replayed.parameters):
+        return False
+    if replayed.trace.scenario not in {STACKED, EXTERNAL} or replayed.trace.loop is not None:
+        return False
+    return console_of(recorded_case(replayed.trace)) is not None
+
+
+def with_shape(case: Case, shape: str) -> Case:
+    """Return a case with the shape in a link, such as ``external:4:3:2``. Raises WrongUsage if it is invalid.
+
+    The numbers are those of the control planes, of etcd's members and of the zones.
+    """
+    match = re.fullmatch(r"(stacked|external):([1-9]):([1-9]):([0-9])", shape)
+    if match is None:
+        raise damaged_link()
+    topology, control_planes, members, zones = match.groups()
+    given = given_parameters(case) if case.name in {STACKED, EXTERNAL} else {}
+    values = {name: value for name, value in given.items() if name not in SHAPE_PARAMETERS}
+    values["control-planes"] = int(control_planes)
+    if topology == "external":
+        values["members"] = int(members)
+    if int(zones) > 1:
+        values["zones"] = int(zones)
+    return make_case(f"kubernetes-{topology}", values, case.mutant if given else None)
+
+
+@frozen
+class Origin:
+    """The `stories` from which the viewer can take over: one per step of a `cited` trace, or else one."""
+
+    case: Case
+    stories: Sequence[Story]
+    cited: Replay | None = None
+
+    @classmethod
+    def healthy(cls, case: Case) -> Self:
+        return cls(case, [Story.begin(case)])
+
+    @classmethod
+    def citing(cls, replayed: Replay) -> Self:
+        """Raises WrongUsage unless `is_cluster_trace`."""
+        if not is_cluster_trace(replayed):
+            raise WrongUsage(
+                say("this trace is not one of a whole cluster; open its link on the site's index")
+            )
+        case = recorded_case(replayed.trace)
+        return cls(case, Story.along(case, replayed.run), replayed)
+
+    @property
+    def stops(self) -> list[int]:
+        """The steps at which the page stops: the healthy cluster, each failure, and the end of each phase."""
+        if self.cited is None:
+            return [0]
+        length = len(self.cited.run)
+        faults = [
+            number for number, action in enumerate(self.cited.run, 1) if self.cited.system.is_fault(action)
+        ]
+        ends = {caption.start for caption in self.cited.trace.captions} | {length}
+        before_faults = min(faults, default=1) - 1
+        healthy = min((end for end in ends if 0 < end <= before_faults), default=before_faults)
+        last_faults = {number for number in faults if number + 1 not in faults}  # a partition takes several
+        return sorted(step for step in {healthy, *ends, *last_faults} if step >= healthy)
+
+    def encode_step(self, step: int, *, is_single: bool) -> dict[str, Any]:
+        """Return the title of a step of the trace, and its finding if it is the last one."""
+        if self.cited is None:
+            return {}
+        encoded: dict[str, Any] = {"title": text_pair(self._title(step, is_single=is_single))}
+        if self.finding and step == len(self.cited.run):
+            encoded["finding"] = [self.cited.trace.property, text_pair(self.finding)]
+        return encoded
+
+    def _title(self, step: int, *, is_single: bool) -> str:
+        """Return the caption of the phase that ends with a step of the trace, or else that step."""
+        assert self.cited is not None
+        captions = self.cited.trace.captions
+        started = [caption for caption in captions if caption.start < step]
+        is_end = step in {len(self.cited.run), *(caption.start for caption in captions)}
+        if step == 0:
+            return say("The initial state")
+        if not is_single and step == self.stops[0] and not self.cited.trace.title:
+            return say("The cluster is healthy")
+        first = step - 1
+        while not is_single and first > 0 and self.cited.system.is_fault(self.cited.run[first - 1]):
+            first -= 1
+        if not is_single and started and (is_end or step - first > MAX_NAMED_FAULTS):
+            return as_typed(started[-1].text)
+        reword = self.case.scenario.description.reword
+        return joined("; ", (reword(str(action)) for action in self.cited.run[first:step]))
+
+    def opening(self, step: int) -> Sequence[Call]:
+        """Return the calls with which a test gets to a step."""
+        if self.cited is None:
+            return require_console(self.case).opening
+        return [Call("take", (text,)) for text in self.stories[step].steps]
+
+    def encode(self) -> dict[str, Any]:
+        """Return what ``story.js`` shows in every state."""
+        about: dict[str, Any] = {"heading": None, "stops": self.stops, "shape": self.shape}
+        if self.cited is not None:
+            trace = self.cited.trace
+            heading = as_typed(trace.title or trace.id)
+            if not trace.title and self.finding:
+                heading = what_happened(trace.captions, self.finding)
+            about["heading"] = text_pair(heading)
+        return about
+
+    @property
+    def finding(self) -> str | None:
+        """The violation with which the trace ends, if any."""
+        if self.cited is None or self.cited.trace.property == SCRIPTED or self.cited.is_witness:
+            return None
+        return self.cited.finding
+
+    @property
+    def shape(self) -> list[str] | None:
+        """The parts of the text that `with_shape` reads, if this is a whole cluster."""
+        if self.case.name not in {STACKED, EXTERNAL}:
+            return None
+        view = self.stories[0].view
+        zones = {host.zone for host in view.hosts}
+        counts = (len(view.control_planes), len(view.etcd.members), len(zones))
+        return [self.case.name.removeprefix("kubernetes-"), *map(str, counts)]
