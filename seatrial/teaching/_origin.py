@@ -135,7 +135,7 @@ class Origin:
         about: dict[str, Any] = {"heading": None, "stops": self.stops, "shape": self.shape}
         if self.cited is not None:
             trace = self.cited.trace
-            heading = as_typed(trace.title or trace.id)
+            heading: str = as_typed(trace.title or trace.id)
             if not trace.title and self.finding:
                 heading = what_happened(trace.captions, self.finding)
             about["heading"] = text_pair(heading)

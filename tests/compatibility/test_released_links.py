@@ -9,6 +9,7 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 
 LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
+SHORT = json.loads(Path(__file__).with_name("links-v2.json").read_text(encoding="utf-8"))
 CITED = json.loads((Path(__file__).with_name("89badc2a") / "links.json").read_text(encoding="utf-8"))
 
 
@@ -19,6 +20,11 @@ def test_link_of_version_1_shows_the_same_run(link):
     stretch = page.respond({"wants": "frames", "run": opened["run"], "time": opened["time"]})
     servers = [stretch["servers"][number] for number in stretch["frames"][0]["servers"]]
     assert LINKS[link] == [[server["role"][0], server["term"], server["log"]] for server in servers]
+
+
+@pytest.mark.parametrize("identifier", SHORT)
+def test_a_short_link_of_version_2_replays_its_trace(identifier):
+    assert identifier == replay(SHORT[identifier]).trace.id
 
 
 @pytest.mark.parametrize("identifier", CITED)

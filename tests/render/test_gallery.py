@@ -26,7 +26,7 @@ from seatrial.locale import translated
 from seatrial.render.bilingual import Bilingual
 from seatrial.support.text import plural
 from seatrial.teaching.course import load_course, match_pictures
-from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
+from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, build_gallery, exercise_html
 
 Run = Callable[..., CliResult]
 
@@ -98,8 +98,10 @@ def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) 
     written = {path.name: path.read_text(encoding="utf-8") for path in (tmp_path / "site").iterdir()}
     assert written["vote-twice.html"] == f"{pages.site()['vote-twice.html']}\n", "output is deterministic"
     assert {*written} == {"index.html", "vote-twice.html"}
-    links = {link["href"] for link in ParsedPage(pages.site()["index.html"]).all("a")}
-    assert links == {*pages.site(), "#traces"} - {"index.html", *RECORDINGS}
+    links = {
+        link["href"] for name in ("index.html", CATALOGUE) for link in ParsedPage(pages.site()[name]).all("a")
+    }
+    assert links == {*pages.site(), "#traces"} - {*RECORDINGS}
     assert "index.html" in [link["href"] for link in ParsedPage(written["vote-twice.html"]).all("a")]
 
 
@@ -119,10 +121,10 @@ def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> No
 def test_index_lists_mutants() -> None:
     """Each entry has a thumbnail, the mutant's description, the violation, the property and a step count."""
     site = pages.site()
-    page = site["index.html"]
+    page = site[CATALOGUE]
     index = ParsedPage(page)
     thumbnails = [svg for svg in index.all("svg") if "thumbnail" in (svg.get("class") or "")]
-    assert len(site) - len(COURSE) - len(RECORDINGS) - 1 == len(thumbnails)
+    assert len(site) - len(COURSE) - len(RECORDINGS) - 2 == len(thumbnails)
     shown = [name for name in EXHIBITS if f"{name}.html" in site]
     assert len(shown) > 10
     for name in shown:
@@ -142,7 +144,7 @@ def test_index_lists_mutants() -> None:
 def test_claim_captions_appear_in_both_languages() -> None:
     site, captions = pages.site(), json.loads((TRACES / CAPTIONS).read_text(encoding="utf-8"))
     assert sorted(captions) == [f"claims/{name}.json" for name in CLAIM_TRACES]
-    index = ParsedPage(site["index.html"]).text
+    index = ParsedPage(site[CATALOGUE]).text
     shown = {path: caption for path, caption in captions.items() if f"{Path(path).stem}.html" in site}
     assert len(shown) > 3
     for path, caption in shown.items():
@@ -166,8 +168,8 @@ def test_claim_page_shows_only_the_checked_property() -> None:
     assert "The property that was checked" in text
     items = re.findall(r'data-property="\d+">.*?<span class="what"><span class="en" lang="en">([\w-]+)', page)
     assert ["entry-committed"] == items
-    assert '<body class="claim">' in page
-    assert '<body class="claim">' not in pages.site()["vote-twice.html"]
+    assert '<body class="player claim">' in page
+    assert '<body class="player claim">' not in pages.site()["vote-twice.html"]
 
 
 def test_missing_and_malformed_captions(tmp_path: Path) -> None:
@@ -234,7 +236,7 @@ def test_course_has_thirteen_complete_lessons() -> None:
     site = pages.site()
     links = [link["href"] for link in ParsedPage(site["index.html"]).all("a")]
     assert len(COURSE) == 13
-    assert links[1:14] == [lesson.page for lesson in COURSE], "lessons come first"
+    assert links == [COURSE[0].page, CATALOGUE, *(lesson.page for lesson in COURSE)]
     for lesson in COURSE:
         page = ParsedPage(site[lesson.page])
         answers = [answer["class"] for answer in page.all("details")]

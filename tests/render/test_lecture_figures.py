@@ -101,8 +101,10 @@ def test_verb_page_has_the_grid(tab):
     with served(tab, make_case("raft", {}, None)) as page:
         page.get_by_role("button", name="Elect n1").click()
         page.get_by_role("button", name="Send a request to n1").click()
-        page.wait_for_selector("text='1:v1'")
-        assert {"1"} == set(logs_in(page, "g:has(> rect + g > text:text-is('1:v1'))", "text:text-is('1')"))
+        assert ("1", "v1") == (
+            page.get_attribute("#stage .box", "data-number"),
+            page.inner_text("#stage .box"),
+        )
 
 
 @pytest.mark.slow

@@ -236,9 +236,9 @@ def test_the_play_page_keeps_its_scale_and_counts_etcd_once(browser, tmp_path):
     scales = set()
     with served(tab, make_case("kubernetes-stacked", {}, None)) as page:
         for moves, target in enumerate(("w1", "cp1", "cp2 below"), 1):
-            page.click(f'[data-target="{target}"]')
+            page.click(f'[data-focus="{target}"]')
             page.wait_for_selector(f"#moves li:nth-child({moves})")
-            scales.add(page.evaluate("document.querySelector('#stage svg').getScreenCTM().a"))
+            scales.add(page.evaluate("getComputedStyle(document.querySelector('#stage')).fontSize"))
         assert {"1 of 3"} == set(re.findall(r"\d of 3", page.inner_text("main")))
     tab.context.close()
     assert 1 == len(scales)

@@ -65,7 +65,7 @@ def test_trace_of_a_users_mutant_becomes_a_page_instead(run, tmp_path):
     assert (0, False) == (result.code, "#v1" in result.out)
     assert "seatrial replay TRACE --play -o" in result.err
     assert 0 == run("replay", "bug.json", "--import", "careless", "--play", "-o", "bug.html").code
-    assert 'class="running"' in (tmp_path / "bug.html").read_text(encoding="utf-8")
+    assert 'class="player running"' in (tmp_path / "bug.html").read_text(encoding="utf-8")
 
 
 def test_every_cut_or_changed_link_is_refused_or_unharmed(run, story):

@@ -5,7 +5,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     const classes = [className, ...Object.keys(flags).filter((flag) => flags[flag])];
     return createElement("div", { className: classes.join(" ") }, ...children);
   };
-  const SIZES = [1.25, 1.125, 1];
+  const SIZES = [1.125, 1]; // in rem
   const sizes = new Map();
   let stops; // the element for each name that a request can use
   let wires;
