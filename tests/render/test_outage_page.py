@@ -12,13 +12,16 @@ from seatrial import Cluster, WrongUsage, check, replay
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, encode_link, pack, unpack
 from seatrial.core.picture import Route, requests_in
 from seatrial.render.html.page import trace_html
 from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
+from seatrial.teaching._origin import is_cluster_trace
 from seatrial.teaching.gallery import OUTAGE
-from seatrial.teaching.live.worker import respond
+from seatrial.teaching.live.worker import CLUSTERS, respond
+from seatrial.teaching.story_page import LiveStory
 
 SPLIT_VOTE = "#v1/start=0c26f367/mutant=vote-twice/moves=eNqLjjbQiVYqLsjJLNEtyy9JVYqNjQUARbUG4A/time=18233"
 
@@ -52,6 +55,17 @@ def test_a_cited_outage_starts_healthy_and_moves_by_phases():
     assert (110, [110, 111, 117]) == (state["step"], state["about"]["stops"])
     assert [] == [fact for fact in state["scene"]["facts"] if fact["isAlarming"]]
     assert [(1, "balancer", True)] == hops_of(reply(trace=OUTAGE, step=117)["answer"])
+
+
+@pytest.mark.slow
+def test_every_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end():
+    traces = [trace for file in sorted(SHIPPED.glob("*/*.json")) for trace in traces_in(file)]
+    replays = [replay(trace["id"]) for trace in traces if trace["scenario"] in CLUSTERS]
+    playable = list(filter(is_cluster_trace, replays))
+    assert len(playable) > 10
+    for replayed in playable:
+        scenes = LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id)
+        assert len(replayed.run) == max(scenes), replayed.trace.id
 
 
 @pytest.mark.parametrize(

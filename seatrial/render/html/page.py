@@ -72,7 +72,9 @@ def render(
     )
     policy = content_policy(style, script)
     if allow_frames:
-        policy = policy.replace("style-src", f"frame-src 'self' blob:; style-src '{_hash(read('style.css'))}'")
+        policy = policy.replace(
+            "style-src", f"frame-src 'self' blob:; style-src '{_hash(read('style.css'))}'"
+        )
         policy = policy.replace("script-src", f"script-src '{_hash(read('script.js'))}'")
     if allow_fetch:
         policy += "; worker-src 'self'; connect-src 'self'"

@@ -141,9 +141,12 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
     query("#bug").hidden = !bug;
     if (!bug) return;
     const isNow = bug.time === time;
-    const earlier = bug.step === null ? gettext("The planted bug acted at {} ms", Math.ceil(bug.time / 1000)) : gettext("The planted bug acted in step {}", bug.step);
+    const isStudents = Boolean(window.frameElement?.recording); // see exercises.js
+    const here = isStudents ? gettext("Your rule differs from Raft's here") : gettext("The planted bug acts here");
+    const inStep = isStudents ? gettext("Your rule differed from Raft's in step {}", bug.step) : gettext("The planted bug acted in step {}", bug.step);
+    const earlier = bug.step === null ? gettext("The planted bug acted at {} ms", Math.ceil(bug.time / 1000)) : inStep;
     query("#bug").className = isNow ? "now" : "";
-    query("#bug").replaceChildren(createElement("b", {}, `◆ ${isNow ? gettext("The planted bug acts here") : earlier}`), isNow || step === null ? ` · ${localize(bug.text)}` : "");
+    query("#bug").replaceChildren(createElement("b", {}, `◆ ${isNow ? here : earlier}`), isNow || step === null ? ` · ${localize(bug.text)}` : "");
   };
   const createPacket = ({ ends, look: [kind, symbol], text }) => {
     const arrow = createShape("path", { class: "arrow", d: "M13-11L29 0L13 11z", transform: `rotate(${degrees(ends)})` });
