@@ -185,7 +185,7 @@ def story_html(
     language: str | None = None,
     *,
     depth: int = DEFAULT_DEPTH,
-    categories: Sequence[str] = ("host", "zone", "partition", "condition"),
+    categories: Sequence[str] = ("host", "zone", "partition", "condition", "program"),
     goal: "Goal | None" = None,
     given: Collection[str] = (),
     on_progress: ProgressCallback = ignore_progress,
