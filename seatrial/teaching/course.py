@@ -70,7 +70,7 @@ class Task:
     mutant: str | None = None
     parameters: Mapping[str, Any] = Factory(dict)
     events: int | None = None
-    categories: tuple[Literal["host", "zone", "partition"], ...] = ()
+    categories: tuple[Literal["host", "zone", "partition", "program"], ...] = ()
 
 
 @frozen
