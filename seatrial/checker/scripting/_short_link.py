@@ -20,7 +20,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import recorded_scenario
 
-VERBS = ("settle", "write", "create_pod")
+VERBS = ("settle", "write")
 
 DIGEST_BYTES = 3
 
