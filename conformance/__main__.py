@@ -6,6 +6,7 @@ from pathlib import Path
 
 import click
 
+from conformance import pair_recording
 from conformance.behaviours import BEHAVIOURS, Behaviour
 from conformance.comparison import compare, summarize
 from conformance.experiment import record
@@ -16,6 +17,7 @@ from conformance.ha.network import require_isolation
 from conformance.ha.recorder import record_loss, record_story
 from conformance.ha.recording import Recording, recorded_stories, story_path
 from conformance.ha.stories import DEFAULT_STORIES
+from conformance.pairs import pair_experiments
 from conformance.programs import SetupError, find_programs
 from conformance.recording import case_directory, recorded_seeds
 from conformance.runner import Experiment, Status, run_all
@@ -39,6 +41,7 @@ def parse_seeds(text: str) -> list[int]:
 @click.option("--seeds", type=parse_seeds, metavar="7,20-29", help="Run these cases only.")
 @click.option("--stories", type=parse_seeds, metavar="7,20-29", help="Run these stories only.")
 @click.option("--durations", is_flag=True, help="Only time three recoveries, with default timers.")
+@click.option("--pairs", is_flag=True, help="Only try each verb of an operator under each condition.")
 @click.option("--no-stories", is_flag=True, help="Leave out the stories, which need root.")
 @click.option("--behaviours-only", is_flag=True, help="Check the behaviours, and nothing else.")
 @click.option("--record-only", is_flag=True, help="Record the outcomes without comparing them.")
@@ -55,6 +58,7 @@ def main(
     seeds: list[int] | None,
     stories: list[int] | None,
     durations: bool,
+    pairs: bool,
     no_stories: bool,
     behaviours_only: bool,
     record_only: bool,
@@ -66,7 +70,7 @@ def main(
 
     Exits with 1 if they disagree, and with 2 if a run could not be completed.
     """
-    selected = bool(seeds or stories or durations)
+    selected = bool(seeds or stories or durations or pairs)
     if behaviours_only + record_only + compare_only > 1 or (behaviours_only and selected):
         raise click.UsageError(
             "Give at most one of the --*-only options, and select nothing else with --behaviours-only."
@@ -82,9 +86,10 @@ def main(
         available = recorded_stories(output) if compare_only else list(DEFAULT_STORIES)
         stories = [] if no_stories else available
         losses = measured_losses(output) if compare_only and not no_stories else []
+        pairs = bool(pair_recording.load(output)) or not compare_only
     statuses: dict[str, Status] = {}
     if compare_only:
-        _require_recorded(output, seeds, stories, losses)
+        _require_recorded(output, seeds, stories, losses, pairs=pairs)
     else:
         if stories or losses:
             require_isolation()
@@ -95,6 +100,7 @@ def main(
             **{f"seed {seed}": partial(_record, programs, seed, output) for seed in seeds},
             **{f"lost {loss}": partial(record_loss, programs, loss, output) for loss in losses},
             **{f"story {seed}": partial(record_story, programs, seed, output) for seed in stories},
+            **(pair_experiments(programs, output) if pairs else {}),
         }
         statuses = run_all(experiments, jobs)
         seeds = [seed for seed in seeds if statuses[f"seed {seed}"] is Status.DONE]
@@ -106,16 +112,21 @@ def main(
         failures += (
             _compare(output, seeds) + _compare_stories(output, stories) + _compare_losses(output, losses)
         )
+        failures += _compare_pairs(output) if pairs else []
     if failures:
         raise click.ClickException(f"Kubernetes disagrees with seatrial: {', '.join(failures)}.")
     if spoiled := [name for name, status in statuses.items() if status is Status.SPOILED]:
         raise SetupError(f"Every attempt was spoiled: {', '.join(spoiled)}. Try fewer --jobs.")
 
 
-def _require_recorded(output: Path, seeds: list[int], stories: list[int], losses: list[str]) -> None:
+def _require_recorded(
+    output: Path, seeds: list[int], stories: list[int], losses: list[str], *, pairs: bool
+) -> None:
     if unmeasured := [loss for loss in losses if loss not in measured_losses(output)]:
         raise SetupError(f"{output} has no measurement of a lost {', '.join(unmeasured)}.")
-    if not seeds and not stories and not losses:
+    if pairs and not pair_recording.load(output):
+        raise SetupError(f"{output} has no recording of the pairs.")
+    if not seeds and not stories and not losses and not pairs:
         raise SetupError(f"{output} has no recordings. Run without --compare-only first.")
     for noun, wanted, recorded in (("seed", seeds, recorded_seeds), ("story", stories, recorded_stories)):
         if missing := sorted(set(wanted) - set(recorded(output))):
@@ -179,6 +190,20 @@ def _compare_losses(output: Path, losses: list[str]) -> list[str]:
         click.echo(f"lost {loss} {'agrees' if agrees else 'DISAGREES'} ({path})")
         for timing in timings:
             click.echo(f"  {timing}{'' if timing.agrees else ' (OUTSIDE)'}")
+    return failures
+
+
+def _compare_pairs(output: Path) -> list[str]:
+    """Print every disagreement and the summary, and return the pairs that disagree."""
+    observations = pair_recording.load(output)
+    prepared = pair_recording.prepared_cluster()
+    failures = []
+    for observed in observations:
+        predicted = pair_recording.predict(prepared, observed.condition, observed.verb)
+        if predicted != observed:
+            failures.append(f"{observed.condition}: {observed.verb}")
+            click.echo(f"{failures[-1]} DISAGREES\n  real: {observed}\n  model: {predicted}")
+    click.echo(f"{len(observations) - len(failures)} of {len(observations)} pairs agree")
     return failures
 
 

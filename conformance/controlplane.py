@@ -52,9 +52,12 @@ class ControlPlane:
     def __init__(self, programs: Path, directory: Path, members: int, etcd_scheme: str = "http") -> None:
         self.directory = directory
         self.processes = Processes(programs, directory)
-        self.members = [f"cp{number + 1}" for number in range(members)]
-        self.client_urls = {member: f"{etcd_scheme}://{HOST}:{free_port()}" for member in self.members}
-        self._peer_urls = {member: f"http://{HOST}:{free_port()}" for member in self.members}
+        self.members: list[str] = []
+        self.client_urls: dict[str, str] = {}
+        self._peer_urls: dict[str, str] = {}
+        self._etcd_scheme = etcd_scheme
+        for number in range(1, members + 1):
+            self.plan_member(f"cp{number}")
         self.port = free_port()
         self.token = write_credentials(directory, [HOST])
         write_kubeconfig(directory / "kubeconfig", f"https://{HOST}:{self.port}", self.token)
@@ -62,18 +65,32 @@ class ControlPlane:
         self.kubelets = Kubelets(self.api)
         self.webhook = Webhook(self.api, self.kubelets, directory)
 
+    def plan_member(self, member: str) -> str:
+        """Choose the ports of another member, and return its peer URL."""
+        self.members.append(member)
+        self.client_urls[member] = f"{self._etcd_scheme}://{HOST}:{free_port()}"
+        self._peer_urls[member] = f"http://{HOST}:{free_port()}"
+        return self._peer_urls[member]
+
+    def cluster_flags(self, member: str) -> tuple[str, ...]:
+        """Return the flags that name a member and its peers, for starting it or for restoring its data."""
+        return (
+            f"--name={member}",
+            f"--initial-cluster={','.join(f'{name}={url}' for name, url in self._peer_urls.items())}",
+            f"--initial-advertise-peer-urls={self._peer_urls[member]}",
+        )
+
     def start_member(self, member: str, state: str = "new", flags: Sequence[str] = ()) -> None:
         """Start a member. The flags override the usual ones."""
         client, peer = self.client_urls[member], self._peer_urls[member]
         self.processes.start(
             member,
             "etcd",
-            f"--name={member}",
+            *self.cluster_flags(member),
             f"--data-dir={member}",
-            f"--initial-cluster={','.join(f'{name}={url}' for name, url in self._peer_urls.items())}",
             f"--initial-cluster-state={state}",
             *(f"--listen-client-urls={client}", f"--advertise-client-urls={client}"),
-            *(f"--listen-peer-urls={peer}", f"--initial-advertise-peer-urls={peer}"),
+            f"--listen-peer-urls={peer}",
             *("--pre-vote", "--unsafe-no-fsync", "--heartbeat-interval=200", "--election-timeout=1500"),
             *flags,
         )

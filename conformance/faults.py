@@ -265,7 +265,7 @@ def _leader(plane: ControlPlane) -> str:
 
 
 @contextmanager
-def _stalled_disk(plane: ControlPlane, member: str) -> Iterator[None]:
+def stalled_disk(plane: ControlPlane, member: str) -> Iterator[None]:
     """Block the member's calls of fsync and fdatasync. Its other threads keep running."""
     strace = shutil.which("strace")
     if not strace:
@@ -299,7 +299,7 @@ def stalled_follower_fails_its_clients(programs: Path) -> None:
         plane.start_apiserver(members=[follower])
         if _leader(plane) == follower:
             raise SpoiledError("overload: etcd elected another leader")
-        with _stalled_disk(plane, follower):
+        with stalled_disk(plane, follower):
             for member in (leader, other):
                 _expect_writes(plane, member)
             expect(not _puts(plane, follower), "a write through the stalled member succeeded")
@@ -323,7 +323,7 @@ def stalled_leader_is_replaced(programs: Path) -> None:
         plane.start_apiserver()
         leader = _leader(plane)
         others = [member for member in plane.members if member != leader]
-        with _stalled_disk(plane, leader):
+        with stalled_disk(plane, leader):
             began = time.monotonic()
             plane.processes.start(
                 "writer", "etcdctl", f"--endpoints={plane.client_urls[leader]}", "put", "a", "b"

@@ -696,7 +696,7 @@ class WholeCluster(KubernetesCluster):
         """Stop the control plane, restore the last backup on the members whose hosts are up, and start it.
 
         Those members form a new cluster. Without `bump_revision`, a kubelet that is not restarted keeps
-        running the pods that the backup lacks.
+        running the pods that the backup lacks. The quota alarm is as it was at the time of the backup.
         """
     def scale(self, name: str | Named, replicas: int) -> None:
         """Set the replicas of the Deployment ``"web"`` or the StatefulSet ``"db"``.
@@ -713,10 +713,10 @@ class WholeCluster(KubernetesCluster):
     def stall_disk(self, host: str | Named) -> None:
         """Stall the disk of an etcd member. Its process stays up, but answers no request.
         """
-    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'runtime']) -> None:
+    def start(self, host: str | Named, program: Literal['etcd', 'apiserver', 'kube-apiserver', 'scheduler', 'kube-scheduler', 'controller-manager', 'kube-controller-manager', 'kubelet', 'kube-proxy', 'runtime', 'container-runtime', 'containerd', 'cri-o']) -> None:
         """Start a program that was stopped, or a member that was added.
         """
-    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'scheduler', 'controller-manager', 'kubelet', 'kube-proxy', 'runtime']) -> None:
+    def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'kube-apiserver', 'scheduler', 'kube-scheduler', 'controller-manager', 'kube-controller-manager', 'kubelet', 'kube-proxy', 'runtime', 'container-runtime', 'containerd', 'cri-o']) -> None:
         """Stop one program on a host. It stays down until `start`, or until the host restarts.
         """
     def write(self, via: str | Named | None=None) -> WriteResult:

@@ -42,6 +42,7 @@ class CheckOptions:
         limits: The limits that the user has set.
         first_limits: The limits of the first search, which may have a default.
         events: The length of the sequences of failures to search, instead of all states.
+        categories: With `events`, the categories of those failures, or None for the usual ones.
         may_reduce: See `Request`.
         may_reduce_first: See `Request`.
         processes: How many searches with a reduction may run at once.
@@ -62,6 +63,7 @@ class CheckOptions:
     never: Collection[str]
     start_from: Any
     events: int | None
+    categories: Collection[str] | None = None
     fair: bool = True
     coverage: bool = False
     open_checkpoint: CheckpointOpener | None = None
@@ -224,7 +226,7 @@ def _search(options: CheckOptions, run: Run, **replaced: Any) -> Report:
     if options.events is not None:
         from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
 
-        search = partial(check_sequences, events=options.events)
+        search = partial(check_sequences, events=options.events, categories=options.categories)
     arguments = (
         {"properties": options.properties, "on_progress": options.on_progress} | run.options | replaced
     )

@@ -19,7 +19,7 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.start import Start, inherited_properties, recorded_run, start_of
+from seatrial.checker.start import ReplayedStory, Start, inherited_properties, recorded_run, start_of
 from seatrial.checker.trace.file import Caption, Trace, make_trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -202,7 +202,10 @@ def make_case(
     case = build(
         {**found.from_stored(run.trace.parameters), **given}, mutant or run.trace.mutant, inherited=inherited
     )
-    start = start_of(run, case.system, case.without_secondary().checked)
+    unchecked = case.without_secondary().checked
+    if isinstance(start_from, ReplayedStory) and start_from.is_checked:
+        unchecked = tuple(prop for prop in unchecked if prop.source is not None)
+    start = start_of(run, case.system, unchecked)
     liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
     return evolve(case, system=start.rest(), liveness=liveness, start=start)
 

@@ -84,8 +84,36 @@ def given_parameters(value: Any) -> frozenset[str]:
     return getattr(value, "given_parameters", frozenset())
 
 
+@frozen
+class ReplayedStory:
+    """A value for ``start_from`` that has been replayed, for a search that builds several cases.
+
+    It `is_checked` if every step is known to keep the scenario's own properties.
+    """
+
+    replayed: Replay
+    added_properties: Sequence[AddedProperty]
+    given_parameters: frozenset[str]
+    is_checked: bool = False
+
+    @classmethod
+    def of(cls, value: Any) -> "ReplayedStory":
+        """Replay a trace, or the one with some id or path. A `Cluster` has already taken its steps."""
+        if hasattr(value, "_as_story"):
+            story: ReplayedStory = value._as_story()  # noqa: SLF001  # a Cluster's public names are its verbs
+            return story
+        replayed = recorded_run(value)
+        return cls(replayed, inherited_properties(value, replayed.trace), given_parameters(value))
+
+    def without_steps(self) -> "ReplayedStory":
+        """Return a story that only passes on its parameters, its mutant and its properties."""
+        return evolve(self, replayed=evolve(self.replayed, run=()))
+
+
 def recorded_run(value: Any) -> Replay:
     """Replay a `Cluster`, a trace, or the trace with some id or path."""
+    if isinstance(value, ReplayedStory):
+        return value.replayed
     trace = value if isinstance(value, Trace) else getattr(value, "trace", value)
     if isinstance(trace, str | Path):
         trace = load(Path(trace))

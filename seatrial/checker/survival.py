@@ -157,6 +157,8 @@ class Survival:
                 "An outage is not ruled out, because this check ignores {}.",
                 [*map(Identifier, self.left_out)],
             )
+        if self._stays_down():
+            return say("The cluster keeps working, but users may not reach the application until a repair.")
         if self.events == 1:
             return say("No single failure that was tried causes a lasting outage.")
         return say("No sequence of up to {} events causes a lasting outage.", self.events)
@@ -193,7 +195,13 @@ class Survival:
     def _recovers_from(self, found: Finding) -> bool:
         """Return whether the search has shown that so few events cause no lasting outage."""
         is_judged = bool(self.tolerated) and not self.left_out and len(found.events) <= self.events
-        return is_judged and (self.outage is None or len(found.events) < len(self.outage))
+        is_earlier = self.outage is None or len(found.events) < len(self.outage)
+        return is_judged and is_earlier and not self._stays_down()
+
+    def _stays_down(self) -> bool:
+        """Return whether a single failure leaves a workload down until a repair."""
+        effects = (effect for row in self.table for effect in row.effects.values())
+        return any(effect.status == "down" and effect.seconds is None for effect in effects)
 
     def _notable_interruption(self) -> Finding | None:
         """Return the interruption, unless the outage needs the same events or fewer."""

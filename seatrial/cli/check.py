@@ -35,6 +35,7 @@ from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
+from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH, localize
@@ -68,6 +69,11 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
     type=COUNT,
     help="For a whole cluster, search every sequence of N failures and repairs, settling after each. "
     "[default: 1, unless you set a bound or another search option]",
+)
+@click.option(
+    "--categories",
+    metavar="NAMES",
+    help="With --events, try only these failures: host, zone, partition, condition or program.",
 )
 @click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
 @click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
@@ -141,6 +147,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     no_fairness: bool,
     verbose: bool = False,
     events: int | None = None,
+    categories: str | None = None,
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
@@ -151,6 +158,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     events = 1 if _defaults_to_events(model, given) else events
     if events is None:
         refuse_events_parameters(given)
+        if categories is not None:
+            raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
     given = with_resumed_model(scenario, given)
     if not _search_options():
         refuse_oversized(model, given)
@@ -203,6 +212,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
             never=never,
             start_from=start_from,
             events=events,
+            categories=None if categories is None else read_names(categories),
             fair=not no_fairness,
             coverage=coverage,
             open_checkpoint=open_checkpoint,
@@ -291,7 +301,7 @@ def _defaults_to_events(scenario: Scenario, given: Mapping[str, object]) -> bool
     failures = scenario.failure_model()
     if failures is None or ":" in scenario.name or scenario.is_outdated(given):
         return False
-    return given.keys().isdisjoint(failures.budgets) and not _search_options()
+    return given.keys().isdisjoint(failures.budgets) and _search_options().keys() <= {"categories"}
 
 
 def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:

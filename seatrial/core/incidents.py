@@ -17,7 +17,7 @@ HealthT = TypeVar("HealthT")
 class Incident:
     """A failure or a repair, as the call of a story's verb.
 
-    `category` is host, zone, partition or condition. A failure that `is_counted` is one of those in
+    `category` is host, zone, partition, condition or program. A failure that `is_counted` is one of those in
     "survives any 2 hosts", or the like.
     """
 
@@ -132,6 +132,23 @@ class FailureModel(Protocol):
 
         Only bounds change, unless the system `is_new`, that is, it does not continue a story.
         """
+
+    @staticmethod
+    def room_after(_values: Mapping[str, Any], _given: Collection[str], _states: Any, /) -> dict[str, Any]:
+        """Return the parameters that give the trials room after a story which ends in these local states."""
+        return {}
+
+    @staticmethod
+    def is_usual(_states: Any, /) -> bool:
+        """Return whether a `key` that is not detailed holds for one incident after these local states."""
+        return False
+
+    @staticmethod
+    def categories_for(
+        _given: Collection[str], selected: Collection[str] | None, /
+    ) -> Collection[str] | None:
+        """Return the categories of incidents to search, or None for all. Raises WrongUsage for a typo."""
+        return selected
 
     @staticmethod
     def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:

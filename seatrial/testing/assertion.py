@@ -1,7 +1,7 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
@@ -24,6 +24,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import warn_if_outdated
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage, unknown_name
+from seatrial.core.lists import read_names
 from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
 from seatrial.core.view import warn_without_raising
@@ -84,7 +85,8 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         deepen: False runs exactly one search, without the scenario's further searches, like ``--no-deepen``.
             True goes on with growing bounds, like ``--deepen``, until `seconds` have passed.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
-            sequence of that many failures and repairs, settling after each.
+            sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
+            kinds of failure, such as ``["host"]``.
 
     Returns:
         The `Report` of the search.
@@ -118,9 +120,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
         deepen = None if deepen else False
-    events = parameters.pop("events", None) if resolved.failure_model() else None
-    if events is None:
-        refuse_without_events(resolved.parameters, parameters)
+    events, categories = _pop_event_options(resolved, parameters)
     if isinstance(properties, Iterator):  # every search needs them
         properties = list(properties)
     extent = _extent(deepen=deepen, has_one_search=events is not None or start_from is not None)
@@ -139,6 +139,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
                 never=never,
                 start_from=start_from,
                 events=events,
+                categories=categories,
             )
             report = run_check(options)
     except WrongUsage as error:
@@ -156,6 +157,23 @@ def check(  # noqa: C901  # validation, the search, and each expectation
             f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
         )
     return spelled_as_asked(report, violates)
+
+
+def _pop_event_options(resolved: Scenario, parameters: dict[str, Any]) -> tuple[int | None, list[str] | None]:
+    """Remove ``events`` and ``categories`` from the parameters of a whole cluster, and return them."""
+    __tracebackhide__ = True
+    is_cluster = resolved.failure_model() is not None
+    events = parameters.pop("events", None) if is_cluster else None
+    categories = parameters.pop("categories", None) if is_cluster else None
+    if events is None:
+        refuse_without_events(resolved.parameters, parameters)
+    if categories is None:
+        return events, None
+    if events is None:
+        raise WrongUsage("categories selects the failures of a search with events; add events=1")
+    if not isinstance(categories, Iterable):
+        raise WrongUsage(f'invalid categories: {categories!r}; pass their names, such as ["host"]')
+    return events, read_names(categories) if isinstance(categories, str) else list(categories)
 
 
 def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:

@@ -31,7 +31,11 @@ def run(capsys):
         ("external --members 2 --cuts 0", ["even-member-adds-nothing"], "--members 3"),
         ("stacked --api-endpoint balancer", ["the load balancer is down"], "--api-endpoint vip"),
         ("stacked --api-endpoint fixed", ["clients use only cp1"], "--api-endpoint vip"),
-        ("stacked --api-endpoint keepalived", ["through cp1 fail"], "--api-endpoint per-node"),
+        (
+            "stacked --api-endpoint keepalived",
+            ["through cp1 fail"],
+            "--api-endpoint per-node --health-check readyz",
+        ),
         ("stacked --health-check tcp", ["makes some requests fail"], "--health-check readyz"),
         ("stacked --stateful-replicas 3", ["db has 2 of its 3"], "--stateful-quorum"),
     ],

@@ -73,10 +73,13 @@ def test_every_kind_of_fault_is_searched_or_disclosed():
     )
     searched = {verb.kind for verb in VERBS}
     random = {fault.kind for fault in RANDOM_FAULTS}
-    assert {kind.name for kind in system.kinds if kind.fault} == (searched - {"return", "repair"}) | random
+    assert {kind.name for kind in system.kinds if kind.fault} == (
+        searched - {"return", "repair", "resume"}
+    ) | random
     assert {verb.budget for verb in VERBS if verb.budget} <= {*ClusterFailures.budgets}
     assert all(fault.omission in disclosed for fault in RANDOM_FAULTS)
     off = " ".join(ClusterFailures.assumptions(case.scenario.with_defaults({}), is_new=True))
+    assert "stopped programs" in off
     assert all(kind.omission in off and kind.omission not in disclosed for kind in KINDS.values())
 
 
@@ -137,7 +140,7 @@ def test_the_outage_agrees_with_the_writes_after_any_incident(scenario, endpoint
     start = settled(
         scenario, workers=2, replicas=1, zones=2, api_endpoint=endpoint, health_check=health_check
     )
-    for incident in incidents_in(situation_of(start), lambda _: True):
+    for incident in incidents_in(situation_of(start), lambda kind: kind != "stop"):
         cluster = start.copy()
         getattr(cluster, incident.verb)(*incident.arguments)
         cluster.settle()

@@ -17,9 +17,10 @@ from seatrial.checker.scripting.bounds import with_capacity
 from seatrial.checker.scripting.run import MAX_LISTED, Run
 from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
+from seatrial.checker.start import ReplayedStory
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
-from seatrial.checker.trace.replay import NotPossible
+from seatrial.checker.trace.replay import NotPossible, Replay
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
@@ -305,10 +306,18 @@ class Cluster:
     @with_cleanup
     def trace(self) -> Trace:
         """The run so far, for `replay` and for ``start_from``."""
+        return self._as_replay().trace
+
+    def _as_replay(self) -> Replay:
         case, actions, is_unbounded = self._run.recorded()
         violation = self._run.violation or Violation(SCRIPTED, "", ())
         trace = case.trace_of(evolve(violation, actions=actions))
-        return evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded)
+        trace = evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded)
+        return Replay(trace, case.scenario, case.system, actions, trace.finding, len(actions))
+
+    def _as_story(self) -> ReplayedStory:
+        is_checked = self._run.violation is None
+        return ReplayedStory(self._as_replay(), self.added_properties, self.given_parameters, is_checked)
 
     def save(self, path: str | PathLike[str], *, title: str | None = None) -> Trace:
         """Write the run to a trace file, for ``seatrial show``, ``replay`` and ``cite``, and return it."""

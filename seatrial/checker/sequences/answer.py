@@ -6,6 +6,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Survival
+from seatrial.support.text import Identifier, say
 
 
 def survival_of(
@@ -33,6 +34,9 @@ def survival_of(
     else:
         incidents = [incident for _, incident in outage.run.incidents]
         diagnosis = model.diagnose(values, outage.run.view, incidents, outage.unmet.property)
+    remarks = list(model.remarks(values, causes)) if outage is None else []
+    if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
+        remarks.append(say("NOT CHECKED: failures in other categories ({}); see --categories", skipped))
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
@@ -45,7 +49,7 @@ def survival_of(
         interruption=_interruption(graph, model.interim_goal.name),
         violation=_violation(graph),
         assumptions=tuple(model.assumptions(values, is_new=is_new)),
-        remarks=tuple(model.remarks(values, causes)) if outage is None else (),
+        remarks=tuple(remarks),
         caveats=tuple(model.caveats(values, is_new=is_new)),
         explanation=None if case.mutant else diagnosis.cause,
         remedy=diagnosis.remedy if is_new and not case.mutant else None,

@@ -113,6 +113,8 @@ class Graph:
         self.starts = [0]
         """The states before the first incident."""
         self.interims: list[Settled] = []
+        self.skipped_categories: set[str] = set()
+        """Those of the failures that were possible, but not selected."""
         self.symmetry_classes: dict[Incident, Hashable] = {}
         """The class of each first incident, if starts are merged regardless of names."""
         self.settled_properties = list(filter(needs_settling, case.checked))
@@ -167,12 +169,13 @@ class Graph:
     def expand(self, source: int, only: Incident | None = None) -> list[Edge]:
         """Add and return the edges from a state, up to the first step that violates a property."""
         run, model = self._open(self.states[source].run)
-        incidents = [
-            incident
-            for incident in model.incidents()
-            if (self._categories is None or incident.category in self._categories)
-            and only in {None, incident}
-        ]
+        incidents = []
+        for incident in model.incidents():
+            if self._categories is not None and incident.category not in self._categories:
+                if not incident.is_repair:
+                    self.skipped_categories.add(incident.category)
+            elif only in {None, incident}:
+                incidents.append(incident)
         edges = list(self._edges(source, run, model, incidents)) if incidents else []
         self.inspector.evaluated |= run.evaluated
         self.witnesses |= run.witnesses
@@ -206,7 +209,7 @@ class Graph:
 
     def _strike(self, path: Path, run: Run, model: FailureModel, incident: Incident) -> list[Arrival]:
         getattr(model, incident.verb)(*incident.arguments)
-        if self._start_merging is Merging.COARSE and len(path.incidents) == 1:
+        if self._start_merging is Merging.COARSE and len(path.incidents) == 1 and not self.case.start:
             self.symmetry_classes[incident] = incident.verb, model.symmetry_class()
         if not self._branches:
             model.settle()
@@ -282,9 +285,10 @@ class Graph:
     ) -> Settled:
         state = self._observe(path, run, model)
         start = run.length
+        is_detailed = bool(self.case.mutant or (self.case.start and self._merging is not Merging.COARSE))
         failures = {
             goal: Violation(goal, reason, tuple(run.actions[start:]))
-            for goal, reason in model.unmet_goals(is_detailed=bool(self.case.mutant or self.case.start))
+            for goal, reason in model.unmet_goals(is_detailed=is_detailed)
         }
         return self._judge(evolve(state, violation=violation, failures={**failures, **state.failures}))
 

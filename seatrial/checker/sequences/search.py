@@ -14,6 +14,7 @@ from seatrial.checker.search import reference
 from seatrial.checker.search.budget import LimitReached, requested_limit, time_limit
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import (
     Limits,
     ProgressCallback,
@@ -25,10 +26,10 @@ from seatrial.checker.sequences.answer import covered_events, first_outage, surv
 from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, needs_settling
 from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
-from seatrial.checker.start import recorded_run, start_of
+from seatrial.checker.start import ReplayedStory, recorded_run, start_of
 from seatrial.checker.view_property import ViewCheck
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import Merging
+from seatrial.core.incidents import FailureModel, Merging
 from seatrial.core.lists import read_names
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
@@ -77,43 +78,48 @@ def check_sequences(
     _check_options(engine, limits, fair=fair, has_checkpoint=open_checkpoint is not None)
     deadline = time_limit(limits.seconds)
     given = given or {}
-    build = partial(make_case, scenario, count_calls=coverage, properties=properties, start_from=start_from)
     if type(events) is not int or not 1 <= events <= MAX_EVENTS:
         raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
-    case = build(given, mutant)
+    story = None if start_from is None else ReplayedStory.of(start_from)
+    if story is not None and (given or mutant):  # its steps may then lead to other states
+        story = evolve(story, is_checked=False)
+    build = partial(make_case, scenario, count_calls=coverage, properties=properties, start_from=story)
+    case = build(given, mutant, start_from=story and story.without_steps())
     model = failure_model_of(case)
     names = [] if property is None else read_names(property.replace("_", "-"))
     _check_names(case, names, never)
     goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
     values = case.scenario.with_defaults(case.parameters)
-    changed = model.parameters_for(values, given, events, is_new=case.start is None)
+    changed = model.parameters_for(values, given, events, is_new=story is None)
     selected = ",".join(name for name in names if name not in goals)
+    searched = _hook(model, "categories_for")(given, categories)
 
     def rebuild(others: Mapping[str, Any]) -> Case:
         return build({**given, **changed, **others}, mutant, selected or None)
 
-    case = rebuild({})
+    case = rebuild({}) if story is None else _case_with_room(model, values, given, story, rebuild)
     if case.witness is not None or case.liveness:
         raise WrongUsage(
             "--events checks neither a witness nor a liveness property; use a function of the cluster"
         )
     if case.start and case.start.violation:  # it may be a property that need not hold during the story
         at_each_step = [prop for prop in case.checked if not needs_settling(prop)]
-        start = start_of(recorded_run(start_from), case.whole_system, at_each_step)
+        start = start_of(recorded_run(story), case.whole_system, at_each_step)
         case = evolve(case, system=start.rest(), start=start)
 
     def search(merging: Merging, length: int, *, merges_starts: bool) -> _Search:
-        graph = Graph(case, goals, merging, categories, horizon=length, merges_starts=merges_starts)
+        graph = Graph(case, goals, merging, searched, horizon=length, merges_starts=merges_starts)
         graph.start()
         result = explore(graph, length, rebuild, limits, on_progress)
         return _Search(graph, result, covered_events(graph, length, result.verdict))
 
-    merging = merging_for(case)
+    merging = merging_for(case, events)
     with deadline, case.checking_determinism(), collecting_rarely():
         if merging is Merging.NONE and events > 1:
             finished = _search_merged_first(search, case, events, limits)
         else:
             finished = _search_all_starts(search, case, events, merging, limits)
+    _check_categories(finished, categories or ())
     report = _report(finished, events, goals, never)
     unfinished = finished.unfinished
     if unfinished is not None:
@@ -123,6 +129,37 @@ def check_sequences(
     if report.trace is not None and case.mutant:
         assert_replays(report.trace)
     return report
+
+
+def _hook(model: type[FailureModel], name: str) -> Any:
+    """Return a method that a model written for an earlier release lacks, or else its default."""
+    return getattr(model, name, getattr(FailureModel, name))
+
+
+def _case_with_room(
+    model: type[FailureModel],
+    values: Mapping[str, Any],
+    given: Collection[str],
+    story: ReplayedStory,
+    rebuild: Rebuild,
+) -> Case:
+    """Continue a story with room for the goals' trials, unless its steps depend on having less."""
+    end = states_of(story.replayed.system, story.replayed.run)[-1]
+    try:
+        return rebuild(_hook(model, "room_after")(values, {*given, *story.given_parameters}, end.locals))
+    except WrongUsage:
+        return rebuild({})
+
+
+def _check_categories(search: _Search, selected: Collection[str]) -> None:
+    """Raise WrongUsage if a complete search has found no failure of a selected category."""
+    tried = {edge.incident.category for edge in search.graph.edges if not edge.incident.is_repair}
+    for category in selected:
+        if category not in tried and search.result.verdict is Verdict.HOLDS:
+            raise WrongUsage(
+                f"this cluster has no failure of the category {category}; remove it from --categories, or "
+                "add such failures, as with --zones 3, --stops 1 or --disk-stalls 1"
+            )
 
 
 def _search_all_starts(
@@ -203,8 +240,8 @@ def _check_names(case: Case, selected: Collection[str], never: Collection[str]) 
             raise unknown_name("property", name, known, owner=case.name)
 
 
-def merging_for(case: Case) -> Merging:
-    """Return the coarsest merging that hides nothing from the user's code."""
+def merging_for(case: Case, events: int | None = None) -> Merging:
+    """Return the coarsest merging that hides nothing from the user's code, or of the user's story."""
     if case.mutant:
         return Merging.NONE  # it may read what the keys leave out, such as a term
     model = failure_model_of(case)
@@ -215,7 +252,8 @@ def merging_for(case: Case) -> Merging:
         if read is None:
             return Merging.NONE
         fields |= read
-    return Merging.COARSE if case.start is None and fields <= model.coarse_fields.keys() else Merging.DETAILED
+    is_usual = case.start is None or (events == 1 and _hook(model, "is_usual")(case.system.initial_locals))
+    return Merging.COARSE if is_usual and fields <= model.coarse_fields.keys() else Merging.DETAILED
 
 
 def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:

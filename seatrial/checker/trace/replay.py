@@ -173,7 +173,7 @@ def _replay_or_fall_back(trace: Trace) -> Replay:
     """Replay a trace on the current model or, if only that reproduces it, on an earlier one."""
     try:
         replayed = _replay(trace)
-    except NotPossible:
+    except WrongUsage:  # a step is not enabled, or a correction has changed its action
         if earlier := _replay_on_earlier_model(trace):
             return earlier
         raise

@@ -26,6 +26,16 @@ SandboxState = Literal["starting", "running", "failed", "stopping"]
 CONTROLLERS = ("replicaset", "statefulset", "nodelifecycle", "endpoints")
 COMPONENTS = ("apiserver", "etcd", "scheduler", "kubelet", "proxy", "runtime", *CONTROLLERS)
 
+PROGRAM_ALIASES = {
+    "kube-apiserver": "apiserver",
+    "kube-scheduler": "scheduler",
+    "kube-controller-manager": "controller-manager",
+    "container-runtime": "runtime",
+    "containerd": "runtime",
+    "cri-o": "runtime",
+}
+"""The model's names of some programs, by their real names."""
+
 
 class PhaseLabel(Label):
     """A `Phase`."""
@@ -316,6 +326,7 @@ class HostView(Part):
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""
+        name = PROGRAM_ALIASES.get(str(name), name)
         if name == "controller-manager":
             return any(map(self.runs, CONTROLLERS))
         if name == "kube-proxy":

@@ -41,6 +41,14 @@ class Memory:
 
 
 @frozen(cache_hash=True)
+class BlankMemory(Memory):
+    """The memory of a kubelet that has restarted beside its containers, until its first list arrives.
+
+    Only a whole cluster has it. In the others, no container fails on a node whose kubelet can crash.
+    """
+
+
+@frozen(cache_hash=True)
 class Kubelet(ProcessState):
     """The state of a kubelet and its container runtime.
 
@@ -61,6 +69,11 @@ class Kubelet(ProcessState):
     def works(self) -> bool:
         """Whether the kubelet and its runtime are both running."""
         return self.memory is not None and self.has_runtime_
+
+    @property
+    def knows_pods(self) -> bool:
+        """Whether it has the specifications of its pods, which it keeps only in memory."""
+        return self.memory is not None and not isinstance(self.memory, BlankMemory)
 
     def runs(self, pod: str) -> bool:
         """Return whether a pod of that name runs here."""
@@ -111,7 +124,7 @@ def on_fail_container(rules: Kubernetes, kubelet: Kubelet, event: FailContainer)
 
 
 def on_restart_container(rules: Kubernetes, kubelet: Kubelet, event: RestartContainer) -> Outcome | None:
-    if kubelet.memory is None or not rules.should_restart_container(State.FAILED):
+    if not kubelet.knows_pods or not rules.should_restart_container(State.FAILED):
         return None
     return _transition_container(kubelet, event.pod, event.number, State.FAILED, State.STARTING)
 

@@ -155,10 +155,21 @@ def _kubelet_handlers() -> Handlers:
     return {**handlers, **{event: partial(_needing_runtime, handlers[event]) for event in blocked}}
 
 
+def on_kubelet_restart(rules: Kubernetes, local: Kubelet, event: Restart) -> Outcome | None:
+    """A kubelet does not checkpoint its pods (kubernetes#30065)."""
+    outcome = kubelet.on_restart(rules, local, event)
+    if outcome is None or not local.sandboxes:
+        return outcome
+    return Outcome(replace(outcome.local, memory=kubelet.BlankMemory()))
+
+
 def on_kubelet_receive(rules: Kubernetes, local: Kubelet, event: Receive) -> Outcome | None:
     listing = event.message.payload
     if not local.has_runtime_:
         return on_lost_list(rules, local, Lost(listing))
+    is_awaited = isinstance(listing, Listing) and listing.session == local.session
+    if isinstance(local.memory, kubelet.BlankMemory) and is_awaited:
+        local = replace(local, memory=kubelet.Memory())
     if isinstance(local.memory, StaleMemory) and isinstance(listing, Listing):
         listed = {item.value.uid for item in listing.items if isinstance(item.value, Pod)}
         phantoms = frozenset(
@@ -182,6 +193,8 @@ def on_kubelet_restore(rules: Kubernetes, local: Kubelet, event: RestoreBackup) 
     assert event.data is not None
     if local.memory is None:
         return Outcome(local, passes=event)
+    if not local.knows_pods:  # its first list will be complete
+        return Outcome(replace(local, memory=kubelet.BlankMemory()), passes=event)
     bound = {pod.uid for pod in event.data.values(Pod) if pod.node == local.node}
     phantoms = frozenset(
         Item(("phantom", str(sandbox.uid)), Pod(sandbox.pod, sandbox.uid, local.node, sandbox.address), 0)
@@ -264,6 +277,7 @@ HANDLERS: dict[type, Handlers] = {
         **_kubelet_handlers(),
         SwitchRuntime: on_switch_runtime,
         Receive: on_kubelet_receive,
+        Restart: on_kubelet_restart,
         RestoreBackup: on_kubelet_restore,
     },
     ClusterProxy: {

@@ -42,6 +42,18 @@ class HasCondition:
     condition: Condition
 
 
+@frozen(cache_hash=True)
+class SaveAlarm:
+    """A backup of the member on a host records the quota alarm. The member must be able to answer."""
+
+    host: str
+
+
+@frozen(cache_hash=True)
+class RestoreAlarm:
+    """A restored cluster has the quota alarm if its backup has it."""
+
+
 @frozen(kw_only=True)
 class ConditionKind:
     """A kind of condition.

@@ -3,6 +3,8 @@
 A linearizable read follows ReadIndex (dissertation §6.4), but its round of heartbeats is one atomic step.
 """
 
+from collections.abc import Sequence
+
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.events import Show
@@ -82,13 +84,24 @@ def on_miss_quorum(
 
 
 def on_check_health(
-    rules: Kubernetes, store: ReplicatedStore, event: events.CheckHealth, survey: Survey
+    rules: Kubernetes,
+    store: ReplicatedStore,
+    event: events.CheckHealth,
+    survey: Survey,
+    control_hosts: Sequence[str] = (),
 ) -> Outcome:
-    is_linked = survey.network.can_serve_users(event.host)
-    is_ready = endpoint_of(rules, store, survey.network, event.host) in survey.serving
-    if survey.network.endpoint is Endpoint.KEEPALIVED and survey.serving:
+    """The `control_hosts` run keepalived. By default, they are the hosts of the members."""
+    network = survey.network
+    is_linked = network.can_serve_users(event.host)
+    is_ready = endpoint_of(rules, store, network, event.host) in survey.serving
+    if network.endpoint is Endpoint.KEEPALIVED and not is_ready:
         # A host that hears no other claims the virtual IP too, and its haproxy has nowhere to forward to.
-        is_ready |= not any(survey.network.are_linked(event.host, member) for member in survey.serving)
+        backends = [
+            host
+            for host in control_hosts or store.hosts
+            if host not in network.dead and endpoint_of(rules, store, network, host) in survey.serving
+        ]
+        is_ready = bool(backends) and not any(network.are_linked(event.host, host) for host in backends)
     return Outcome(store, passes=replace(event, is_linked=is_linked, is_ready=is_ready))
 
 

@@ -5,6 +5,7 @@ from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.events import CrashMember, RestartMember, Save
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
+from seatrial.model.kubernetes.whole.conditions import EXPIRY
 from seatrial.model.kubernetes.whole.events import ChangeMembers, HasBackup, Join, RestoreBackup, Retire
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.survey import Status, Survey
@@ -25,7 +26,7 @@ def refusal_to_add(store: ReplicatedStore, survey: Survey, leader: Status, host:
     started = sum(not store.is_vacant(voter) for voter in leader.voters)
     if size > 1 and not is_quorum(started, size + 1):
         return NOT_STARTED
-    if len(survey.voters_near(leader)) < size:
+    if len(survey.connected_to(leader)) < size:
         return UNHEALTHY
     return EXISTS if host in leader.voters else None
 
@@ -37,7 +38,7 @@ def refusal_to_remove(store: ReplicatedStore, survey: Survey, leader: Status, ho
     remaining = leader.voters - {host}
     if not remaining or not is_quorum(sum(not store.is_vacant(voter) for voter in remaining), len(remaining)):
         return NOT_STARTED
-    active = {peer.host for peer in survey.voters_near(leader)}
+    active = survey.connected_to(leader)
     return UNHEALTHY if host in active and not is_quorum(len(active) - 1, len(remaining)) else None
 
 
@@ -45,7 +46,7 @@ def on_change(
     rules: Kubernetes, store: ReplicatedStore, event: ChangeMembers, survey: Survey
 ) -> Outcome | None:
     leader = survey.leader
-    if leader is None or leader.host != event.leader:
+    if leader is None or leader.host != event.leader or survey.network.has(EXPIRY):
         return None
     is_applying = store.applied[store.index_of(leader.host)] < leader.commit_index
     is_exiting = store.is_vacant(event.member) and survey.status_of(event.member) is not None

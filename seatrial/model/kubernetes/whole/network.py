@@ -16,6 +16,8 @@ from seatrial.model.kubernetes.whole.conditions import (
     ConditionKind,
     EndCondition,
     HasCondition,
+    RestoreAlarm,
+    SaveAlarm,
 )
 
 Link = frozenset[str]
@@ -65,6 +67,7 @@ class Network(Faults):
         zones: Pairs of a host and its zone. They never change.
         endpoint: The kind of API endpoint. It never changes.
         conditions: The conditions in force.
+        backup_has_alarm: Whether the last backup was taken over the quota.
     """
 
     links: frozenset[Link] = frozenset()
@@ -78,6 +81,7 @@ class Network(Faults):
     restores: int = 0
     endpoint: Endpoint = field(default=Endpoint.RELIABLE, repr=False, metadata={OMIT_DEFAULT: True})
     conditions: frozenset[Condition] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
+    backup_has_alarm: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
     def has(self, kind: ConditionKind, host: str = "") -> bool:
         return bool(self.conditions) and Condition(kind.name, host) in self.conditions
@@ -248,4 +252,12 @@ def _change_condition(network: Network, event: Event) -> Outcome | None:
             return Outcome(replace(network, conditions=network.conditions - {condition}))
         case HasCondition(condition) if condition in network.conditions:
             return Outcome(network)
+        case SaveAlarm(host) if not network.has(EXPIRY) and not network.has(STALL, host):
+            return Outcome(replace(network, backup_has_alarm=network.is_over_quota))
+        case RestoreAlarm():
+            alarm = {Condition(QUOTA.name)}
+            conditions = (
+                network.conditions | alarm if network.backup_has_alarm else network.conditions - alarm
+            )
+            return Outcome(replace(network, conditions=conditions))
     return None

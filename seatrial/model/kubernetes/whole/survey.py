@@ -47,12 +47,17 @@ class Survey:
         return next((status for status in self.statuses if status.host == host), None)
 
     def voters_near(self, server: Status) -> list[Status]:
-        """Return the running voters that a server is linked to, including itself."""
+        """Return the running voters that answer a server, including itself."""
         return [
             peer
             for peer in self.statuses
             if peer.host in server.voters and self.network.are_peers(server.host, peer.host)
         ]
+
+    def connected_to(self, server: Status) -> list[str]:
+        """Return the voters to which a server has a connection. A stalled member keeps its own."""
+        running = (peer.host for peer in self.statuses if peer.host in server.voters)
+        return [host for host in running if self.network.are_linked(server.host, host)]
 
     def reaches_quorum(self, server: Status) -> bool:
         return is_quorum(len(self.voters_near(server)), len(server.voters))

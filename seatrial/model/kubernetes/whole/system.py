@@ -59,7 +59,6 @@ QUESTIONS: StoreHandlers = {
     events.WatchStore: health.on_watch,
     events.MissLeader: health.on_miss_leader,
     events.MissQuorum: health.on_miss_quorum,
-    events.CheckHealth: health.on_check_health,
     events.CheckStore: health.on_check_store,
     events.ChangeMembers: maintenance.on_change,
     events.RestoreBackup: maintenance.on_restore,
@@ -115,6 +114,7 @@ def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
     questions: dict[type, Callable[..., Outcome | None]] = {
         **QUESTIONS,
         events.ApplyLog: partial(writes.on_apply, layout.nodes),
+        events.CheckHealth: partial(health.on_check_health, control_hosts=layout.control_hosts),
     }
     handlers = HANDLERS
     if layout.endpoint is Endpoint.VIP:

@@ -67,9 +67,12 @@ def on_transact(
 
 
 def _only_deletes(rules: Kubernetes, request: Request, data: Data) -> bool:
-    """Return whether a request needs no space. The graceful deletion of a pod first updates it."""
+    """Return whether a request needs no space. Every deletion of a pod, even by force, first updates it."""
     effect = effect_of(rules, request, data)
-    return isinstance(effect, StoreWrite) and effect.value is None
+    if not isinstance(effect, StoreWrite):
+        return False
+    kind, _ = effect.key
+    return effect.value is None and kind != "pod"
 
 
 def on_stuck(rules: WholeCluster, store: ReplicatedStore, event: Stuck, survey: Survey) -> Outcome | None:

@@ -23,6 +23,7 @@ from seatrial.model.kubernetes.events import (
     Elect,
     LoseContact,
     Probe,
+    RestartContainer,
     Show,
     StandBy,
     Transact,
@@ -34,7 +35,7 @@ from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.support.text import say
 
 
-def disabled_reason(process: str, local: Any, event: Any) -> str | None:  # noqa: PLR0911  # one return per case
+def disabled_reason(process: str, local: Any, event: Any) -> str | None:  # noqa: C901, PLR0911  # one return per case
     """Return the reason that an event is disabled, or None to use the generic explanation."""
     match local, event:
         case Apiserver(), Admit(message) | TurnAway(message):
@@ -47,6 +48,8 @@ def disabled_reason(process: str, local: Any, event: Any) -> str | None:  # noqa
             return say("{} must be stopped before etcd is restored", process)
         case Kubelet(), LoseContact():
             return say("{} keeps its pods running when no API server is reachable", process)
+        case Kubelet(works=True, knows_pods=False), RestartContainer():
+            return say("{} has restarted, and has not yet read its pods from an API server", process)
         case Proxy(), LoseContact():
             return say("{} keeps its rules when no API server is reachable", process)
         case Store(), Elect(name):

@@ -13,6 +13,7 @@ from seatrial.model.kubernetes.faults import CutOff, Die, Return
 from seatrial.model.kubernetes.spec import BALANCER, KUBECTL, apiserver_on, host_of
 from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.properties.kubernetes.view_parts import CONTROLLERS, PROGRAM_ALIASES
 from seatrial.scenarios.kubernetes.scripting.routine import ON_WORKERS, Routine
 from seatrial.support.text import listed
 
@@ -64,7 +65,8 @@ class KubernetesVerbs(Routine):
         """
         clients = {action.parts[0][0] for action in self.script.candidates("list")}
         known = [*sorted({client.partition("-")[0] for client in clients}), *self._hosts]
-        for name in self._known(names, "reconcile", known):
+        parts = [part for name in names for part in _parts_of(name, known)]
+        for name in self._known(parts, "reconcile", known):
             if reason := self._why_unreachable(name):
                 raise self.script.impossible(f"reconcile {name}", reason)
             self._require_api(f"reconcile {name}")
@@ -263,6 +265,14 @@ class KubernetesVerbs(Routine):
             else f"this scenario can {verb} no host"
         )
         return self.script.impossible(f"{verb} {name}", reason)
+
+
+def _parts_of(name: str, known: Collection[str]) -> list[str]:
+    """Return the model's components for the name of a program, or else the name itself."""
+    name = PROGRAM_ALIASES.get(str(name), name)
+    if name == "controller-manager":
+        return [controller for controller in CONTROLLERS if controller in known] or [name]
+    return ["proxy" if name == "kube-proxy" else name]
 
 
 def _pod_of(event: Submit) -> str | None:

@@ -109,9 +109,15 @@ def _api_remedy(values: Values, view: KubernetesView) -> str:
         return say("Let the API's address move to another host, as with --api-endpoint vip.")
     if view.degraded:
         return say("Stop that member, so that the API servers turn to the others, or use kubernetes-stacked.")
-    if not uses_readyz(values):
-        return say("Use --health-check readyz, which notices an API server that has lost etcd.")
-    return say("Let each client choose an API server that works, as with --api-endpoint per-node.")
+    return _endpoint_remedy(values)
+
+
+def _endpoint_remedy(values: Values) -> str:
+    if uses_readyz(values):
+        return say("Let each client choose an API server: --api-endpoint per-node --health-check readyz.")
+    if ENDPOINTS[values["api-endpoint"]] is Endpoint.PER_NODE:
+        return say("k3s checks only its tunnel. Stop that server, or use a proxy with --health-check readyz.")
+    return say("Use --health-check readyz, which notices an API server that has lost etcd.")
 
 
 def _workload_remedy(values: Values, view: KubernetesView, goal: str | None) -> str:

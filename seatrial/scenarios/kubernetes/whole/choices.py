@@ -14,7 +14,9 @@ from seatrial.scenarios.kubernetes.whole.parameters import uses_readyz
 from seatrial.scenarios.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 
-STAGES = frozenset({"elect", "hold", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "move"})
+STAGES = frozenset(
+    {"elect", "hold", "readyz", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "move"}
+)
 """The parts of a choice that say what is being decided. The others name hosts."""
 
 RECONCILE = (("reconcile",),)
@@ -37,7 +39,7 @@ class StagedVerbs(WholeClusterVerbs):
             return ()
         return [("move", host) for host in self._view.serving]
 
-    def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: PLR0911  # one return per case
+    def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: C901, PLR0911  # one return per case
         """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
         match choice:
             case None:
@@ -48,6 +50,10 @@ class StagedVerbs(WholeClusterVerbs):
             case ("hold", host):
                 self._check(host, passed=True)
                 return self._after_election()
+            case ("readyz", is_passed):
+                if not is_passed:
+                    self._fail_health_checks()
+                return self._after_health_checks()
             case ("lease", role, host):
                 self._reconcile(component_on(host, role))
                 return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
@@ -125,6 +131,12 @@ class StagedVerbs(WholeClusterVerbs):
         if self._network.endpoint is Endpoint.VIP and (holders := self._holders()):
             return holders
         self._prepare()
+        is_checked = uses_readyz(self.script.parameters) and self._network.endpoint is not Endpoint.FIXED
+        if is_checked and self._view.degraded:
+            return [("readyz", True), ("readyz", False)]
+        return self._after_health_checks()
+
+    def _after_health_checks(self) -> Sequence[Hashable]:
         self._take_all("exit")
         return self._leases(Role.SCHEDULER) or self._leases(Role.REPLICA_SET) or RECONCILE
 

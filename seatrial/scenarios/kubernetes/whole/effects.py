@@ -23,8 +23,8 @@ Courses = Sequence[Course[Health]]
 def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[str, Effect]:
     """Return the worst effects of some courses that a failure can take, by column."""
     writes = _longest([_write_failover(course, endpoint) for course in courses])
-    loses_apiserver = any(course.during.apiservers < course.before.apiservers for course in courses)
-    control = writes + timers.LEADER_FAILOVER if writes.high or loses_apiserver else timers.NO_WAIT
+    loses_leader = any(course.during.candidates < course.before.candidates for course in courses)
+    control = writes + timers.LEADER_FAILOVER if writes.high or loses_leader else timers.NO_WAIT
     lost_nodes = max(course.before.nodes - course.during.nodes for course in courses)
     replacement = control + timers.replacement(toleration, max(1, lost_nodes))
     effects = {
@@ -56,16 +56,19 @@ def _writes(courses: Courses, wait: Duration) -> Effect:
     failing = [course for course in courses if writes_succeed.name in course.unmet]
     if not failing:
         return _pause(heading, wait)
-    worst = min(failing, key=lambda course: course.after.has_api)
-    if not worst.after.has_api:
+    worst = max(failing, key=_stops_api)
+    if _stops_api(worst):
         text = say("FAIL until repair")
     elif worst.after.is_over_quota:
         text = say("FAIL until repair, but reads work")
     else:
         text = say("some FAIL until repair")
-    return Effect(
-        heading, "fails", text, cause=worst.unmet[writes_succeed.name], is_total=not worst.after.has_api
-    )
+    return Effect(heading, "fails", text, cause=worst.unmet[writes_succeed.name], is_total=_stops_api(worst))
+
+
+def _stops_api(course: Course[Health]) -> bool:
+    """A degraded API server that has failed its health check passes a later one now and then."""
+    return not course.after.has_api and not course.after.is_degraded
 
 
 def _new_pods(courses: Courses, wait: Duration) -> Effect:
@@ -73,9 +76,10 @@ def _new_pods(courses: Courses, wait: Duration) -> Effect:
     failing = [course for course in courses if new_pod_runs.name in course.unmet]
     if not failing:
         return _pause(heading, wait)
-    for course in failing:
+    for course in sorted(failing, key=lambda course: course.after.is_degraded):
         if not course.after.is_full or writes_succeed.name in course.unmet:
-            return Effect(heading, "fails", say("FAIL until repair"), cause=course.unmet[new_pod_runs.name])
+            text = say("may FAIL until repair") if course.after.is_degraded else say("FAIL until repair")
+            return Effect(heading, "fails", text, cause=course.unmet[new_pod_runs.name])
     if not all(workload.is_restored for course in courses for workload in course.after.workloads):
         text = say("no room for another pod")
     else:
@@ -99,7 +103,8 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
     if serving >= replicas:
         is_restored = all(course.after.workloads[index].is_restored for course in courses)
-        text = say("serves") if is_restored else say("serves, on stale routes")
+        is_stale = not is_restored or any(course.after.stopped_proxies for course in courses)
+        text = say("serves, on stale routes") if is_stale else say("serves")
         return Effect(heading, "ok", text, serving=replicas)
     status: Literal["reduced", "down"] = "reduced" if serving >= workload.needed else "down"
     share = say("{some} of {all}", some=serving, all=replicas) if serving else say("DOWN")

@@ -4,24 +4,25 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, S
 from typing import Any, ClassVar
 
 from seatrial.core._caveat import Caveat, CaveatKind
-from seatrial.core.errors import WrongUsage
+from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Diagnosis, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.objects import Pod, StatefulPod
+from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.scenarios.kubernetes.display.explanation import view_of
+from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
 from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.scenarios.kubernetes.whole.effects import effects_of
-from seatrial.scenarios.kubernetes.whole.faults import RANDOM_FAULTS, VERBS, Situation, incidents_in
+from seatrial.scenarios.kubernetes.whole.faults import FAULTS, RANDOM_FAULTS, VERBS, Situation, incidents_in
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements, role_of
 from seatrial.scenarios.kubernetes.whole.goals import (
     GOALS,
+    controllers_run,
     keeps_serving,
     new_pod_runs,
     replicas_restored,
@@ -37,6 +38,7 @@ from seatrial.scenarios.kubernetes.whole.settled_key import (
     detailed_key,
     final_key,
     has_bridge,
+    has_coarse_key,
 )
 from seatrial.support.text import Identifier, joined, listed, say
 
@@ -44,6 +46,11 @@ SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 """The budgets with which 0 leaves out some incidents."""
 
 OMISSIONS = (say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS))
+
+OPTIONAL_FAULTS = {"stops": say("stopped programs"), **{kind.name: kind.omission for kind in KINDS.values()}}
+"""The parameters that add incidents, each with its phrase under "not checked"."""
+
+CATEGORIES = tuple(dict.fromkeys(fault.category for fault in FAULTS))
 
 EVENTS_TO_BLOCK_A_POD = 3
 """A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
@@ -63,7 +70,7 @@ class ClusterFailures(StagedVerbs):
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
         *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
-        *("terms", "batches", "user-pods", "writes", "pods", "placements"),
+        *("stops", "terms", "batches", "user-pods", "writes", "pods", "placements"),
         *("operations", "forced-deletions", "member-changes", "intrusions"),
     )
 
@@ -76,12 +83,15 @@ class ClusterFailures(StagedVerbs):
         values: Mapping[str, Any], given: Collection[str], events: int, *, is_new: bool = True
     ) -> dict[str, Any]:
         for name in ClusterFailures.budgets:
-            if name in given and (name not in SWITCHES or values[name]):
+            if name == "stops":
+                if name in given and values[name] > 1:
+                    raise WrongUsage("--events limits the number of stops; use --stops 1 to include them")
+            elif name in given and (name not in SWITCHES or values[name]):
                 remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
                 raise WrongUsage(f"--{LABELS.get(name, name)} has no effect on sequences of events; {remedy}")
         if "containers" in given and values["containers"] > 1:
             raise WrongUsage("--containers has no effect on sequences of events; remove it, or use simulate")
-        if not any(values[name] for name in ("deaths", "cuts", *KINDS)):
+        if not any(values[name] for name in ("deaths", "cuts", "stops", *KINDS)):
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
         may_have_scaled = values["operations"]
         most_replicas = values["pods"] if may_have_scaled else values["replicas"]
@@ -97,6 +107,31 @@ class ClusterFailures(StagedVerbs):
         return changed
 
     @staticmethod
+    def room_after(values: Mapping[str, Any], given: Collection[str], states: Locals) -> dict[str, Any]:
+        view = view_of(states)
+        replicas = values["replicas"] + values["stateful-replicas"]
+        if "capacity" in given or values["capacity"] != max(2, replicas):
+            return {}
+        if health_of(states, view).is_full and any(pod.node is None for pod in view.pods):
+            return {}  # the story is about a full cluster
+        store = next(local for local in states if isinstance(local, ReplicatedStore))
+        wanted = sum(scale.replicas for scale in store.latest.values(Scale))
+        wanted += sum(pod.is_bare for pod in view.pods)
+        return {"capacity": max(values["capacity"], wanted + 1)}
+
+    is_usual = staticmethod(has_coarse_key)
+
+    @staticmethod
+    def categories_for(given: Collection[str], selected: Collection[str] | None) -> Sequence[str]:
+        if selected is None:
+            # A story that has stopped a program has not asked for more stops.
+            return [name for name in CATEGORIES if name != "program" or "stops" in given]
+        for name in selected:
+            if name not in CATEGORIES:
+                raise unknown_name("category", name, CATEGORIES, owner="a search with --events")
+        return list(selected)
+
+    @staticmethod
     def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
         assumed = [
             say("{} ({})", item.text, item.remedy) if item.remedy else item.text
@@ -104,9 +139,9 @@ class ClusterFailures(StagedVerbs):
         ]
         omissions = list(OMISSIONS)
         omissions += [
-            say("{} ({})", kind.omission, Identifier(f"--{kind.name} 1"))
-            for kind in KINDS.values()
-            if not values[kind.name]
+            say("{} ({})", omission, Identifier(f"--{name} 1"))
+            for name, omission in OPTIONAL_FAULTS.items()
+            if not values[name]
         ]
         options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
         omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
@@ -114,7 +149,10 @@ class ClusterFailures(StagedVerbs):
 
     @classmethod
     def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Caveat]:
-        omissions = [*OMISSIONS, *(kind.omission for kind in KINDS.values() if not values[kind.name])]
+        omissions = [
+            *OMISSIONS,
+            *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
+        ]
         return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
 
     @staticmethod
@@ -166,7 +204,7 @@ class ClusterFailures(StagedVerbs):
 
     def final_key(self, choices: Sequence[Any]) -> Hashable:
         stage = _stage(choices)
-        if not stage.isdisjoint({"elect", "hold"}):
+        if not stage.isdisjoint({"elect", "hold", "readyz"}):
             return self.key(choices, is_detailed=False)
         return final_key(self._store, self._network, self.script.locals, self._view), stage
 
@@ -206,7 +244,14 @@ class ClusterFailures(StagedVerbs):
         zones: dict[str | None, list[tuple[Any, ...]]] = {}
         for host in (*self._hosts, BALANCER):
             conditions = sorted(item.name for item in network.conditions if item.host == host)
-            damage = (host in network.dead, sum(host in link for link in network.links), *conditions)
+            parts = self._view[host].components if host != BALANCER else ()
+            stopped = sorted(str(part.name) for part in parts if not part.is_up)
+            damage = (
+                host in network.dead,
+                sum(host in link for link in network.links),
+                *conditions,
+                *stopped,
+            )
             own = tuple(pod.name for pod in pods if pod.node == host)
             zones.setdefault(zone_of.get(host), []).append((role_of(host, network.endpoint), damage, own))
         return tuple(sorted(tuple(sorted(hosts)) for hosts in zones.values()))
@@ -245,6 +290,8 @@ class ClusterFailures(StagedVerbs):
         return writes_succeed(self.script.locals)
 
     def _try_new_pod(self, *, on_every_node: bool) -> str | None:
+        if self._view.outage:  # the request would begin with a health check, which may pass this time
+            return new_pod_runs(self.script.locals)
         try:
             self.create_pod()
         except WrongUsage:
@@ -253,9 +300,11 @@ class ClusterFailures(StagedVerbs):
                 raise
             return reason
         if on_every_node:
-            return self._try_placements([None])
-        self.settle()
-        return new_pod_runs(self.script.locals)
+            reason = self._try_placements([None])
+        else:
+            self.settle()
+            reason = new_pod_runs(self.script.locals)
+        return reason or controllers_run(self.script.locals)
 
     def _try_placements(self, choices: Sequence[Hashable]) -> str | None:
         """Settle after each of the choices that are due, until the new pod does not run."""

@@ -21,6 +21,37 @@ from seatrial.support.text import Identifier, say
 
 Arguments = tuple[Any, ...]
 
+STATIC_PODS = ("apiserver", "etcd", "scheduler", "controller-manager")
+
+PROGRAM_TEXTS: dict[str, tuple[Callable[[str], str], Callable[[str], str]]] = {
+    "apiserver": (
+        lambda host: say("kube-apiserver on {} stops", host),
+        lambda host: say("kube-apiserver on {} starts again", host),
+    ),
+    "etcd": (lambda host: say("etcd on {} stops", host), lambda host: say("etcd on {} starts again", host)),
+    "scheduler": (
+        lambda host: say("kube-scheduler on {} stops", host),
+        lambda host: say("kube-scheduler on {} starts again", host),
+    ),
+    "controller-manager": (
+        lambda host: say("kube-controller-manager on {} stops", host),
+        lambda host: say("kube-controller-manager on {} starts again", host),
+    ),
+    "kubelet": (
+        lambda host: say("the kubelet on {} stops", host),
+        lambda host: say("the kubelet on {} starts again", host),
+    ),
+    "runtime": (
+        lambda host: say("the container runtime on {} stops", host),
+        lambda host: say("the container runtime on {} starts again", host),
+    ),
+    "kube-proxy": (
+        lambda host: say("kube-proxy on {} stops", host),
+        lambda host: say("kube-proxy on {} starts again", host),
+    ),
+}
+"""The sentences on a program's stop and start. Each has its own, so that a table's row names only hosts."""
+
 
 @frozen
 class Situation:
@@ -50,6 +81,26 @@ class Situation:
         """Return the groups of two or more members that are at most half of etcd."""
         members = [member.name for member in self.view.etcd.members]
         return [(side,) for size in range(2, len(members) // 2 + 1) for side in combinations(members, size)]
+
+    def programs(self) -> list[Arguments]:
+        return [(host, name) for name in PROGRAM_TEXTS for host in self.host_names if self._has(host, name)]
+
+    def _has(self, name: str, program: str) -> bool:
+        host = self.view[name]
+        if program == "etcd":
+            return host.member is not None and not self.store.is_vacant(name)
+        return host.api is not None or (program not in STATIC_PODS and host in self.view.workers)
+
+    def runs(self, host: str, program: str) -> bool:
+        return bool(self.view[host].runs(program))
+
+    def may_start(self, host: str, program: str) -> bool:
+        return self.is_up(host) and not self.runs(host, program) and not self.lacks_runtime(host, program)
+
+    def lacks_runtime(self, host: str, program: str) -> bool:
+        """Return whether a program is a static pod, and its host's container runtime has stopped."""
+        stopped = [component.name for component in self.view[host].components if not component.is_up]
+        return program in STATIC_PODS and "runtime" in stopped
 
     def in_zone(self, zone: str) -> list[str]:
         """Return the hosts of a zone. They include a load balancer that can fail."""
@@ -122,7 +173,7 @@ class Fault:
     Attributes:
         targets: Lists the arguments of its verbs.
         repair: The verb that undoes it, unless that is `HEAL`.
-        category: ``host``, ``zone``, ``partition`` or ``condition``.
+        category: ``host``, ``zone``, ``partition``, ``condition`` or ``program``.
         is_counted: Whether it is one of the failures in "survives any 2 hosts", or the like.
         shape: Returns the name of its box in the picture, if a click on that causes or repairs it.
     """
@@ -189,6 +240,16 @@ def _condition(kind: ConditionKind) -> Fault:
         category="condition",
         is_counted=False,
     )
+
+
+def describe_stop(host: str, program: str) -> str:
+    stop, _ = PROGRAM_TEXTS[program]
+    return stop(host)
+
+
+def _describe_start(host: str, program: str) -> str:
+    _, start = PROGRAM_TEXTS[program]
+    return start(host)
 
 
 FAULTS = (
@@ -274,6 +335,25 @@ FAULTS = (
         is_counted=False,
     ),
     *map(_condition, KINDS.values()),
+    Fault(
+        targets=Situation.programs,
+        failure=Verb(
+            name="stop",
+            kind="stop",
+            budget=None,
+            applies=Situation.runs,
+            describe=lambda _, *target: describe_stop(*target),
+        ),
+        repair=Verb(
+            name="start",
+            kind="resume",
+            budget=None,
+            applies=Situation.may_start,
+            describe=lambda _, *target: _describe_start(*target),
+        ),
+        category="program",
+        is_counted=False,
+    ),
 )
 """The order decides which of several outages is shown, and so its trace id. Add new faults at the end."""
 
@@ -287,7 +367,6 @@ HEAL = Verb(
 
 RANDOM_FAULTS = (
     RandomFault("cut-link", "cuts", say("other partitions")),
-    RandomFault("stop", "stops", say("stopped programs")),
     RandomFault("fail", "failures", say("failed containers")),
     RandomFault("early-time-out", None, say("elections despite a healthy etcd leader")),
     RandomFault("halt", "restores", say("restores")),

@@ -2,6 +2,8 @@
 
 from collections.abc import Collection
 
+from attrs import evolve
+
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.model.kubernetes.api.objects import Pod, Scale
 from seatrial.model.kubernetes.api.requests import Create, Result
@@ -44,6 +46,17 @@ def new_pod_runs(states: Locals) -> PropertyResult:
     if pod.name in view.running and view[pod.name].phase == "Running":
         return None
     return say("a new pod stays Pending")
+
+
+def _lacks_controllers(states: Locals) -> PropertyResult:
+    view = view_of(states)
+    if any(view[host].runs("controller-manager") for host in view.serving):
+        return None
+    return say("no controller manager works, so no workload gets a new pod")
+
+
+controllers_run = evolve(new_pod_runs, check=_lacks_controllers)
+"""The part of that goal which a bare pod does not test."""
 
 
 @always(Shape.ALL, object, cites="")

@@ -13,6 +13,7 @@ from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.model.raft.quorum import majority
 from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals
 from seatrial.support.text import Identifier, say
 
@@ -54,6 +55,9 @@ class Health:
         workloads: Those that should have replicas.
         has_api: Whether users reach an API server that serves.
         is_over_quota: Whether etcd refuses writes.
+        is_degraded: Whether some API server works only for some requests.
+        candidates: The schedulers and controller managers beside an API server that serves.
+        stopped_proxies: The running hosts that take pods, and whose kube-proxy has stopped.
     """
 
     members: int
@@ -65,6 +69,9 @@ class Health:
     workloads: tuple[Workload, ...]
     has_api: bool = True
     is_over_quota: bool = False
+    is_degraded: bool = False
+    candidates: int = 0
+    stopped_proxies: int = 0
 
     @property
     def interruption(self) -> str | None:
@@ -112,7 +119,18 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
         ),
         has_api=reaches_api(view, network),
         is_over_quota=network.is_over_quota,
+        is_degraded=bool(view.degraded),
+        candidates=sum(
+            view[host].runs(program)
+            for host in view.serving
+            for program in ("scheduler", "controller-manager")
+        ),
+        stopped_proxies=len(_without_proxy(view)),
     )
+
+
+def _without_proxy(view: KubernetesView) -> list[HostView]:
+    return [host for host in view.workers or view.control_planes if host.is_up and not host.runs("proxy")]
 
 
 def reaches_api(view: KubernetesView, network: Network) -> bool:
@@ -202,10 +220,14 @@ def _serving_replicas(
     """Return each replica that runs on one side, and that traffic is still sent to.
 
     While a kube-proxy reaches the API, it drops the pods of a node that does not. Otherwise, routes stay.
+    At worst, traffic enters at a node whose kube-proxy has stopped, and which lacks the newer routes.
     """
     hosts = [host for host in view.hosts if host.name in side and host.is_up]
     informed = [host for host in hosts if proxy_on(host.name) in clients]
     routes = {address for host in informed or hosts for address in host.routes}
+    for host in _without_proxy(view):
+        if host.name in side:
+            routes &= set(host.routes)
     bare = {pod.name for pod in view.pods if pod.is_bare}
     wanted = {pod.name for pod in view.pods if pod.phase == "Running"}
     replicas = []

@@ -306,8 +306,8 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         off("spread-zones", "1 spreads the pods of each workload over the zones", maximum=1),
         OptionalParameter("containers", "containers in each pod", 1, minimum=1, maximum=MAX_CONTAINERS),
         OptionalParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
-        HealthCheck("health-check", "what the load balancer checks", 0, maximum=1),
         ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
+        HealthCheck("health-check", "what the load balancer checks", _usual_health_check, maximum=1),
         EventsParameter(
             "toleration",
             "seconds for which pods stay on an unreachable node; only sets the durations of --events",
@@ -343,6 +343,12 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
             maximum=REVISION,
         ),
     )
+
+
+def _usual_health_check(values: Values) -> int:
+    """An agent of k3s checks only that its tunnel to a server is up."""
+    is_per_node = ENDPOINTS[values["api-endpoint"]] is Endpoint.PER_NODE
+    return HEALTH_CHECKS.index("tcp" if is_per_node else "readyz")
 
 
 def _room_for_all(values: Values) -> int:

@@ -51,6 +51,19 @@ def has_bridge(members: Collection[str], links: Collection[Link]) -> bool:
     )
 
 
+def has_coarse_key(states: Sequence[Any]) -> bool:
+    """Return whether a story has left nothing that tells hosts apart, and that `coarse_key` omits.
+
+    Those are cuts, pinned workers, what a restore or a forced deletion has changed, and members that lag.
+    """
+    network = next(local for local in states if isinstance(local, Network))
+    store = next(local for local in states if isinstance(local, ReplicatedStore))
+    logs = {local.durable.log for local in states if isinstance(local, Server) and local.volatile}
+    nodes = {local.node for local in states if isinstance(local, Kubelet)}
+    is_pinned = any(network.choice_of(node) for node in nodes)
+    return not (network.links or network.cut or is_pinned or store.former or store.disowned or len(logs) > 1)
+
+
 def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
     """Return the facts about the hosts and their links, in an order that does not depend on their names."""
     facts = _facts(store, network, states)

@@ -97,7 +97,8 @@ def _operations(layout: Layout, group: Group) -> Kinds:
         yield "join", "an added etcd member starts", operations.joins(group)
         yield "retire", "a removed etcd member exits", operations.retirements(group)
     if limits["restores"]:
-        yield "backup", "an operator saves a snapshot", operations.backups(group)
+        backups = operations.backups(group, has_conditions=bool(layout.conditions))
+        yield "backup", "an operator saves a snapshot", backups
         yield "halt", "an operator stops the control plane", operations.halts(layout, group)
         yield "restore", "an operator restores the snapshot", operations.restores(layout, group)
 

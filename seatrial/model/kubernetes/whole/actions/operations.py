@@ -14,6 +14,7 @@ from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import programs
 from seatrial.model.kubernetes.whole.actions.parts import PASSED, ask_store, survey, through_servers
+from seatrial.model.kubernetes.whole.conditions import RestoreAlarm, SaveAlarm
 from seatrial.model.kubernetes.whole.layout import OPERATOR, Layout
 from seatrial.model.kubernetes.whole.network import Choose, Linked
 from seatrial.model.kubernetes.whole.servers import Group
@@ -89,10 +90,13 @@ def retirements(group: Group) -> Iterator[Action]:
         yield Action("retire", parts, description=say("the member on {} has been removed, and exits", host))
 
 
-def backups(group: Group) -> Iterator[Action]:
+def backups(group: Group, *, has_conditions: bool = False) -> Iterator[Action]:
     for host in group.hosts:
         text = say("the operator saves a snapshot of the member on {}", host)
-        yield Action("backup", ((ETCD, Save(host)),), description=text)
+        parts: Parts = ((ETCD, Save(host)),)
+        if has_conditions:
+            parts += ((FAULTS, SaveAlarm(host)),)
+        yield Action("backup", parts, description=text)
 
 
 def halts(layout: Layout, group: Group) -> Iterator[Action]:
@@ -112,7 +116,7 @@ def restores(layout: Layout, group: Group) -> Iterator[Action]:
         True: say("the operator restores the store from the snapshot, with a higher revision"),
     }
     for bumps_revision, text in texts.items():
-        parts = (
+        parts: Parts = (
             *((apiserver_on(host), StandBy()) for host in layout.control_hosts),
             *ask_store(events.RestoreBackup(bumps_revision)),
             *through_servers(group),
@@ -121,4 +125,6 @@ def restores(layout: Layout, group: Group) -> Iterator[Action]:
             (USER, PASSED),
             (FAULTS, Spend("restores")),
         )
+        if layout.conditions:
+            parts += ((FAULTS, RestoreAlarm()),)
         yield Action("restore", parts, description=text)

@@ -45,7 +45,9 @@ def pods_converge(states: Locals) -> PropertyResult:
     for name, kubelet in expected.kubelets.items():
         if name in expected.informed:
             problems += _wrong_sandboxes(expected, name)
-        for sandbox in in_order(kubelet.sandboxes) if kubelet.works else ():
+        if not kubelet.works or not kubelet.knows_pods:
+            continue
+        for sandbox in in_order(kubelet.sandboxes):
             if not sandbox.is_running:
                 problems.append(say("the container of {} on {} is not restarted", sandbox.pod, name))
     return next(iter(problems), None)

@@ -32,6 +32,8 @@ class Retry(Races):
         """Return whether the cluster comes to rest and meets a goal."""
         captions = self._recovery.captions
         phase = captions[-1][1] if captions else None
+        if self._view.degraded and self._view.outage and phase not in {SETTLES, WRITES}:
+            return False  # another health check would pass only by chance
         if goal.source is not None:
             return self._meets_at_rest(goal)
         if goal.name == writes_succeed.name:

@@ -22,12 +22,27 @@ from seatrial.model.kubernetes.whole.events import Campaign, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, CutLinks, Endpoint, HealLinks, Link
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.raft.quorum import is_quorum
+from seatrial.properties.kubernetes.view_parts import PROGRAM_ALIASES
 from seatrial.scenarios.kubernetes.whole.faults import Situation
 from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 from seatrial.support.text import listed
 
-Program = Literal["etcd", "apiserver", "scheduler", "controller-manager", "kubelet", "kube-proxy", "runtime"]
+Program = Literal[
+    "etcd",
+    "apiserver",
+    "kube-apiserver",
+    "scheduler",
+    "kube-scheduler",
+    "controller-manager",
+    "kube-controller-manager",
+    "kubelet",
+    "kube-proxy",
+    "runtime",
+    "container-runtime",
+    "containerd",
+    "cri-o",
+]
 
 
 class FaultVerbs(WholeRoutine):
@@ -85,9 +100,7 @@ class FaultVerbs(WholeRoutine):
         """Start a program that was stopped."""
         self._take_all("reset")
         self._known([host], "start", self._hosts)
-        is_static_pod = program in {"apiserver", "scheduler", "controller-manager", "etcd"}
-        stopped = [component.name for component in self._view[host].components if not component.is_up]
-        if is_static_pod and "runtime" in stopped:
+        if self._faults.lacks_runtime(host, _model_name(program)):
             raise self.script.impossible(
                 f"start {program} on {host}", "its runtime is stopped; start that first"
             )
@@ -101,9 +114,9 @@ class FaultVerbs(WholeRoutine):
         self._allow("stops", what)
         actions = {action.unit: action for action in self.script.candidates(kind)}
         known = [name for name in get_args(Program) if (host, name) in actions]
-        if program not in known:
+        if _model_name(program) not in known:
             raise unknown_name("program", str(program), known, owner=host)
-        if not self.script.try_take(actions[host, program]):
+        if not self.script.try_take(actions[host, _model_name(program)]):
             raise self.script.impossible(what, reason)
 
     def fail_container(self, pod: str, number: int = 1) -> None:
@@ -283,3 +296,7 @@ class FaultVerbs(WholeRoutine):
         if zone not in zones.values():
             raise unknown_name("zone", str(zone), sorted({*zones.values()}), owner="the cluster")
         return [host for host, own in zones.items() if own == zone]
+
+
+def _model_name(program: str) -> str:
+    return PROGRAM_ALIASES.get(str(program), str(program))

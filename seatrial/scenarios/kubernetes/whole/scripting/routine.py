@@ -46,13 +46,17 @@ class WholeRoutine(RaftRoutine):
     def settle_degraded(self) -> None:
         """Like `settle`, but every `degraded` API server keeps failing ``/readyz``, which can happen too."""
         self._prepare()
+        self._fail_health_checks()
+        self._pass_time()
+
+    def _fail_health_checks(self) -> None:
+        """Send the next health check of each degraded API server to a member without a leader."""
         serving = self._survey().serving
         for host in self._view.degraded:
             endpoints = endpoints_of(self._store, self._network, host)
             self._try(Choose(apiserver_on(host), min({*endpoints}.difference(serving), default=None)))
         self._probe()
         self._steer()
-        self._pass_time()
 
     def _pass_time(self) -> None:
         self._take_all("exit", "drop-cache", "lose-contact")
@@ -191,7 +195,7 @@ def _by_kind(objects: frozenset[Any]) -> tuple[frozenset[Any], ...]:
 def _achievements(local: Any) -> Hashable:
     """Return what a client has achieved, or waits to observe."""
     if isinstance(local, Kubelet):
-        return local.sandboxes
+        return local.sandboxes, local.knows_pods
     if isinstance(local, Proxy):
         return local.backends
     if isinstance(local, Component) and local.memory is not None:

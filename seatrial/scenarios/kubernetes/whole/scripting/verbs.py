@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.events import Save
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import links_between
-from seatrial.model.kubernetes.whole.conditions import STALL, Condition, EndCondition
+from seatrial.model.kubernetes.whole.conditions import EXPIRY, STALL, Condition, EndCondition
 from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
 from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
@@ -62,8 +62,13 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         if kinds[name] == "node" and view[name].is_up:
             raise self.script.impossible(f"delete {name}", f"its host is up; call crash({name!r}) first")
         has_collector = any(view[host].runs("controller-manager") for host in view.serving)
-        if view.serving and not has_collector and any(pod.node == name for pod in view.pods):
-            raise self.script.impossible(f"delete {name}", "no controller manager runs to delete its pods")
+        if view.serving and any(pod.node == name for pod in view.pods):
+            if not has_collector:
+                raise self.script.impossible(
+                    f"delete {name}", "no controller manager runs to delete its pods"
+                )
+            if self._network.is_over_quota:
+                raise self.script.impossible(f"delete {name}", "etcd is too full to delete its pods")
         self._order(Delete((kinds[name], name), force=force), "forced-deletions" if force else "operations")
         for pod in self._view.pods:
             if pod.node == name:  # as the pod garbage collector does
@@ -151,6 +156,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def _require_change(self, host: str, what: str, *, adds: bool) -> str:
         """Return the leader, if it would accept a change."""
+        self._require_certificates(what)
         self._commit(everywhere=True)
         survey = self._survey()
         if survey.leader is None:
@@ -159,6 +165,10 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         if reason := refusal(self._store, survey, survey.leader, host):
             raise self.script.impossible(what, reason)
         return survey.leader.host
+
+    def _require_certificates(self, what: str) -> None:
+        if self._network.has(EXPIRY):
+            raise self.script.impossible(what, "etcd's certificates have expired; call renew_certificates()")
 
     def _change(self, host: str, what: str, *, adds: bool, joins: bool = False) -> None:
         leader = self._require_change(host, what, adds=adds)
@@ -189,6 +199,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def backup(self, host: str | None = None) -> None:
         """Save a snapshot of a running member: by default, of one with the latest data."""
+        self._require_certificates("back up etcd")
         self._allow("restores", "back up etcd")
         self._commit(everywhere=True)
         members = sorted(self._store.members, key=lambda member: -member.data.revision)
@@ -198,13 +209,15 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             else self._known([host], "backup", self._store.hosts)
         )
         if not any(self._try(Save(name)) for name in hosts):
+            if stalled := [name for name in hosts if self._network.has(STALL, name)]:
+                raise self.script.impossible("back up etcd", STALL.onset(stalled[0]))
             raise self.script.impossible("back up etcd", f"no member is running on {host or 'any host'}")
 
     def restore(self, *, bump_revision: bool = False) -> None:
         """Stop the control plane, restore the last backup on the members whose hosts are up, and start it.
 
         Those members form a new cluster. Without `bump_revision`, a kubelet that is not restarted keeps
-        running the pods that the backup lacks.
+        running the pods that the backup lacks. The quota alarm is as it was at the time of the backup.
         """
         if self._store.snapshot is None:
             raise self.script.impossible("restore etcd", "there is no backup; call backup() first")

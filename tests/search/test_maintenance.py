@@ -1,0 +1,177 @@
+"""Searches over stopped programs, over some categories of failures, and after the steps of a procedure."""
+
+import runpy
+from pathlib import Path
+
+import pytest
+from console import assert_usage_error, run_in_process
+
+from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
+from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
+
+STACKED = "kubernetes-stacked"
+
+
+def report_of(scenario=STACKED, **options):
+    try:
+        return check(scenario, **{"events": 1, **options})
+    except CheckFailed as error:
+        return error.report
+
+
+def cells(report):
+    table = report.survival.table
+    return {event: [effect.text for effect in row.effects.values()] for row in table for event in row.events}
+
+
+# Stopped programs
+
+
+def test_each_program_has_a_row_and_a_trace():
+    report = report_of(control_planes=1, workers=2, stops=1, categories="program")
+    failing = {event for event, (_, pods, _) in cells(report).items() if pods == "FAIL until repair"}
+    programs = ("kube-apiserver", "etcd", "kube-scheduler", "kube-controller-manager")
+    assert {f"{program} on cp1 stops" for program in programs} == failing
+    assert ["ok", "ok", "1 of 2 for 5 to 7 min"] == cells(report)["the kubelet on w1 stops"]
+    assert ["ok", "ok", "serves, on stale routes"] == cells(report)["kube-proxy on w1 stops"]
+    (row,) = (row for row in report.survival.table if "kube-controller-manager" in row.failure)
+    assert "no controller manager works, so no workload gets a new pod" == replay(row.trace).finding
+
+
+def test_a_standby_takes_over_from_a_stopped_scheduler():
+    report = check(
+        STACKED, workers=1, replicas=0, stops=1, categories=["program"], events=1, never=["new-pod-runs"]
+    )
+    assert ["ok", "pause, up to 34 s"] == cells(report)["kube-scheduler on cp2 stops"]
+
+
+def test_a_story_that_stops_a_program_asks_for_no_more_stops():
+    cluster = Cluster(STACKED, workers=2)
+    cluster.stop("cp1", "scheduler")
+    report = report_of(start_from=cluster, cuts=0)
+    assert {f"{host} dies" for host in ("cp1", "cp2", "cp3", "w1", "w2")} == cells(report).keys()
+    assert any("NOT CHECKED" in line and "program" in line for line in report.survival.summary)
+
+
+@pytest.mark.parametrize(("replicas", "cell"), [(2, "1 of 2 until repair"), (1, "DOWN until repair")])
+def test_no_recovery_is_promised_while_the_workers_have_no_kube_proxy(replicas, cell):
+    cluster = Cluster(STACKED, workers=2, replicas=replicas)
+    for worker in cluster.workers:
+        cluster.stop(worker, "kube-proxy")
+    report = report_of(start_from=cluster, categories=["host"])
+    assert f"{cell} (running, but not reached)" == cells(report)["w1 dies"][-1]
+    assert "for a while" not in " ".join(report.survival.summary)
+
+
+def test_the_worst_case_of_a_stalled_external_member_loses_the_workers():
+    sizes = {"control_planes": 2, "workers": 1, "replicas": 1}
+    report = report_of(
+        "kubernetes-external", **sizes, disk_stalls=1, categories=["condition"], violates="new-pod-runs"
+    )
+    expected = ["some FAIL until repair", "may FAIL until repair", "serves, on stale routes"]
+    assert expected == cells(report)["etcd's disk on db1 stalls"]
+    assert replay(report.trace).finding is not None
+
+
+# Categories
+
+
+def test_hosts_alone_leave_out_the_zones_and_say_so():
+    assert "violated" == report_of(zones=2, workers=2, cuts=0).verdict
+    report = check(STACKED, zones=2, workers=2, events=1, categories=["host"])
+    assert {"host": 1} == report.survival.tolerated
+    assert any("NOT CHECKED" in line and "partition and zone" in line for line in report.survival.summary)
+
+
+@pytest.mark.parametrize(
+    ("options", "message"),
+    [
+        ("--categories hosts", "did you mean host"),
+        ("--categories zone", "no failure of the category zone"),
+        ("--categories host --max-states 5", "selects the failures of --events"),
+        ("--events 2 --stops 2", "use --stops 1"),
+    ],
+)
+def test_a_selection_without_effect_is_refused(capsys, options, message):
+    result = run_in_process(capsys, "check", STACKED, "--worker-nodes", "1", *options.split())
+    assert_usage_error(result, message)
+
+
+def test_categories_need_events():
+    with pytest.raises(WrongUsage, match="add events=1"):
+        check(STACKED, categories=["host"])
+
+
+# Stories
+
+
+@pytest.mark.quick
+def test_a_capacity_that_the_user_chose_is_kept():
+    cluster = Cluster(STACKED, control_planes=1, workers=1, capacity=2)
+    assert () == report_of(start_from=cluster, categories=["host"]).survival.outage
+
+
+@pytest.mark.parametrize(
+    "story",
+    [
+        lambda cluster: cluster.backup(),
+        lambda cluster: cluster.create_pod(),
+        lambda cluster: cluster.scale("web", 3),
+    ],
+    ids=["backup", "pod", "scale"],
+)
+def test_a_harmless_story_keeps_the_verdict(story):
+    cluster = Cluster(STACKED, workers=2)
+    story(cluster)
+    cluster.settle()
+    assert check(STACKED, start_from=cluster, events=1, cuts=0).survival.tolerated == {"host": 1}
+
+
+def test_a_story_about_a_full_cluster_stays_full():
+    cluster = Cluster(STACKED, control_planes=1, workers=1)
+    cluster.scale("web", 3)
+    cluster.settle()
+    assert (
+        "violated" == report_of(start_from=cluster, categories=["host"]).survival.goals["replicas-restored"]
+    )
+    assert () == report_of(start_from=cluster, categories=["host"]).survival.outage
+
+
+@pytest.mark.parametrize(
+    "steps",
+    [
+        [("crash", "cp3"), ("remove_member", "cp3")],
+        [("stop", "cp2", "scheduler"), ("stop", "cp1", "apiserver")],
+        [("crash", "w1"), ("stop", "w2", "kube-proxy"), ("stop", "cp3", "controller-manager")],
+    ],
+    ids=["removed-member", "control-plane", "workers"],
+)
+def test_merging_after_a_story_changes_no_cell(steps, monkeypatch):
+    cluster = Cluster(STACKED)
+    for verb, *arguments in steps:
+        getattr(cluster, verb)(*arguments)
+        cluster.settle()
+    merged = report_of(start_from=cluster, never=list(ClusterFailures.goals))
+    monkeypatch.setattr(ClusterFailures, "is_usual", lambda _: False)
+    detailed = report_of(start_from=cluster, never=list(ClusterFailures.goals))
+    assert merged.result.states < detailed.result.states
+    assert cells(detailed) == cells(merged)
+
+
+EXPECTED_MEMBERS = {
+    "Replace cp3: remove, then add": [(2, 2), (2, 3), (3, 3)],
+    "Replace cp3: add, then remove": [(3, 4), (4, 4), (3, 3)],
+    "Grow from three to five": [(3, 4), (4, 4), (4, 5), (5, 5)],
+    "Reboot in turn": [(2, 3), (3, 3)] * 3,
+}
+"""The members that are up, and all members, after each step."""
+
+
+@pytest.mark.parametrize("title", EXPECTED_MEMBERS)
+def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(title):
+    example = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
+    rows = example["runbook"](example["PROCEDURES"][title])
+    for (_, members, risk), (up, total) in zip(rows, EXPECTED_MEMBERS[title], strict=True):
+        assert f"{up} of {total} members up" == members
+        assert (2 * (up - 1) > total) == (risk == "survives any one host")
+        assert risk.startswith(("survives", "writes stop if cp"))
