@@ -101,6 +101,38 @@ def kubectl_apply():
 
 
 @story
+def components():
+    """Four components stop in turn, and each leaves its own work undone"""
+    cluster = whole_cluster(control_planes=1, capacity=3)
+    cluster.phase("All seven components run")
+    cluster.settle()
+    cluster.phase("Without the controller manager, scaling creates no pod")
+    cluster.stop("cp1", "kube-controller-manager")
+    cluster.scale("web", 2)
+    cluster.settle()
+    assert [pod.name for pod in cluster.pods] == ["p1"]
+    cluster.phase("Without the scheduler, p2 stays Pending")
+    cluster.stop("cp1", "kube-scheduler")
+    cluster.start("cp1", "kube-controller-manager")
+    cluster.settle()
+    assert (cluster["p2"].phase, cluster["p2"].node) == ("Pending", None)
+    cluster.phase("Without kube-proxy, the Service does not reach p2")
+    cluster.stop("w1", "kube-proxy")
+    cluster.start("cp1", "kube-scheduler")
+    cluster.settle()
+    assert cluster.running == ("p1", "p2")
+    assert cluster.responders("p1", "web") == ("p1",)
+    cluster.phase("Without the API server, kubectl fails and the pods go on")
+    cluster.start("w1", "kube-proxy")
+    cluster.settle()
+    cluster.stop("cp1", "kube-apiserver")
+    cluster.settle()
+    assert cluster.write() == "unreachable"
+    assert cluster.responders("p1", "web") == ("p1", "p2")
+    return cluster
+
+
+@story
 def worker_dies():
     """A worker dies, and a new pod replaces its pod"""
     cluster = Cluster(f"{LESSONS}:one_replica")

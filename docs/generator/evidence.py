@@ -18,9 +18,8 @@ def bundle(
     Traces that have a file of their own are left out. A trace that is no longer evidence is retired, because
     its id may have been cited.
     """
-    traces = {
-        item.trace.id: item.trace for result in results for item in result.evidence_results if item.trace
-    }
+    evidence = (item for result in results for item in result.evidence_results)
+    traces = {trace.id: trace for item in evidence for trace in item.traces}
     separate = {content["id"] for path in SHIPPED.glob("zoo/*.json") for content in traces_in(path)}
     separate |= {content["id"] for path in SHIPPED.glob("claims/*.json") for content in traces_in(path)}
     kept = {*traces, *separate, *(content["id"] for content in traces_in(retired))}

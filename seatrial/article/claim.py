@@ -12,6 +12,7 @@ from attrs.validators import min_len
 
 from seatrial.article.studies.study import Columns, Row, Study
 from seatrial.article.subject import Subject
+from seatrial.checker.trace.file import Trace
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import AnyProperty, Scenario
 
@@ -46,6 +47,7 @@ class Count:
 
     `refute` returns a message that describes a counterexample, or None. Its argument is the selected mutant
     if that subclasses one of `protocols`, and None otherwise. `bounds` describes the scope and assumptions.
+    `traces` takes the same argument, and returns the scripted runs that the statement's tables cite.
     """
 
     name: str
@@ -54,6 +56,7 @@ class Count:
     refute: Callable[[type | None], str | None] = field(eq=False)
     table: ValueTable | None = field(default=None, eq=False)
     protocols: tuple[type, ...] = ()
+    traces: Callable[[type | None], Sequence[Trace]] = field(default=lambda _: (), eq=False)
 
 
 @frozen

@@ -52,6 +52,7 @@ class EvidenceResult:
 
     `message` describes the counterexample, the measurements, or why the result is inconclusive. `mutant` is
     the mutant that was applied. `mutant_skipped` is true if a mutant was selected but does not apply here.
+    `cited` has the traces of a `Count`.
     """
 
     evidence: Evidence
@@ -64,6 +65,12 @@ class EvidenceResult:
     study: StudyResult | None = None
     mutant: type | None = None
     mutant_skipped: bool = False
+    cited: tuple[Trace, ...] = ()
+
+    @property
+    def traces(self) -> tuple[Trace, ...]:
+        """All the traces whose ids a report on it prints."""
+        return self.cited if self.trace is None else (self.trace, *self.cited)
 
 
 def missing_subject(subjects: Sequence[Subject], results: Sequence[EvidenceResult]) -> str | None:
@@ -152,7 +159,7 @@ class ClaimEvaluator:
 
     def traces(self) -> list[Json]:
         """Return the JSON of each trace that the evidence so far has given."""
-        return [result.trace.as_json() for result in self._cache.values() if result.trace is not None]
+        return [trace.as_json() for result in self._cache.values() for trace in result.traces]
 
     def evaluate(self, claim: Claim, on_progress: ProgressCallback = ignore_progress) -> ClaimResult:
         """Evaluate all the evidence for a claim."""
@@ -207,8 +214,11 @@ class ClaimEvaluator:
                     )
                 return self._cache[evidence.name]
             case Count():
-                counterexample = evidence.refute(mutant)
-                return EvidenceResult(evidence, counterexample is None, counterexample, mutant=mutant)
+                refutation = evidence.refute(mutant)
+                cited = tuple(evidence.traces(mutant))
+                result = EvidenceResult(evidence, refutation is None, refutation, mutant=mutant, cited=cited)
+                self._cache[evidence] = result
+                return result
             case Trials():
                 return self._trials(evidence, mutant)
 

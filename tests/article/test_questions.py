@@ -91,7 +91,7 @@ SITUATIONS = {
 }
 
 
-@pytest.mark.parametrize("name", BY_ID)
+@pytest.mark.parametrize("name", [name for name in BY_ID if name != "components"])
 def test_the_trace_shows_the_situation_in_the_question(name, answered):
     result = answered[name]
     shown = next(item for item in result.evidence_results if item.trace and item.trace is result.trace)
@@ -129,6 +129,7 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
     "dead-backend": (1, "keep-old-backends"),
     "too-many-pods": (1, "delete-the-oldest"),
     "first-endpoint": (0, "first-endpoint-only"),
+    "components": (1, "leave-what-failed"),
 }
 """Maps a question to the index of a statement in its answer, and a mutant or parameters that flip it."""
 

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
-from seatrial.article.claim import Search
+from seatrial.article.claim import Count, Search, ValueTable
 from seatrial.article.evaluation import EvidenceResult
 from seatrial.article.question import AnsweredQuestion, LineResult
 from seatrial.article.render.formatter import Formatter
@@ -53,6 +53,8 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     question = result.question
     yield f"> {formatter(question.question)}\n"
     yield f"**{short_answer(result, formatter)}**\n"
+    for table in question.tables:
+        yield from table_lines(table, _applied_mutant(result), formatter)
     if details := _details(result, formatter):
         yield f"{details}\n"
     if question.limitations:
@@ -63,8 +65,7 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
         text = formatter("{} ({})", _outcome(item, formatter), f"*{formatter.evidence(item)}*")
         yield f"- {text}\\\n  `{command}`" if command else f"- {text}"
     yield ""
-    for table in question.tables:
-        yield from table_lines(table, None, formatter)
+    yield from _citation_lines(result, formatter)
     if result.trace is not None:
         yield from trace_lines(result.trace, formatter) if is_long else ()
         yield (
@@ -79,6 +80,25 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     for text, urls in (("Official documentation: {}", question.pages), ("Asked in {}", question.sources)):
         if urls:
             yield formatter(text, ", ".join(f"<{url}>" for url in urls)) + "\n"
+
+
+def _citation_lines(result: AnsweredQuestion, formatter: Formatter) -> Iterator[str]:
+    example = next((trace for item in result.evidence_results for trace in item.cited), None)
+    if example is not None:
+        commands = (f"`seatrial {name} {example.id}`" for name in ("show", "cite"))
+        yield formatter("To view or cite a trace: {}, {}", *commands) + "\n"
+
+
+def _applied_mutant(result: AnsweredQuestion) -> type | None:
+    """Return the selected mutant, if it applies to the calculations behind an answer."""
+    counts = (item for item in result.evidence_results if isinstance(item.evidence, Count))
+    return next((item.mutant for item in counts if item.mutant is not None), None)
+
+
+def _table_json(table: ValueTable, mutant: type | None, formatter: Formatter) -> Json:
+    columns = formatter.columns(table.columns)
+    rows = [[cell(row) for cell in columns.values()] for row in table.rows(mutant)]
+    return {"title": formatter(table.title), "columns": list(columns), "rows": rows}
 
 
 def _outcome(item: EvidenceResult, formatter: Formatter) -> str:
@@ -139,6 +159,9 @@ def question_json(result: AnsweredQuestion, formatter: Formatter) -> Json:
         "verdict": "unsettled" if result.is_inconclusive else "answered",
         "answer": short_answer(result, formatter),
         "more": _details(result, formatter),
+        "tables": [
+            _table_json(table, _applied_mutant(result), formatter) for table in result.question.tables
+        ],
         "evidence": [
             {**evidence_json(item, formatter), "command": command_of(item)}
             for item in result.evidence_results
