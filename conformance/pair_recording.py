@@ -3,12 +3,20 @@
 import json
 from collections.abc import Callable, Iterable
 from pathlib import Path
+from typing import Any
 
 from attrs import asdict, field, frozen
 
 from seatrial import Cluster, NotPossible
 
 RECORDING = "pairs.jsonl"
+
+BUDGETS: dict[str, Any] = {
+    **dict.fromkeys(("stops", "operations", "forced_deletions", "member_changes", "restores"), 1),
+    **dict.fromkeys(("quota_alarms", "disk_stalls", "expired_certificates", "spare_hosts"), 1),
+    "user_pods": 2,
+}
+"""Every action is there from the start, so that no copy builds the model again."""
 
 CONDITIONS: dict[str, Callable[[Cluster], object]] = {
     "quota": lambda cluster: cluster.exceed_quota(),
@@ -62,9 +70,7 @@ VERBS: dict[str, Callable[[Cluster], object]] = {
 
 def prepared_cluster() -> Cluster:
     """Return a cluster with a backup, and with the objects that `VERBS` delete."""
-    budgets = {"stops": 1, "operations": 1, "forced_deletions": 1, "member_changes": 1, "restores": 1}
-    conditions = {"quota_alarms": 1, "disk_stalls": 1, "expired_certificates": 1}
-    cluster = Cluster("kubernetes-stacked", spare_hosts=1, user_pods=2, **budgets, **conditions)
+    cluster: Cluster = Cluster("kubernetes-stacked", **BUDGETS)
     cluster.crash("w3")
     cluster.settle()
     cluster.write()

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator
 from functools import cache
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from attrs import evolve, frozen
 
@@ -27,7 +27,7 @@ COMPONENTS = {
 }
 """The usual name of each program of the model."""
 
-SIZE = {"workers": 2, "capacity": 4, "stops": 2, "operations": 1}
+SIZE: dict[str, Any] = {"workers": 2, "capacity": 4, "stops": 2, "operations": 1}
 """One worker has room for all the pods that a probe needs. p1 runs on w1, and p2 on w2."""
 
 REPLICAS = 3

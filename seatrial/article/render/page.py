@@ -2,8 +2,11 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from typing import ClassVar
 
-from rich.markdown import Markdown
+from rich.console import Console, ConsoleOptions, RenderResult
+from rich.markdown import Markdown, TableElement
+from rich.table import Table
 
 from seatrial.article.claim import Count, ValueTable
 from seatrial.article.claims import SECTIONS
@@ -59,11 +62,26 @@ def claim_page(result: ClaimResult, formatter: Formatter) -> str:
     return "\n".join(_claim_lines(result, formatter)).rstrip("\n") + "\n"
 
 
+class _FoldingTable(TableElement):
+    """A table that breaks a long word, such as a Chinese sentence, instead of cutting it short."""
+
+    def __rich_console__(self, console: Console, options: ConsoleOptions) -> RenderResult:
+        for table in super().__rich_console__(console, options):
+            if isinstance(table, Table):
+                for column in table.columns:
+                    column.overflow = "fold"
+            yield table
+
+
+class _Markdown(Markdown):
+    elements: ClassVar = {**Markdown.elements, "table_open": _FoldingTable}
+
+
 def on_screen(page: str) -> str:
     """Render Markdown for a terminal."""
     width = min(terminal_width() or WIDTH, WIDTH)
     return "\n".join(
-        render_rich(Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
+        render_rich(_Markdown("\n".join(_wrap_chinese(line, width) for line in page.splitlines())), width)
     )
 
 

@@ -119,7 +119,9 @@ class ClusterFailures(StagedVerbs):
         wanted += sum(pod.is_bare for pod in view.pods)
         return {"capacity": max(values["capacity"], wanted + 1)}
 
-    is_usual = staticmethod(has_coarse_key)
+    @staticmethod
+    def is_usual(states: Locals) -> bool:
+        return has_coarse_key(states)
 
     @staticmethod
     def categories_for(given: Collection[str], selected: Collection[str] | None) -> Sequence[str]:
