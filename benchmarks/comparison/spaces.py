@@ -98,6 +98,10 @@ PAXOS_REGISTER = "PaxosRegister", "INVARIANT Linearizable"
 COMMIT_VOTE = "CommitVote", "INVARIANT Consistent"
 RESOURCE_POOL = "ResourcePool", "INVARIANT Exclusive PROPERTIES ResourcesAreReturned RequestsAreSatisfied"
 BIT_OVER_BUFFERS = "BitOverBuffers", "PROPERTIES RefinesReliableTransfer ValueIsTransferred"
+SLOT_PAXOS = "SlotPaxos", "INVARIANTS WellTyped Linearizable"
+SYNOD = "Synod", "INVARIANTS MessagesMatchAcceptors OneValueIsChosen"
+COMMIT_BY_PAXOS = "CommitByPaxos", "INVARIANTS WellTyped Consistent"
+WHEEL_TREE = "WheelTree", "INVARIANTS WellTyped EndsWithShortestPaths"
 
 PYTHON_MODELS = (
     Model("port", Space("benchmarks/ports/barrier.py", {"n": 6}, *TWO_TURNSTILES), {"n": 4}, scales=True),
@@ -117,6 +121,34 @@ PYTHON_MODELS = (
     ),
     Model("port", Space("benchmarks/ports/ewd998.py:anonymous", {"n": 3}, *SAFRA), {"n": 2}),
     Model("port", Space("benchmarks/ports/ewd998.py:ring", {"n": 3}, *SAFRA), {"n": 2}),
+    Model(
+        "port",
+        Space(
+            "benchmarks/ports/multi_paxos.py", {"n": 2, "writes": 1, "reads": 1, "ballots": 3}, *SLOT_PAXOS
+        ),
+        {"ballots": 2},
+    ),
+    Model(
+        "port",
+        Space(
+            "benchmarks/ports/synod.py",
+            {"n": 3, "values": 2, "ballots": 3},
+            *SYNOD,
+            has_equal_transitions=False,
+        ),
+        {"ballots": 2},
+    ),
+    Model(
+        "port",
+        Space(
+            "benchmarks/ports/paxos_commit.py",
+            {"instances": 2, "n": 3, "ballots": 2},
+            *COMMIT_BY_PAXOS,
+            has_equal_transitions=False,
+        ),
+        {"instances": 1},
+    ),
+    Model("port", Space("benchmarks/ports/spanning_tree.py", {"n": 6, "far": 8}, *WHEEL_TREE), {"n": 4}),
     Model(
         "draft",
         Space(

@@ -20,7 +20,7 @@ from typing import Any, NamedTuple
 
 from seatrial.objects.inspection.origin import is_implicitly_called, is_internal
 from seatrial.objects.process import Participant, name_of
-from seatrial.objects.runtime.attempt import sort_key
+from seatrial.objects.runtime.attempt import remembered_key, sort_key
 from seatrial.objects.runtime.proxy import Proxy, unwrapped
 from seatrial.objects.runtime.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
 from seatrial.objects.state.layout import Layout, layout_of
@@ -192,6 +192,8 @@ class Cells:
                 cell.snapshot = Tuple(self.snapshots_of(parts))
             elif make is _plain_dict:
                 cell.snapshot = Dict(tuple(_pairs(self.snapshots_of(parts[1:]))))
+            elif make is _set and all(map(_is_shared, parts[0])):
+                cell.snapshot = frozenset(self.snapshots_of(parts[0]))
             elif make is _unordered_dict:
                 cell.snapshot = Unordered(tuple(map(self.snapshots_of, _sorted_pairs(parts[0]))))
             else:
@@ -242,6 +244,17 @@ class Cells:
         if cell.outline is None and cell.build is not None:
             cell.outline = outline
             cell.items = dict(zip(outline.keys, items, strict=True))
+        return cell
+
+    def members_of(self, cell: Cell) -> tuple[type, frozenset[Part]] | None:
+        """Return the class and the members of a set or a frozenset. For any other value, return None."""
+        if cell.key[0] is _set:
+            return set, cell.key[1]
+        return (frozenset, cell.key[1]) if cell.key[0] == self._frozenset else None
+
+    def set_of(self, cls: type, members: Iterable[Part]) -> Cell:
+        """Return the cell of a set or a frozenset."""
+        cell: Cell = self._cells[_set if cls is set else self._frozenset, frozenset(members)]
         return cell
 
     def edited(self, cell: Cell, edit: Edit) -> Cell:
@@ -535,7 +548,9 @@ def copy_of(part: Part) -> Any:
 
 
 def _order(part: Part) -> Any:
-    return sort_key(copy_of(part))
+    return (
+        remembered_key(part.value) if type(part) is Cell and part.build is None else sort_key(copy_of(part))
+    )
 
 
 def _container(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:

@@ -1,9 +1,10 @@
 """Load the fields and leaves that a step uses, and memoize the step by their values."""
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import islice
 from typing import Any
 
+from seatrial.objects.copying._sets import Bits, SetRead, TrackedSet
 from seatrial.objects.copying.cells import Cell, Part
 from seatrial.objects.copying.copier import Changes, Copier, Selection
 from seatrial.objects.copying.tracking import Node, Read, Reads
@@ -14,6 +15,8 @@ from seatrial.objects.system import set_stopped
 MAX_REFUSALS = 4
 MAX_STREAK = 200
 """An event is no longer tracked after so many refusals, or so many runs in a row that read every leaf."""
+
+_NO_SETS: Mapping[int, Bits] = {}
 
 Parts = Sequence[Part]
 
@@ -32,11 +35,13 @@ class Fields(dict[str, Any]):
         selection: The fields that are loaded whole.
         tracks: Whether to load other fields leaf by leaf.
         nodes: The fields that this run has loaded so.
+        large_sets: The sets to load member by member, by their index among all parts.
     """
 
     __slots__ = (
         "copier",
         "installed",
+        "large_sets",
         "nodes",
         "offset",
         "parts",
@@ -47,6 +52,7 @@ class Fields(dict[str, Any]):
     )
 
     tracks: bool
+    large_sets: Mapping[int, Bits]
     reads: Reads
     offset: int
     installed: dict[str, Any]
@@ -55,7 +61,7 @@ class Fields(dict[str, Any]):
 
     def __init__(self, copier: Copier) -> None:
         self.copier, self.read_all = copier, vars(object)["__getattribute__"].__get__(copier.process)
-        self.nodes: dict[str, Node] = {}
+        self.nodes: dict[str, Node | TrackedSet] = {}
 
     def install(self, parts: Parts) -> bool:
         """Give the process copies of the selected fields. Return whether it has others."""
@@ -95,11 +101,18 @@ class Fields(dict[str, Any]):
         part = self.parts[index]
         if type(part) is not Cell or name in self.selection or not copier.can_track(name):
             return False
-        if not copier.cells.is_container(part):
+        place = self.offset + index
+        if place in self.large_sets:
+            self.nodes[name] = TrackedSet(copier.cells, part, self.large_sets[place], self._record)
+        elif copier.cells.is_container(part):
+            self.nodes[name] = Node(copier.cells, part, self.reads, (place, ()))
+        else:
             return False
-        node = self.nodes[name] = Node(copier.cells, part, self.reads, (self.offset + index, ()))
-        self[name] = node.value
+        self[name] = self.nodes[name].value
         return True
+
+    def _record(self, read: SetRead) -> None:
+        self.reads[read] = None  # type: ignore[index]  # see `StepMemo.begin_with_sets`
 
     def select(self, *names: str) -> None:
         """Make the run depend on whole fields, and load those not yet assigned."""
@@ -138,6 +151,8 @@ class StepMemo:
         self._reads: Reads = {}
         self.refusals = 0 if can_track else MAX_REFUSALS
         """The runs that failed only when tracked, since a function such as ``heappush`` refuses a proxy."""
+        self.set_refusals = self.refusals
+        """The runs that failed after `begin_with_sets`."""
         self._streak = 0
 
     def get(self, parts: Parts, choices: Hashable) -> Any:
@@ -197,9 +212,17 @@ class StepMemo:
             fields.selection = {name: i for name, i in everything.items() if (offset + i, None) in reads}
             fields.reads = reads
             fields.tracks = tracks
+            fields.large_sets = _NO_SETS
             fields.offset = offset
             offset += len(everything)
         return gap
+
+    def begin_with_sets(self, parts: Parts, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
+        """Prepare the fields for a run that is not stored here. Return the reads that it will record."""
+        self.begin(parts, None, tracks=True)
+        for fields, _ in self._members:
+            fields.large_sets = large_sets
+        return self._reads
 
     def add(self, parts: Parts, gap: _Gap, run: tuple[Any, ...]) -> int:
         """Store the run since `begin`, and return the number of new nodes and leaves."""

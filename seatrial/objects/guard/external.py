@@ -87,6 +87,7 @@ class ExternalState:
         self._public: list[tuple[Any, set[str], str]] = []  # namespace, initial names, label prefix
         self._owners: dict[int, type] = {}  # the class of an instance, by the id of its __dict__
         self._probes: list[tuple[Callable[[], Any], Any, str]] = []  # getter, saved result, label
+        self._class_probes = 0
         self.is_unchanged: Callable[[], bool] = bool
         """A quick test that runs in C. If it fails, as ``bool()`` always does, `undo_changes` decides."""
 
@@ -226,8 +227,8 @@ class ExternalState:
 
     @property
     def is_restorable(self) -> bool:
-        """Whether `undo_changes` can undo, and `sampler` can see, a change to any of the objects."""
-        return not self._probes
+        """Whether `undo_changes` can undo, and `sampler` can see, any change but one to ``__class__``."""
+        return len(self._probes) == self._class_probes
 
     def sampler(self) -> Callable[[], list[Any]]:
         """Return a function whose result changes if an object does, unless an equal value replaces another.
@@ -415,6 +416,7 @@ class ExternalState:
         )
         if is_user_class(kind):
             self._probe(partial(type, value), label)
+            self._class_probes += 1
         self._watch(value, label)
 
 

@@ -9,18 +9,18 @@ compute is then made of the same things, so the proof covers all later states.
 Anything that is not recognized fails the proof, which only makes the model slower.
 """
 
+import builtins
 import gc
 import sys
 from collections.abc import Iterable
 from enum import Enum
-from itertools import starmap
+from itertools import pairwise
 from types import (
     BuiltinFunctionType,
     CodeType,
     FrameType,
     FunctionType,
     GeneratorType,
-    MemberDescriptorType,
     MethodDescriptorType,
     MethodWrapperType,
     ModuleType,
@@ -30,12 +30,18 @@ from types import (
 from typing import Any, ForwardRef, Literal, Protocol
 
 from seatrial.objects.inspection.bytecode import enclosing_variables
-from seatrial.objects.inspection.instructions import Op, facts_of
+from seatrial.objects.inspection.instructions import (
+    ATTRIBUTE_LOADS,
+    Instruction,
+    Op,
+    all_instructions,
+    facts_of,
+)
 from seatrial.objects.inspection.origin import (
     is_generated,
-    is_implicitly_called,
     is_process,
     is_user_module,
+    location,
     original_code,
 )
 from seatrial.objects.runtime.sets import UnorderedDict
@@ -65,7 +71,13 @@ _UNPROVABLE = frozenset({
     "_lru_cache_wrapper", "cache", "lru_cache", "singledispatch", "singledispatchmethod",
 })  # fmt: skip
 
-_UNPROVABLE_OPS = frozenset({Op.IMPORT, Op.DEFINE_CLASS, Op.STORE_GLOBAL, Op.DELETE_GLOBAL, Op.UNKNOWN})
+_KEYWORDS = {
+    Op.IMPORT: "import",
+    Op.DEFINE_CLASS: "class",
+    Op.STORE_GLOBAL: "global",
+    Op.DELETE_GLOBAL: "global",
+}
+_UNPROVABLE_OPS = frozenset({*_KEYWORDS, Op.UNKNOWN})
 
 _HARMLESS_SPECIAL_NAMES = frozenset(
     f"__{name}__" for name in ("class", "contains", "getitem", "init", "len", "lt", "name", "post_init")
@@ -99,7 +111,6 @@ class Proof:
         definitions: The model's functions and classes.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
         notices_proxies: Whether it could tell a `Proxy` from its value in any other way.
-        has_implicit_calls: Whether an operator or an attribute may call the model's own code.
     """
 
     def __init__(self, roots: Iterable[object]) -> None:
@@ -107,11 +118,12 @@ class Proof:
         self.definitions: list[Any] = []
         self.notices_sharing = False
         self.notices_proxies = False
-        self.has_implicit_calls = False
         self._is_observed = False  # whether it can reach a set, a view of a dict, `hash` or `id`
         self._attributes: set[str] = set()
         self._namespaces: list[ModuleType | FunctionType] = []
         self._seen: dict[int, object] = {}
+        self._parents: dict[int, object] = {}  # by the id of a value, the one that has led to it
+        self._culprit: object = None
         try:
             self._follow(self._named([*self.roots]))
             self.holds = True
@@ -132,13 +144,47 @@ class Proof:
                 value = pending.pop()
                 if type(value) not in _ATOMS and id(value) not in self._seen:
                     self._seen[id(value)] = value
-                    pending += self._reachable_from(value)
+                    pending += self._visit(value)
             members = (member for owner in self._namespaces for member in _members(owner, self._attributes))
             pending = [
                 value
                 for value in self._named([*members])
                 if type(value) not in _ATOMS and id(value) not in self._seen
             ]
+
+    def _visit(self, value: Any) -> list[Any]:
+        """Return what can be reached from a value, and note whether it is the culprit of `obstacle`."""
+        earlier = self._culprit
+        self._culprit = value
+        found = [*self._reachable_from(value)]
+        if earlier is not None or not (self.notices_sharing or self.notices_proxies):
+            self._culprit = earlier
+        for child in found:
+            self._parents.setdefault(id(child), value)
+        return found
+
+    def obstacle(self) -> tuple[str, str] | None:
+        """Return the location and the name of what has failed the proof, or else rules out proxies."""
+        value: Any = self._culprit
+        if type(value) is FunctionType and is_user_module(value.__globals__):
+            ops = all_instructions(value.__code__)
+            for previous, op in pairwise(ops):
+                if name := (_noticing(op, previous) if self.holds else _unprovable(op, value.__code__)):
+                    return location(value.__code__, op.span.lineno), name
+        functions = [function for function in self.definitions if type(function) is FunctionType]
+        for _ in self._seen:  # the parents may form a cycle
+            for function in functions:
+                variables = {**vars(builtins), **function.__globals__}
+                for op in all_instructions(function.__code__):
+                    is_variable = op.kind is Op.GLOBAL and variables.get(op.value, op) is value
+                    if is_variable or (
+                        op.kind in ATTRIBUTE_LOADS and op.value == getattr(value, "__name__", "")
+                    ):
+                        return location(function.__code__, op.span.lineno), op.value
+            if id(value) not in self._parents:
+                break
+            value = self._parents[id(value)]
+        return None
 
     def _named(self, values: list[Any]) -> list[Any]:
         """Note values that the code can name. Every class leads to `type`, but only through `__class__`."""
@@ -186,7 +232,6 @@ class Proof:
             _require(is_user_module(getattr(sys.modules.get(cls.__module__), "__dict__", {"__name__": "_"})))
         _require(Protocol not in cls.__bases__)  # from Python 3.12, `isinstance` reads ``__dict__`` for these
         self.definitions.append(cls)
-        self.has_implicit_calls |= any(starmap(_may_run_implicitly, vars(cls).items()))
         members = (
             value
             for name, value in vars(cls).items()
@@ -210,6 +255,7 @@ class Proof:
         facts = facts_of(code)
         _require(facts.kinds.isdisjoint(_UNPROVABLE_OPS) and facts.stored_cells.isdisjoint(code.co_freevars))
         _require(is_generated(code) or all(map(_is_ordinary, facts.attributes)))
+        _require("__class__" not in facts.stored_attributes)  # `ProvenRunner` could not undo that
         self.definitions.append(function)
         self._attributes |= facts.attributes
         self._is_observed |= facts.has_set_literal or not facts.attributes.isdisjoint({"keys", "items"})
@@ -228,6 +274,21 @@ class Proof:
 def _require(condition: object) -> None:
     if not condition:
         raise _UnprovableError
+
+
+def _unprovable(op: Instruction, code: CodeType) -> str:
+    """Return the keyword or attribute with which an instruction of a function fails the proof, if it does."""
+    if op.kind is Op.STORE_CELL and op.value in code.co_freevars:
+        return "nonlocal"
+    is_attribute = op.kind in {*ATTRIBUTE_LOADS, Op.STORE_ATTRIBUTE}
+    return op.value if is_attribute and not _is_ordinary(op.value) else _KEYWORDS.get(op.kind, "")
+
+
+def _noticing(op: Instruction, previous: Instruction) -> str:
+    """Return the keyword or name with which an instruction might tell a proxy from its value, if any."""
+    if op.kind is Op.IS and previous.kind is not Op.CONSTANT:
+        return "is"
+    return op.loaded if op.loaded in {"type", "__init__", *_PROXY_ATTRIBUTES} else ""
 
 
 def _compares_identity(function: FunctionType) -> bool:
@@ -257,16 +318,6 @@ def _is_special(name: str) -> bool:
 
 def _is_descriptor(name: str, value: object) -> bool:
     return hasattr(type(value), "__get__") and name not in {"__dict__", "__weakref__"}
-
-
-def _may_run_implicitly(name: str, value: object) -> bool:
-    is_method = isinstance(value, FunctionType | staticmethod | classmethod | MemberDescriptorType)
-    module = str(getattr(value, "__module__", "builtins"))
-    if module == "enum" and getattr(value, "fget", None):  # `enum.property` may wrap the model's function
-        module = str(getattr(value.fget, "__module__", "builtins"))  # type: ignore[attr-defined]
-    if name == "__new__" or _is_ours(module) or module == "enum" or issubclass(type(value), _DESCRIPTORS):
-        return False
-    return is_implicitly_called(name, value) or (not is_method and _is_descriptor(name, value))
 
 
 def _is_ordinary(attribute: str) -> bool:

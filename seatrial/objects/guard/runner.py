@@ -12,9 +12,10 @@ from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.guard import Interruption
+from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain_slow_runs
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
-from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current
+from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current, skipping
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
@@ -47,10 +48,10 @@ class Runner:
 
     shares_values = False
     allows_proxies = False
-    _skips_list_orders = False
     _external_ids: AbstractSet[int] = frozenset()
 
-    def __init__(self) -> None:
+    def __init__(self, proof: Proof) -> None:
+        self._unexplained = None if self.allows_proxies else proof
         self.attempt = self._idle = self._new_attempt(())
         self.is_open = MAX_POLLS > 0
         self._runs = self._runs_at_last_poll = self._polls = 0
@@ -59,7 +60,8 @@ class Runner:
     def _new_attempt(self, plan: Plan) -> Attempt:
         attempt = Attempt(is_same)
         attempt.plan, attempt.external_ids = plan, self._external_ids
-        attempt.skips_list_orders = self._skips_list_orders
+        attempt.skips_loop_orders = self.allows_proxies
+        attempt.is_locating = not plan
         return attempt
 
     def is_current(self) -> bool:
@@ -70,6 +72,9 @@ class Runner:
         """Call a function that calls `run`. Raises DetourError if one run takes long."""
         self._current, outer = vars(current), current.attempt
         self._runs += 1
+        if self._unexplained and self._runs > MAX_SLOW_RUNS:
+            explain_slow_runs(self._unexplained)
+            self._unexplained = None
         try:
             return call_with_watchdog(function, self._is_stuck, Interrupted)
         except Interrupted:
@@ -102,6 +107,8 @@ class Runner:
             self._current["attempt"] = None
         if not (is_usual and self.is_open) or attempt.must_repeat:
             raise DetourError
+        if attempt.choices:
+            count_orders(attempt.choices)
         return result
 
 
@@ -113,13 +120,12 @@ class ProvenRunner(Runner):
 
         self.shares_values = not proof.notices_sharing
         self.allows_proxies = self.shares_values and not proof.notices_proxies
-        self._skips_list_orders = self.allows_proxies and not proof.has_implicit_calls
         self._external = ExternalState(instruments=proof.needs_instrumentation)
         self._external.add((*proof.definitions, *proof.roots), "")
         self._external.undo_changes(restore=False)
         self._external_ids = self._external.objects.keys()
         self.is_watchable = self._external.is_restorable
-        super().__init__()
+        super().__init__(proof)
         self._take_sample()
 
     def _take_sample(self) -> None:
@@ -151,10 +157,9 @@ class ProvenRunner(Runner):
             is_usual = False
         finally:
             attempt.is_running, self._current["attempt"] = False, None
-            for unordered in attempt.unordered_lists.values():
-                if not unordered.is_taken:
-                    unordered.comprehension.feeds_choice = False
-                    attempt.must_repeat = True
+            if attempt.loops or attempt.scan or (attempt.unordered_lists and not is_usual):
+                attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a list's proxy
+                skipping.discard(attempt)
             has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
             if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
                 self._idle = self._new_attempt(())
@@ -169,6 +174,8 @@ class ProvenRunner(Runner):
             self._take_sample()
         if not (is_usual and self.is_open):
             raise DetourError
+        if attempt.choices:
+            count_orders(attempt.choices)
         return result
 
 
@@ -184,7 +191,7 @@ def runner_for(roots: Roots) -> Runner:
 @lru_cache(maxsize=1024)
 def _runner(roots: Roots) -> Runner:
     proof = Proof(roots())
-    return runner if proof.holds and (runner := ProvenRunner(proof)).is_watchable else Runner()
+    return runner if proof.holds and (runner := ProvenRunner(proof)).is_watchable else Runner(proof)
 
 
 on_finish(_runner.cache_clear)

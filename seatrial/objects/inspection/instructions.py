@@ -17,6 +17,7 @@ from typing import Any
 from seatrial.objects.inspection.origin import original_code
 
 CONSTRUCTORS = frozenset({"__init__", "__post_init__", "__attrs_post_init__", "__new__"})
+COMPREHENSIONS = frozenset({"<genexpr>", "<listcomp>", "<setcomp>"})
 
 LOOP_SLOTS = 2 if sys.version_info >= (3, 15) else 1
 """How many values a loop keeps on the stack. Since Python 3.15, an index follows the iterator."""
@@ -147,19 +148,37 @@ class Instruction:
         return self.opname == "FOR_ITER"
 
     @property
-    def may_iterate(self) -> bool:
-        """Whether it loops over a value or spreads it, other than for ``in`` or to assign several names."""
-        return self.opname in {"CALL_FUNCTION_EX", "FOR_ITER", "GET_ITER", "LIST_EXTEND", "SET_UPDATE"}
+    def ends_block(self) -> bool:
+        """Whether the next instruction never follows it."""
+        return self.kind in {Op.JUMP, Op.RAISE, Op.RETURN} or self.opname == "RERAISE"
 
     @property
-    def starts_inlined_comprehension(self) -> bool:
-        """Whether it saves a variable for a comprehension, which has no frame of its own from Python 3.12."""
-        return self.opname == "LOAD_FAST_AND_CLEAR"
+    def suspends(self) -> bool:
+        return self.opname == "YIELD_VALUE"
 
     @property
-    def extends_comprehension(self) -> bool:
-        """Whether it appends an item to the result of a list comprehension with one loop."""
-        return self.opname == "LIST_APPEND" and self.value == LOOP_SLOTS + 1
+    def changes_operand(self) -> bool:
+        """Whether it is an operator such as ``+=``, or assigns a slice."""
+        return self.opname == "STORE_SLICE" or (self.kind is Op.OPERATOR and self.symbol.endswith("="))
+
+    @property
+    def variables_stored(self) -> tuple[str, ...]:
+        """The local variables that it assigns. Python 3.13 fuses a store with the next store or load."""
+        if self.opname == "STORE_FAST_STORE_FAST":
+            return tuple(self.value)
+        return (self.stored,) if self.opname.startswith(("STORE_FAST", "STORE_DEREF")) else ()
+
+    @property
+    def variables_loaded(self) -> tuple[str, ...]:
+        """The local variables that it reads or deletes."""
+        if self.opname.startswith(("LOAD_FAST", "LOAD_DEREF", "LOAD_CLOSURE", "DELETE_FAST", "DELETE_DEREF")):
+            return self.value if isinstance(self.value, tuple) else (self.value,)
+        return (self.loaded,) if self.opname == "STORE_FAST_LOAD_FAST" else ()
+
+    @property
+    def extends_ordered_result(self) -> bool:
+        """Whether it adds an item to a list or dict comprehension. Its `value` is that result's depth."""
+        return self.opname in {"LIST_APPEND", "MAP_ADD"} and self.value > 1
 
     @property
     def family(self) -> str:
@@ -175,6 +194,11 @@ class Instruction:
     def is_called(self) -> bool:
         """Whether an `Op.GLOBAL` loads the function of a call."""
         return "NULL" in self._raw.argrepr
+
+    @property
+    def loads_method(self) -> bool:
+        """Whether an `Op.ATTRIBUTE` loads the function of a call."""
+        return self.kind is Op.ATTRIBUTE and self.stack_effect == 1
 
     @property
     def is_assertion(self) -> bool:
@@ -234,6 +258,15 @@ def ends_with_or(ops: Sequence[Instruction]) -> bool:
     """Return whether what follows some instructions is the right side of ``or``."""
     names = [op.opname for op in ops[-2:]]
     return names[-1:] == ["JUMP_IF_TRUE_OR_POP"] or names == ["POP_JUMP_IF_TRUE", "POP_TOP"]
+
+
+def called_globals(ops: Sequence[Instruction]) -> Iterator[str]:
+    """Yield the name of each global variable that is called."""
+    for index, op in enumerate(ops):
+        # Python 3.14 compiles any(<generator>) twice, and first tests whether `any` is the built-in.
+        is_tested = [other.opname for other in ops[index + 1 : index + 3]] == ["COPY", "LOAD_COMMON_CONSTANT"]
+        if op.kind is Op.GLOBAL and (op.is_called or is_tested):
+            yield op.value
 
 
 def is_starting_loop(frame: FrameType) -> bool:
@@ -340,6 +373,10 @@ class Facts:
         self.identity_operands: set[tuple[str, ...]] = set()
         """The global variables, with at most one attribute, that are the right side of ``is``."""
         self.has_set_literal = False
+        self.has_inlined_comprehension = any(
+            op.opname == "LOAD_FAST_AND_CLEAR" for op in instructions_of(code)
+        )
+        """From Python 3.12, a comprehension has no frame of its own."""
         self.exposes_super = False
         """Whether it may use ``super`` for more than a member of a base class, as in ``vars(super())``."""
         self.generators: list[CodeType] = []

@@ -4,12 +4,14 @@ A row has a number for each column. That of a container stands for its outline, 
 rows are equal if and only if their fields have equal snapshots.
 """
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Sequence
 from typing import Any
 
+from seatrial.objects.copying._sets import ALL_BITS, SetRead
 from seatrial.objects.copying.cells import Cell, Edit, NoCellError, Outline, Part
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.copying.tracking import Path
+from seatrial.objects.leaves._large_sets import Field, LargeSet, halves
 from seatrial.objects.system import State, System
 
 RESERVED = 2
@@ -22,6 +24,9 @@ Row = Sequence[int]
 
 Values = dict[int, int]
 """The numbers in some columns."""
+
+ColumnRead = int | SetRead
+"""The number of a column, or some members of a large set."""
 
 
 class UnsupportedError(Exception):
@@ -51,15 +56,24 @@ class Columns:
         fields: For each process, the column of each field that can change.
         stopped: For each process, the column that tells whether it has stopped.
         wired: For each process, the parts of the fields that never change, and so have no column.
+        sets: The large sets, by the first of their two columns.
     """
 
-    def __init__(self, system: System) -> None:
+    def __init__(self, system: System, large_sets: Collection[Field]) -> None:
         self._system = system
         self._copiers = copiers_of(system, shares=True)
         self._generation = self._copiers.generation
         self.cells = self._copiers.cells
         self.all: list[Column] = []
-        self.fields = {name: [self._add(name) for _ in state.names_] for name, state in system.start.items()}
+        self.sets: dict[int, LargeSet] = {}
+        self.fields: dict[str, list[Column]] = {name: [] for name in system.start}
+        for name, state in system.start.items():
+            for index in range(len(state.names_)):
+                column = self._add(name)
+                self.fields[name].append(column)
+                if (name, index) in large_sets:
+                    self.sets[column.number] = LargeSet(self.cells, column.number)
+                    self._add(name)
         self.stopped = {name: self._add(name) for name in system.start}
         self.cells.named = system.participants
         self.wired = {name: self._parts_in(wired.values()) for name, wired in system.wired.items()}
@@ -116,6 +130,9 @@ class Columns:
 
     def write(self, column: Column, change: Part | Edit, values: Values) -> None:
         """Add the numbers for a new value or an edit. The columns of removed keys are not cleared."""
+        if large := self.sets.get(column.number):
+            values[column.number], values[column.number + 1] = halves(large.number(large.mask_of(change)))
+            return
         value: Any
         if type(change) is Edit:
             value, items = change
@@ -145,6 +162,8 @@ class Columns:
     # From rows to states
 
     def part(self, column: Column, row: Row) -> Part:
+        if column.number in self.sets:
+            return self.sets[column.number].cell_in(row)
         value = column.values[row[column.number]]
         if type(value) is not Outline:
             return value
@@ -166,10 +185,13 @@ class Columns:
     def state_in(self, process: str, row: Row, links: Any) -> State:
         return self.state(process, self.parts(process, row), links, is_stopped=self.is_stopped(process, row))
 
-    def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[int]:
+    def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[ColumnRead]:
         """Yield the columns of a `Read`, each container before its items."""
         if index < len(self.fields[process]):
             column = self.fields[process][index]
+            if column.number in self.sets:
+                yield SetRead(column.number, ALL_BITS)
+                return
             for key in path or ():
                 column = self.child(column, key)
             yield from self._below(column, row) if path is None else (column.number,)

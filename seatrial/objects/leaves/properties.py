@@ -3,19 +3,23 @@
 A property changes nothing, so its proxies and its copies of leaves serve all rows.
 """
 
-from collections.abc import Hashable, Mapping, Sequence
+from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import cached_property, partial
 from operator import is_
 from typing import Any, Never
 
+from seatrial.objects.copying._sets import SetRead, TrackedSet
 from seatrial.objects.copying.cells import Cell, NoCellError, Outline, copy_of
 from seatrial.objects.copying.containers import UNREAD, allocate, proxy_of
+from seatrial.objects.copying.footprint import MAX_REFUSALS
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.leaves.columns import Column, Columns, Row, UnsupportedError
+from seatrial.objects.leaves._large_sets import LargeSet
+from seatrial.objects.leaves.columns import Column, ColumnRead, Columns, Row, UnsupportedError
 from seatrial.objects.predicates.checks import Check
 from seatrial.objects.predicates.views import NeedsAllFields, Views
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
 from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.runtime.proxy import unwrapped
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import Unset, set_fields
 from seatrial.objects.system import Read, System, as_position
@@ -29,19 +33,23 @@ class CheckLearner(Views):
         reads: The side and the column of each read.
         leaves: The mutable leaves that this run has got, with their cells.
         opened: The containers that it has got in full, each with its keys and items at that time.
+        sets: The large sets that it has got, by their side and column.
+        refusals: The runs that were discarded. After a few, large sets are read whole.
     """
 
     def __init__(self, check: Check, system: System, columns: Columns) -> None:
-        self._check = check
+        self.check = check
         self._runner = check.predicate.runner(system)
         if check.binding.has_messages or not check.can_cache or not self._runner.allows_proxies:
             raise UnsupportedError
         self.system = system
         self.columns = columns
         self.rows: Sequence[Row] = ()
-        self.reads: dict[tuple[int, int], None] = {}
+        self.reads: dict[tuple[int, ColumnRead], None] = {}
         self.leaves: list[tuple[Any, Cell]] = []
         self.opened: dict[_Container, list[Any]] = {}
+        self.sets: dict[tuple[int, int], Any] = {}
+        self.refusals = 0
         self._is_abandoned = False
         self._named = dict(system.references)
         self._fields = []
@@ -53,20 +61,22 @@ class CheckLearner(Views):
                 if check.is_linked:
                     self._named[name] = self._objects[key]
 
-    def learn(self, rows: Sequence[Row]) -> tuple[dict[tuple[int, int], None], bool]:
-        """Return the `reads`, and whether the rows need a closer look.
+    def learn(
+        self, rows: Sequence[Row], part: Callable[..., Any] | None = None
+    ) -> tuple[dict[tuple[int, ColumnRead], None], bool]:
+        """Return the `reads` of the property or of a part of it, and whether the rows need a closer look.
 
         They do if the property is violated or has raised an error, or if the witness is reached.
         """
-        predicate = self._check.predicate
+        predicate = self.check.predicate
         self.rows = rows
-        self.reads = {}
-        evaluate = partial(predicate.evaluate_directly, self._check.binding, {}, self, self._runner)
-        for _ in range(2):  # a list comprehension over a set may ask for one more run
+        evaluate = partial(predicate.evaluate_directly, self.check.binding, {}, self, self._runner, part=part)
+        for _ in range(MAX_REFUSALS + 2):  # a loop over a set, or the proxy of one, may ask for another run
+            self.reads = {}
             try:
                 return self.reads, self._runner.batch(evaluate)[0] == predicate.is_condition
             except DetourError:
-                continue
+                self.refusals += 1
             except (NeedsAllFields, NoCellError):
                 raise UnsupportedError from None
         if predicate.is_condition:
@@ -83,6 +93,7 @@ class CheckLearner(Views):
         self.columns.cells.named = self._named
         self.leaves = []
         self.opened = {}
+        self.sets = {}
         return self._objects
 
     def close(self, states: Mapping[Any, Any]) -> list[Read]:  # noqa: ARG002  # as above
@@ -144,6 +155,28 @@ class _Reader:
         return value, source
 
 
+class _SetReader:
+    """Reads a large set on one side."""
+
+    def __init__(self, learner: CheckLearner, side: int, large: LargeSet) -> None:
+        self._learner = learner
+        self._side = side
+        self._large = large
+
+    def read(self) -> Any:
+        learner = self._learner
+        key = self._side, self._large.column
+        if key not in learner.sets:
+            cell = self._large.cell_in(learner.rows[self._side])
+            tracked = TrackedSet(learner.columns.cells, cell, self._large.bits, self._record)
+            learner.leaves.append((tracked.real, cell))
+            learner.sets[key] = tracked.value if learner.refusals < MAX_REFUSALS else unwrapped(tracked.value)
+        return learner.sets[key]
+
+    def _record(self, read: SetRead) -> None:
+        self._learner.reads[self._side, read] = None
+
+
 class _Container:
     """The target of a proxy, like `seatrial.objects.copying.tracking.Node`, but read-only."""
 
@@ -180,7 +213,12 @@ class _Fields(dict[str, Any]):
         columns = learner.columns
         own = zip(system.start[name].names_, columns.fields[name], strict=True)
         self._learner = learner
-        self._readers = {field: _Reader(learner, side, column) for field, column in own}
+        self._readers: dict[str, _Reader | _SetReader] = {}
+        for field, column in own:
+            large = columns.sets.get(column.number)
+            self._readers[field] = (
+                _SetReader(learner, side, large) if large else _Reader(learner, side, column)
+            )
         self._stopped = _Reader(learner, side, columns.stopped[name])
         self._wired = dict(zip(system.wired[name], columns.wired[name], strict=True))
         self._copies: dict[str, Any] = {}

@@ -1,15 +1,18 @@
 """Run a step on one row, and find the columns that it has read and those that it changes."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
+from types import MappingProxyType
 from typing import NamedTuple
 
 from seatrial.core import system as core
 from seatrial.core.network import Messages
 from seatrial.core.process import Event, Receive, exceeded
+from seatrial.objects.copying._sets import SetRead
 from seatrial.objects.copying.cells import Edit, Part
 from seatrial.objects.copying.copier import Changes
-from seatrial.objects.leaves.columns import Columns, Row, UnsupportedError, Values
+from seatrial.objects.leaves._large_sets import LargeSet
+from seatrial.objects.leaves.columns import ColumnRead, Columns, Row, UnsupportedError, Values
 from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.steps.events import Do, call_of
 from seatrial.objects.steps.step import Choices, StepEffect
@@ -17,12 +20,16 @@ from seatrial.objects.system import System
 
 
 class Patch(NamedTuple):
-    """A result of a step: its new `values`, its messages, and the limits on fields that it exceeds."""
+    """A result of a step: its new `values`, its messages, and the limits on fields that it exceeds.
+
+    `toggles` has the bits that it adds to or removes from each large set, by column.
+    """
 
     choices: Choices
     values: Values
     sends: Messages
     exceeded: tuple[str, ...]
+    toggles: Mapping[int, int] = MappingProxyType({})
 
 
 class Lesson(NamedTuple):
@@ -31,7 +38,7 @@ class Lesson(NamedTuple):
     `others` are the choices with which its other runs start.
     """
 
-    reads: list[int]
+    reads: list[ColumnRead]
     patches: Sequence[Patch] = ()
     others: Sequence[Choices] = ()
 
@@ -53,7 +60,7 @@ class StepLearner:
     def learn(self, process: str, event: Event, choices: Choices, row: Row) -> Lesson:
         """Run a step with some choices, and the first option of all further ones."""
         columns = self._columns
-        reads = [columns.stopped[process].number] if self._system.faults["stops"] else []
+        reads: list[ColumnRead] = [columns.stopped[process].number] if self._system.faults["stops"] else []
         if columns.is_stopped(process, row):
             return Lesson(reads)
         if type(event) is Do and event.at is not None:
@@ -78,25 +85,40 @@ class StepLearner:
             raise UnsupportedError
         places = [(name, index) for name, own in parts.items() for index in range(len(own))]
         all_parts = [part for own in parts.values() for part in own]
+        large_sets = {
+            place: large.bits for place, field in enumerate(places) if (large := self._large(*field))
+        }
         (delta, choices, others), used = path.batch(
-            partial(path.run, next(iter(parts)), all_parts, event, choices)
+            partial(path.run, next(iter(parts)), all_parts, event, choices, large_sets)
         )
-        reads: list[int] = []
-        for place, keys in used:
-            name, index = places[place]
-            reads += self._columns.read(name, index, keys, row)
+        reads: list[ColumnRead] = []
+        for read in used:
+            if isinstance(read, SetRead):
+                reads.append(read)
+            else:
+                place, keys = read
+                name, index = places[place]
+                reads += self._columns.read(name, index, keys, row)
         if delta is None:
             return Lesson(reads, (), others)
         values: Values = {}
+        toggles = {}
         names: tuple[str, ...] = ()
         for (name, own), changes in zip(parts.items(), delta[0], strict=True):
             for index, change in changes:
-                self._columns.write(self._columns.fields[name][index], change, values)
+                if large := self._large(name, index):
+                    toggles[large.column] = large.mask_of(change) ^ large.mask_in(row)
+                else:
+                    self._columns.write(self._columns.fields[name][index], change, values)
             names += self._exceeded(name, own, changes, reads, row)
-        return Lesson(reads, [Patch(choices, values, delta[1], names)], others)
+        return Lesson(reads, [Patch(choices, values, delta[1], names, toggles)], others)
+
+    def _large(self, process: str, index: int) -> LargeSet | None:
+        columns = self._columns.fields[process]
+        return self._columns.sets.get(columns[index].number) if index < len(columns) else None
 
     def _exceeded(
-        self, process: str, parts: list[Part], changes: Changes, reads: list[int], row: Row
+        self, process: str, parts: list[Part], changes: Changes, reads: list[ColumnRead], row: Row
     ) -> tuple[str, ...]:
         """Return the limits that some changes exceed, and add the columns that decide this to `reads`."""
         fields = self._system.start[process].names_
@@ -106,7 +128,9 @@ class StepLearner:
         after = parts.copy()
         for index, change in limited:
             after[index] = change
-            if type(change) is Edit:
+            if self._large(process, index):
+                reads += self._columns.read(process, index, None, row)
+            elif type(change) is Edit:
                 after[index] = self._columns.cells.edited(parts[index], change)
                 is_length = issubclass(change.outline.cls, list | tuple | dict)
                 if fields[index] in self._limited_within or not is_length:
@@ -129,7 +153,7 @@ class StepLearner:
                 patches.append(Patch(made, values, result.sends, names))
         return Lesson([*self._all_columns(parts, row)], patches)
 
-    def _all_columns(self, processes: Iterable[str], row: Row) -> Iterable[int]:
+    def _all_columns(self, processes: Iterable[str], row: Row) -> Iterable[ColumnRead]:
         for name in processes:
             for index in range(len(self._columns.fields[name])):
                 yield from self._columns.read(name, index, None, row)

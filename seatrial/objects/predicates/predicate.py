@@ -65,6 +65,12 @@ class Predicate:
             self._roots[system] = lambda: [*system.roots(), self._callable, *self._arguments]
         return runner_for(self._roots[system])
 
+    def conjuncts(self) -> Sequence[Callable[..., Any]]:
+        """Return functions that are all satisfied only if this one is, and that each read less; or none."""
+        from seatrial.objects.predicates._conjuncts import conjuncts_of  # noqa: PLC0415  # `bytecode` is slow to import
+
+        return () if self.is_condition else conjuncts_of(self._function)
+
     def bind(self, binding: Binding) -> None:
         """Note the arguments of a binding, which a proof must cover. Call this before any evaluation."""
         for argument in binding.arguments.values():
@@ -108,16 +114,26 @@ class Predicate:
         return self._guarded(attempt, [*binding.singles, *states.values()]), reads
 
     def evaluate_directly(
-        self, binding: Binding, states: States, views: Views, runner: Runner, plan: Plan = ()
+        self,
+        binding: Binding,
+        states: States,
+        views: Views,
+        runner: Runner,
+        plan: Plan = (),
+        *,
+        part: Callable[..., Any] | None = None,
     ) -> Result:
-        """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise."""
+        """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise.
+
+        `part` is one of the `conjuncts`, to call in place of the function.
+        """
         objects, messages = views.open(states), dict[Hashable, list[InFlight]]()
         if binding.has_messages:
             messages = {key: self._views_of(states[key].messages) for key in NETWORKS if key in states}
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run((self._callable, args, kwargs), plan)
+            value = runner.run((part or self._callable, args, kwargs), plan)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:
@@ -135,7 +151,7 @@ class Predicate:
             raise DetourError from None
         if runner.attempt.choices and not plan:
             for other in other_plans(lambda: runner.attempt):
-                if self.evaluate_directly(binding, states, views, runner, other)[0] != result[0]:
+                if self.evaluate_directly(binding, states, views, runner, other, part=part)[0] != result[0]:
                     raise DetourError
         return result
 

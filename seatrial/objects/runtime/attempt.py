@@ -8,10 +8,11 @@ from enum import Enum
 from itertools import islice, permutations
 from math import factorial
 from types import FrameType, FunctionType, MappingProxyType
-from typing import Any
+from typing import Any, Protocol
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import is_process, user_location
+from seatrial.support.cleanup import on_finish
 
 MAX_PERMUTED = 4
 """Sets up to this size are tried in every order, larger ones in every rotation, forward and backward."""
@@ -28,6 +29,31 @@ MAX_COMBINATIONS = 64
 
 class DetourError(Exception):
     """The direct path cannot decide a result."""
+
+
+class Scan(Protocol):
+    """Observes a loop over a set, to find the members that have no effect on the run."""
+
+    frame: FrameType | None
+    """The frame of the loop, if it is in a generator expression."""
+
+    def begin(self, simple_in: "Attempt | None", frame: FrameType | None) -> None:
+        """Start the loop. `simple_in` is the attempt if no turn can affect another, and otherwise None."""
+
+    def visit(self, member: object) -> None:
+        """Start a turn."""
+
+    def keep(self) -> None:
+        """Note that this turn adds to the result."""
+
+    def end(self) -> None:
+        """Note that the last turn is over."""
+
+
+ordered_loops: set[object] = set()
+"""The simple loops that must be tried in every order after all."""
+
+on_finish(ordered_loops.clear)
 
 
 class Attempt:
@@ -54,8 +80,11 @@ class Attempt:
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
-    skips_list_orders = False
+    skips_loop_orders = False
     """Whether `seatrial.objects.runtime.comprehensions` applies."""
+    loops: tuple[object, ...] = ()
+    """The simple loops that have skipped their choice point, and have not reached their end."""
+    scan: Scan | None = None
     may_notice_proxies = False
     """Whether the run has caught an error, or seen the order of a set, that a `Proxy` may have changed."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
@@ -99,6 +128,7 @@ class Attempt:
     def abandon_shortcuts(self) -> None:
         """Ask for another run, in which every iteration is a choice point."""
         self.use_shortcuts, self.must_repeat = False, True
+        ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_lists.values()))
 
 
 class _Attempts(set[Attempt]):
@@ -106,7 +136,7 @@ class _Attempts(set[Attempt]):
 
 
 skipping = _Attempts()
-"""The attempts that are now inside a generator expression that has skipped a choice point, in any thread."""
+"""The attempts that are now inside a loop that has skipped its choice point, in any thread."""
 
 
 def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
@@ -160,5 +190,28 @@ def in_order(values: Iterable[Any]) -> list[Any]:
     """Sort values of any types."""
     items = list(values)
     if len(items) > 1:
-        items.sort(key=None if {*map(type, items)} in _SORTABLE else sort_key)
+        items.sort(key=None if {*map(type, items)} in _SORTABLE else _key_of)
     return items
+
+
+MAX_KEYS = 1 << 16
+
+_keys: dict[int, tuple[Any, tuple[str, Any]]] = {}
+"""Some immutable values with their sort keys, by the id of the value."""
+
+on_finish(_keys.clear)
+
+
+def remembered_key(value: Any) -> tuple[str, Any]:
+    """Return the sort key of a value that can never change, and keep it for `in_order`."""
+    known = _keys.get(id(value))
+    if known is None:
+        if len(_keys) >= MAX_KEYS:
+            _keys.clear()
+        known = _keys[id(value)] = value, sort_key(value)
+    return known[1]
+
+
+def _key_of(value: Any) -> tuple[str, Any]:
+    known = _keys.get(id(value))
+    return sort_key(value) if known is None else known[1]

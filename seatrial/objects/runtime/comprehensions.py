@@ -1,116 +1,134 @@
-"""Build ``[x for x in some_set if ...]`` in only one order, if `choose` is all that uses the list.
+"""Run a comprehension or a ``for`` loop over a set in only one order, if no turn can affect another.
 
-The model gets a `Proxy` of the list. If a run does anything else with it that might depend on its order, the
-run is discarded, and that comprehension is tried in every order from then on.
+The turns of such a *simple loop* only compute, and at most add an item to the result of a comprehension. If
+the loop runs to its end, it does so in every order, and only the order of that result remains open. If it
+ends early, or has a hidden side effect, the run is discarded, and the loop is tried in every order from then
+on. `seatrial.objects.runtime.shortcuts` notices those side effects.
 """
 
 from collections.abc import Mapping
 from enum import Enum
-from itertools import dropwhile
 from types import CodeType
 from typing import Any
 
-from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
-from seatrial.objects.inspection.origin import is_process
-from seatrial.objects.runtime.attempt import Attempt, DetourError, running_attempt
+from seatrial.objects.inspection._loops import ControlFlow
+from seatrial.objects.inspection.instructions import LOOP_SLOTS
+from seatrial.objects.runtime.attempt import Attempt, DetourError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
-from seatrial.objects.runtime.sets import SetIterator, StandIn
-from seatrial.objects.runtime.shortcuts import only_computes
-
-_FUNCTIONS = frozenset({"abs", "bool", "isinstance", "len"})
-_INERT = frozenset({type(None), bool, bytes, dict, float, frozenset, int, list, range, set, str, tuple})
+from seatrial.objects.runtime.sets import SetIterator, SetMirror
+from seatrial.objects.runtime.shortcuts import are_interchangeable, note_operand, only_computes
 
 
-def simple_loops(code: CodeType, namespace: Mapping[str, Any]) -> list[bool]:
-    """Return for each loop whether it is the only one of a list comprehension, and has no side effect."""
-    ops = instructions_of(code)
-    functions = _FUNCTIONS.difference(namespace)
-    found = []
-    for loop in (op for op in ops if op.is_loop):
-        body = [op for op in ops if loop.offset < op.offset < loop.value]
-        rest = dropwhile(lambda op: op.family in {"store", "unpack"}, body)  # after the loop's target
-        is_comprehension = any(op.extends_comprehension for op in body)
-        only_reads = only_computes(body, code) and all(_only_reads(op, functions) for op in rest)
-        found.append(is_comprehension and only_reads)
-    return found
+class LoopKind(Enum):
+    """What a loop does with the members of a set."""
+
+    LIST = "a simple loop that builds a list"
+    UNORDERED = "a simple loop that builds a set, or nothing"
+    ORDERED = "any other loop"
 
 
-def _only_reads(op: Instruction, functions: frozenset[str]) -> bool:
-    if op.kind is Op.GLOBAL and op.is_called:
-        return op.value in functions
-    return not (op.family in {"store", "unpack"} or op.may_iterate or isinstance(op.value, CodeType))
+def loop_kinds(code: CodeType, namespace: Mapping[str, Any]) -> list[LoopKind]:
+    """Return the kind of each loop, in the order of the instructions."""
+    flow = ControlFlow(code)
+    return [_kind(flow, index, code, namespace) for index, op in enumerate(flow.ops) if op.is_loop]
 
 
-def watch_operand(value: object) -> object:
-    """Instrumented code calls this with each value in those loops. Merely using an iterator changes it."""
-    cls = type(value)
-    is_inert = cls in _INERT or is_process(value) or isinstance(value, Enum | type) or _is_plain(cls)
-    if not is_inert and (attempt := running_attempt()):
-        for unordered in attempt.unordered_lists.values():
-            unordered.open()
-    return value
+def _kind(flow: ControlFlow, index: int, code: CodeType, namespace: Mapping[str, Any]) -> LoopKind:
+    loop = flow.ops[index]
+    body = flow.repeated(index)
+    if not all(loop.offset < op.offset < loop.value and not op.suspends for op in body):
+        return LoopKind.ORDERED
+    variables = {variable for op in body for variable in op.variables_stored}
+    if not only_computes(body, code, namespace) or any(flow.outlives_turn(index, name) for name in variables):
+        return LoopKind.ORDERED
+    appends = [op for op in body if op.extends_ordered_result]
+    if not appends:
+        return LoopKind.UNORDERED
+    is_only_loop = appends[0].value == LOOP_SLOTS + 1 and not any(op.is_loop for op in body)
+    return LoopKind.LIST if is_only_loop and appends[0].family == "list" else LoopKind.ORDERED
 
 
-def _is_plain(cls: type) -> bool:
-    """Return whether a class is a proxy, a set, or a dataclass that inherits from no other kind of class."""
-    if issubclass(cls, Proxy) or (type(cls) is StandIn and not hasattr(cls, "__missing__")):
-        return True
-    return cls is not object and all("__dataclass_fields__" in vars(base) for base in cls.__mro__[:-1])
+class SimpleLoop:
+    """Instrumented code calls `begin` before the loop, or `begin_list` before it and `end_list` after it."""
 
-
-class Comprehension:
-    """One of the `simple_loops`. Instrumented code calls `begin` before it, and `end` after it."""
-
-    def __init__(self) -> None:
-        self.feeds_choice = True
-
-    def begin(self, result: list[Any], iterator: object) -> None:
-        attempt = running_attempt()
-        is_wanted = self.feeds_choice and attempt is not None and attempt.skips_list_orders
-        if is_wanted and type(iterator) is SetIterator and iterator.skip_choice():
-            assert attempt is not None
+    def begin_list(self, result: list[Any], iterator: object) -> None:
+        if attempt := self.begin(iterator):
             attempt.unordered_lists = {
                 **attempt.unordered_lists,
                 id(result): _Unordered(self, result, attempt),
             }
 
-    def end(self, result: list[Any]) -> Any:
+    def end_list(self, result: list[Any]) -> Any:
         attempt = running_attempt()
         target = attempt and attempt.unordered_lists.get(id(result))
-        return _Options(target) if target else result
+        return _UnorderedList(target) if target and len(result) > 1 else result
+
+    def begin(self, iterator: object) -> Attempt | None:
+        """Skip the choice point of an iterator over a set, if possible. Return the attempt if it did."""
+        if type(iterator) is not SetIterator or self in ordered_loops:
+            return None
+        attempt = running_attempt()
+        if attempt and attempt.skips_loop_orders and iterator.skip_choice(attempt, self):
+            return attempt
+        return None
+
+
+def note_item(item: object) -> object:
+    """Instrumented code calls this with each item that a comprehension adds to its result."""
+    attempt = running_attempt()
+    if attempt and attempt.skipped_choices:
+        note_operand(item)
+        if attempt.scan:
+            attempt.scan.keep()
+    return item
+
+
+def add_member(result: Any, item: object) -> None:
+    """Add an item to the result of a set comprehension."""
+    attempt = running_attempt()
+    if attempt and attempt.loops:
+        note_item(item)
+        result.is_from_state_ = True  # it might have been filled in any order
+        if item in result:
+            equal = [member for member in set.__iter__(result) if member == item]
+            if not are_interchangeable([item, *equal]):  # a set keeps the first
+                attempt.abandon_shortcuts()
+    SetMirror.add(result, item)
 
 
 class _Unordered:
-    """A list that could have had any order."""
+    """A list that could have had any order. That becomes a choice point once the order may be seen."""
 
-    def __init__(self, comprehension: Comprehension, items: list[Any], attempt: Attempt) -> None:
-        self.comprehension = comprehension
+    def __init__(self, loop: SimpleLoop, items: list[Any], attempt: Attempt) -> None:
+        self.loop = loop
         self.items = items
-        self.attempt = attempt
-        self.is_taken = False
+        self._attempt = attempt
+        self._is_arranged = False
 
     def open(self) -> list[Any]:
-        self.comprehension.feeds_choice = False
-        if not self.attempt.is_running:  # the run has left it in the state
-            raise DetourError
-        self.attempt.must_repeat = True
+        if not self._is_arranged:
+            if not self._attempt.is_running:  # the run has left it in the state
+                ordered_loops.add(self.loop)
+                raise DetourError
+            self._is_arranged = True
+            order = self._attempt.arrange([(self, index) for index in range(len(self.items))])
+            self.items[:] = [self.items[index] for _, index in order]
         return self.items
 
 
-class _OptionMethods(Proxy):
+class _UnorderedMethods(Proxy):
     __slots__ = ()
 
     def __len__(self) -> int:
         return len(target_of(self).items)
 
 
-_Options = proxy_class(_OptionMethods, list)
+_UnorderedList = proxy_class(_UnorderedMethods, list)
 
 
 def unordered_options(options: Any) -> list[Any] | None:
-    """Return the list behind the result of `Comprehension.end`, for `choose`. Otherwise, return None."""
-    if type(options) is not _Options:
+    """Return the list behind the result of `SimpleLoop.end_list`, for `choose`. Otherwise, return None."""
+    if type(options) is not _UnorderedList:
         return None
     target: _Unordered = target_of(options)
-    target.is_taken = True
     return target.items

@@ -11,7 +11,7 @@ Line numbers are kept, and no source is needed. The original code is restored wh
 import builtins
 import sys
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from functools import partial
 from itertools import chain
 from operator import call
@@ -26,7 +26,7 @@ from seatrial.objects.inspection.instructions import LOOP_SLOTS
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt, skipping
-from seatrial.objects.runtime.comprehensions import Comprehension, simple_loops, watch_operand
+from seatrial.objects.runtime.comprehensions import LoopKind, SimpleLoop, add_member, loop_kinds, note_item
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -38,13 +38,16 @@ from seatrial.objects.runtime.sets import (
     original,
 )
 from seatrial.objects.runtime.shortcuts import (
+    READING_METHODS,
     REDUCERS,
     for_generators,
     for_sets,
     is_simple_generator,
     may_have_effects,
+    note_callee,
     note_effect,
     note_operand,
+    note_receiver,
     note_source,
 )
 from seatrial.objects.runtime.watchdog import Interrupted
@@ -123,7 +126,7 @@ on_finish(_restore)
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
     if attempt := running_attempt():
-        if attempt.reducing or attempt.unordered_lists:  # a lookup may insert a key
+        if attempt.skipped_choices:  # a lookup may insert a key
             attempt.abandon_shortcuts()
         if (factory := guard_impure(value.default_factory)) is not value.default_factory:
             factory()
@@ -176,10 +179,11 @@ def _is_same(left: object, right: object) -> bool:
 
 
 def _note_exception(error: BaseException) -> BaseException:
-    if isinstance(error, _REFUSALS) and (attempt := running_attempt()):
-        attempt.may_notice_proxies = True
-        for unordered in attempt.unordered_lists.values():
-            unordered.open()
+    if attempt := running_attempt():
+        is_refusal = isinstance(error, _REFUSALS)
+        attempt.may_notice_proxies |= is_refusal
+        if attempt.loops or (is_refusal and attempt.unordered_lists):
+            attempt.abandon_shortcuts()
     if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
         if isinstance(error, ModelError):
             attempt.model_error = attempt.model_error or error
@@ -199,8 +203,9 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
-        hooks = _comprehension_hooks(items, simple_loops(code, namespace))
-        effect_hooks = _effect_hooks(items, code, namespace)
+        loops = _simple_loops(items, loop_kinds(code, namespace))
+        hooks = _loop_hooks(items, loops)
+        effect_hooks = _effect_hooks(items, loops, code, namespace)
         program.clear()
         for index, item in enumerate(items):
             program.extend(effect_hooks.get(index, ()))
@@ -220,50 +225,69 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
     return _rewritten[id(code)]
 
 
-def _comprehension_hooks(items: list[Any], are_simple: list[bool]) -> dict[int, list[Instr]]:
-    """Return the calls of a `Comprehension` around each simple one, by the index of the item that follows."""
+def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKind]:
+    """Return the indexes of the items of each simple loop, with its kind."""
+    starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
+    return {
+        range(start, items.index(items[start].arg)): kind
+        for start, kind in zip(starts, kinds, strict=True)
+        if kind is not LoopKind.ORDERED and isinstance(items[start - 1], Label)
+    }
+
+
+def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Instr]]:
+    """Return the calls of a `SimpleLoop` around each such loop, by the index of the item that follows."""
     hooks: dict[int, list[Instr]] = {}
-    loops = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
-    for loop, is_simple in zip(loops, are_simple, strict=True):
-        if is_simple and isinstance(items[loop - 1], Label):
-            end = items.index(items[loop].arg) + 1
+    for indexes, kind in loops.items():
+        loop = SimpleLoop()
+        own = {
+            indexes.start - 1: [
+                _constant(loop.begin),
+                Instr("COPY", LOOP_SLOTS + 1),
+                *_call(0),
+                Instr("POP_TOP"),
+            ]
+        }
+        if kind is LoopKind.LIST:
+            end = indexes.stop + 1
             while _opname(items[end]) in _LOOP_ENDS:
                 end += 1
-            comprehension = Comprehension()
             operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the list and the iterator
-            own = {index: _apply(watch_operand) for index in range(loop, end) if _has_operand(items, index)}
-            own[loop - 1] = [_constant(comprehension.begin), *operands, *_call(1), Instr("POP_TOP")]
-            own[end] = _apply(comprehension.end)
-            for instruction in chain(*own.values()):
-                instruction.location = items[loop].location
-            hooks |= own
+            own = {index: _apply(note_item) for index in indexes if _opname(items[index]) == "LIST_APPEND"}
+            own[indexes.start - 1] = [_constant(loop.begin_list), *operands, *_call(1), Instr("POP_TOP")]
+            own[end] = _apply(loop.end_list)
+        for instruction in chain(*own.values()):
+            instruction.location = items[indexes.start].location
+        hooks |= own
     return hooks
 
 
-def _effect_hooks(items: list[Any], code: CodeType, namespace: Mapping[str, Any]) -> dict[int, list[Any]]:
-    """Return the calls that notice hidden side effects of simple generators, indexed in the same way."""
+def _effect_hooks(
+    items: list[Any], loops: Iterable[range], code: CodeType, namespace: Mapping[str, Any]
+) -> dict[int, list[Any]]:
+    """Return the calls that notice hidden side effects of simple loops, indexed in the same way."""
     hooks: dict[int, list[Any]] = {}
     names = [*map(_opname, items)]
     creation = names.index("RETURN_GENERATOR") if "RETURN_GENERATOR" in names else 0
     start = names.index("RESUME", creation)
-    if may_have_effects(code):
-        hooks[start + 1] = _note_effect()
-    else:
-        for index in range(start + 1, len(items)):
-            previous = items[index - 1]
-            if _has_operand(items, index) and not _has_own_iterator(items, index):
-                hooks[index] = _while_skipping(_apply(note_operand))
-            elif _opname(previous) == "LOAD_GLOBAL" and _operand(previous) in namespace:  # hides a built-in
-                hooks[index] = _note_effect()
+    watched: Iterable[int] = range(start + 1, len(items))
+    if may_have_effects(code, namespace):
+        hooks[start + 1] = _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
+        watched = set(chain(*loops))
+    for index in watched:
+        previous = items[index - 1]
+        if _loads_method(items[index]) and _operand(items[index]) in READING_METHODS:
+            hooks[index] = _while_skipping(_apply(note_receiver))
+        elif _has_operand(items, index) and not _has_own_iterator(items, index, namespace):
+            hooks[index] = _while_skipping(_apply(note_operand))
+        elif _opname(previous) == "LOAD_GLOBAL" and _operand(previous) in namespace:  # it is called
+            callee = Instr("LOAD_GLOBAL", (False, _operand(previous)))
+            hooks[index] = _while_skipping([callee, *_apply(note_callee), Instr("POP_TOP")])
     for index, hook in hooks.items():
         location = next(item.location for item in reversed(items[:index]) if isinstance(item, Instr))
         for instruction in filter(_opname, hook):
             instruction.location = location
     return hooks
-
-
-def _note_effect() -> list[Any]:
-    return _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
 
 
 def _while_skipping(instructions: list[Instr]) -> list[Any]:
@@ -280,19 +304,22 @@ def _has_operand(items: list[Any], index: int) -> bool:
     return _opname(previous) in _PRODUCERS and not (isinstance(previous.arg, tuple) and previous.arg[0])
 
 
-def _has_own_iterator(items: list[Any], index: int) -> bool:
+def _has_own_iterator(items: list[Any], index: int, namespace: Mapping[str, Any]) -> bool:
     """Return whether that value is a generator expression's hidden argument, or a new generator."""
     names = [name for name in map(_opname, items[:index]) if name != "PRECALL"]
     is_argument = names[-1].startswith("LOAD_FAST") and items[index - 1].arg == ".0"
-    return is_argument or names[-2:] == ["GET_ITER", "CALL"] or _starts_generator(items[index - 1], items)
+    is_generator = names[-2:] == ["GET_ITER", "CALL"] or _starts_generator(items[index - 1], items, namespace)
+    return is_argument or is_generator
 
 
-def _starts_generator(item: Any, items: list[Any]) -> bool:
+def _starts_generator(item: Any, items: list[Any], namespace: Mapping[str, Any]) -> bool:
     """Since Python 3.15, only its place in the source tells that a call starts a generator expression."""
     if item.name != "CALL" or item.arg != 0 or item.location is None or item.location.col_offset is None:
         return False
     constants = (other for other in items if _opname(other) == "LOAD_CONST")
-    return any(other.location == item.location and is_simple_generator(other.arg) for other in constants)
+    return any(
+        other.location == item.location and is_simple_generator(other.arg, namespace) for other in constants
+    )
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:
@@ -312,6 +339,11 @@ def _split(item: Any) -> list[Any]:
 
 def _opname(item: Any) -> str:
     return item.name if isinstance(item, Instr) else ""
+
+
+def _loads_method(item: Any) -> bool:
+    name = _opname(item)
+    return name == "LOAD_METHOD" or (name == "LOAD_ATTR" and isinstance(item.arg, tuple) and item.arg[0])
 
 
 def _operand(item: Any) -> Any:
@@ -336,7 +368,7 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
             item,
         ]
     if item.name in {"SET_ADD", "SET_UPDATE"}:  # these would fill a mirror, but not its source
-        fill = _constant(SetMirror.add if item.name == "SET_ADD" else SetMirror.update)
+        fill = _constant(add_member if item.name == "SET_ADD" else SetMirror.update)
         return [
             fill,
             Instr("SWAP", 2),
@@ -349,9 +381,12 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
         load = _load_global(item.arg[1], following, namespace, is_called=item.arg[0])
         null = [Instr("PUSH_NULL")] if item.arg[0] else []
         return [*load, *null] if _NULL_IS_ON_TOP else [*null, *load]
-    is_method = item.name == "LOAD_ATTR" and isinstance(item.arg, tuple) and item.arg[0]
     is_set = item.name == "LOAD_CONST" and type(item.arg) is frozenset
-    return [item, *_adapt_top(following)] if is_set or (item.name in _PRODUCERS and not is_method) else [item]
+    return (
+        [item, *_adapt_top(following)]
+        if is_set or (item.name in _PRODUCERS and not _loads_method(item))
+        else [item]
+    )
 
 
 def _load_global(
@@ -374,7 +409,7 @@ def _load_global(
         return [load]
     rest = following[5:] if is_inlined else following  # skip that test
     first = next((item for item in rest if not _opname(item).startswith(_CLOSURE_SETUP)), None)
-    wrap = for_generators if is_simple_generator(getattr(first, "arg", None)) else for_sets
+    wrap = for_generators if is_simple_generator(getattr(first, "arg", None), namespace) else for_sets
     return [_constant(wrap(REDUCERS[name]))]
 
 

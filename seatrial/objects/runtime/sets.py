@@ -10,7 +10,15 @@ from typing import Any, Self
 
 from seatrial.objects.inspection.instructions import is_starting_loop
 from seatrial.objects.inspection.origin import is_process
-from seatrial.objects.runtime.attempt import current, in_order, running_attempt, skipping, sort_key
+from seatrial.objects.runtime.attempt import (
+    Attempt,
+    Scan,
+    current,
+    in_order,
+    running_attempt,
+    skipping,
+    sort_key,
+)
 from seatrial.objects.runtime.proxy import Proxy, target_of
 
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
@@ -53,13 +61,16 @@ def _base(container: Any) -> Any:
 
 def members(container: Any) -> list[Any]:
     """Return the members of a stand-in in sorted order, without a choice point."""
-    if issubclass(type(container), Proxy):  # of an `UnorderedDict`
+    if issubclass(type(container), Proxy):  # of an `UnorderedDict`, or of a large set
         container = target_of(container).items
     return in_order(_base(container).__iter__(container))
 
 
 class SetIterator:
     """An iterator that chooses its order on first use, when its consumer is known."""
+
+    scan: Scan | None = None
+    _simple_in: Attempt | None = None
 
     def __init__(
         self,
@@ -73,12 +84,42 @@ class SetIterator:
         self._container, self._size, self._remaining = container, size, remaining
         self.feeds_loop = False
 
-    def skip_choice(self) -> bool:
-        """Take the members in sorted order, if only one loop can see that. Return whether it did."""
-        if not self.feeds_loop or self._remaining is not None or self._size < 2:
+    def skip_choice(self, attempt: Attempt, loop: object) -> bool:
+        """Take the members in sorted order, if only a simple loop can see that. Return whether it did."""
+        if not self.feeds_loop or self._remaining is not None or (self._size < 2 and not self.scan):
             return False
         self._remaining = members(self._container)[::-1]
+        self._simple_in = attempt
+        attempt.loops += (loop,)
+        self._start_skipping(attempt, None)
         return True
+
+    def _start_skipping(self, attempt: Attempt, frame: FrameType | None) -> None:
+        attempt.skipped_choices += 1
+        skipping.add(attempt)
+        if self.scan:
+            self.scan.begin(attempt, frame)
+
+    def _start(self, caller: FrameType) -> list[Any]:
+        """Return the members in this run's order."""
+        items = members(self._container)
+        attempt = running_attempt()
+        if attempt and self.feeds_loop and attempt.reducing is caller and (self._size > 1 or self.scan):
+            self._start_skipping(attempt, caller)
+            return items
+        if self.scan:
+            self.scan.begin(None, None)
+        return attempt.arrange(items) if attempt and self._size > 1 else items
+
+    def _finish(self) -> None:
+        self._container = None
+        if self.scan:
+            self.scan.end()
+        if attempt := self._simple_in:
+            attempt.loops = attempt.loops[:-1]
+            attempt.skipped_choices -= 1
+            if not attempt.skipped_choices:
+                skipping.discard(attempt)
 
     def __iter__(self) -> Self:
         return self
@@ -88,18 +129,14 @@ class SetIterator:
             kind = "dictionary" if isinstance(self._container, dict) else "Set"
             raise RuntimeError(f"{kind} changed size during iteration")
         if self._remaining is None:
-            items = members(self._container)
-            if self._size > 1 and (attempt := running_attempt()):
-                if self.feeds_loop and attempt.reducing is sys._getframe(1):
-                    attempt.skipped_choices += 1
-                    skipping.add(attempt)
-                else:
-                    items = attempt.arrange(items)
-            self._remaining = items[::-1]
+            self._remaining = self._start(sys._getframe(1))[::-1]
         if not self._remaining:
-            self._container = None
+            if self._container is not None:
+                self._finish()
             raise StopIteration
         member = self._remaining.pop()
+        if self.scan:
+            self.scan.visit(member)
         return member if self.select is None else self.select(member)
 
     def __reduce__(self) -> tuple[Any, ...]:

@@ -1,11 +1,10 @@
 """Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
 
 from collections import Counter
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, lru_cache
-from itertools import islice
-from operator import lt
+from itertools import islice, pairwise
 from types import (
     BuiltinFunctionType,
     CodeType,
@@ -16,9 +15,22 @@ from types import (
 )
 from typing import Any
 
-from seatrial.objects.inspection.instructions import Instruction, Op, instructions_of
-from seatrial.objects.inspection.origin import is_generated, original_code
-from seatrial.objects.runtime.attempt import running_attempt, skipping
+from seatrial.objects.inspection.instructions import (
+    COMPREHENSIONS,
+    Instruction,
+    Op,
+    called_globals,
+    facts_of,
+    instructions_of,
+)
+from seatrial.objects.inspection.origin import (
+    is_generated,
+    is_internal,
+    is_user_class,
+    is_user_code,
+    original_code,
+)
+from seatrial.objects.runtime.attempt import Attempt, running_attempt, skipping
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
     StateSet,
@@ -31,40 +43,67 @@ from seatrial.support.cleanup import on_finish
 
 REDUCERS = {function.__name__: function for function in (all, any, frozenset, max, min, set, sorted, sum)}
 
+READING_METHODS = frozenset({
+    "count", "endswith", "get", "index", "isdisjoint", "issubset", "issuperset", "items", "keys",
+    "startswith", "values",
+})  # fmt: skip
+"""Methods that do not change a built-in container."""
+
 _SETS = StateSet, FrozenStateSet
 _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range", "type"}
+_ATOMS = frozenset({bool, bytes, int, str, type(None)})
+_EFFECTS = frozenset({
+    Op.CHANGE_ITEM, Op.DEFINE_CLASS, Op.DELETE_ATTRIBUTE, Op.DELETE_CELL, Op.DELETE_GLOBAL, Op.IMPORT,
+    Op.STORE_ATTRIBUTE, Op.STORE_GLOBAL, Op.UNKNOWN,
+})  # fmt: skip
+
+Namespace = Mapping[str, Any]
+
+_effects: dict[int, tuple[bool, CodeType]] = {}
+"""The results of `may_have_effects`. Each keeps alive the code whose id is its key."""
 
 
-def is_simple_generator(code: object) -> bool:
-    """Return whether code is a generator expression that assigns nothing and calls only pure built-ins."""
-    if not isinstance(code, CodeType) or code.co_name != "<genexpr>":
+def is_simple_generator(code: object, namespace: Namespace) -> bool:
+    """Return whether code is a generator expression that only computes, with no other loops than its own."""
+    if not isinstance(code, CodeType) or code.co_name != "<genexpr>" or may_have_effects(code, namespace):
         return False
-    ops = instructions_of(code)
-    return only_computes(ops, code) and not any(op.starts_inlined_comprehension for op in ops)
+    return not facts_of(code).has_inlined_comprehension
 
 
-def only_computes(ops: Iterable[Instruction], code: CodeType) -> bool:
-    """Return whether some instructions assign no outer variable, and call only pure built-ins."""
+def only_computes(ops: Sequence[Instruction], code: CodeType, namespace: Namespace) -> bool:
+    """Return whether some instructions assign only local variables, and call only code that does likewise."""
     unknown_calls = 0
     for op in ops:
-        if op.kind in {Op.STORE_ATTRIBUTE, Op.CHANGE_ITEM}:  # as the target of a loop
+        if op.kind in _EFFECTS or op.changes_operand:
             return False
-        if op.kind is Op.STORE_GLOBAL or (op.kind is Op.STORE_CELL and op.value in code.co_freevars):
+        if op.kind is Op.STORE_CELL and op.value in code.co_freevars:
             return False
         unknown_calls += op.kind is Op.CALL
-        unknown_calls -= op.kind is Op.GLOBAL and op.value in _PURE_FUNCTIONS and op.is_called
-        unknown_calls -= is_simple_generator(op.value)
+        unknown_calls -= op.loads_method and op.value in READING_METHODS
+        if isinstance(op.value, CodeType) and op.value.co_name in COMPREHENSIONS:
+            unknown_calls -= not may_have_effects(op.value, namespace)
+    for name in called_globals(ops):
+        unknown_calls -= is_pure_callee(namespace[name]) if name in namespace else name in _PURE_FUNCTIONS
     return unknown_calls == 0
 
 
-def may_have_effects(code: CodeType) -> bool:
-    """Return whether a function may change something, should a simple generator call it implicitly."""
-    if is_generated(code) or is_simple_generator(code):
+def is_pure_callee(value: object) -> bool:
+    """Return whether a value is a function of the model that only computes, or the class of a record."""
+    if type(value) is FunctionType:
+        code = original_code(value.__code__)
+        return is_user_code(code, value.__globals__) and not may_have_effects(code, value.__globals__)
+    if type(value) is not type or not is_user_class(value):
         return False
-    ops = instructions_of(code)
-    return not only_computes(ops, code) or any(
-        op.family in {"store", "delete"} or op.may_iterate for op in ops
-    )
+    return "_fields" in vars(value) or "__dataclass_fields__" in vars(value)
+
+
+def may_have_effects(code: CodeType, namespace: Namespace) -> bool:
+    """Return whether a function may change something, other than by using its operands."""
+    if id(code) not in _effects:
+        _effects[id(code)] = True, code  # the answer for a recursive call
+        is_pure = is_generated(code) or only_computes(instructions_of(code), code, namespace)
+        _effects[id(code)] = not is_pure, code
+    return _effects[id(code)][0]
 
 
 def note_effect() -> None:
@@ -72,6 +111,21 @@ def note_effect() -> None:
     attempt = running_attempt()
     if attempt and attempt in skipping:
         attempt.abandon_shortcuts()
+
+
+def note_callee(value: object) -> None:
+    """Like `note_effect`, for each global function that other code calls. The program may replace one."""
+    if not is_pure_callee(value):
+        note_effect()
+
+
+def note_receiver(value: object) -> object:
+    """Like `note_effect`, for the object of one of `READING_METHODS`. A queue has ``get`` too."""
+    cls = type(value)
+    is_built_in = cls.__module__ in {"builtins", "collections"} or is_internal(cls.__module__)
+    if not (is_built_in and isinstance(value, str | tuple | list | dict | set | frozenset)):
+        note_effect()
+    return value
 
 
 def note_source(iterable: object) -> object:
@@ -90,8 +144,10 @@ def _is_container(cls: type) -> bool:
 
 def note_operand(value: object) -> object:
     """Like `note_effect`, for each value in all other code. Merely using some values changes them."""
-    is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
     cls: type = type(value)
+    if cls in _ATOMS:
+        return value
+    is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
     if not is_pure and _changes_when_used(cls):
         note_effect()
     return value
@@ -110,17 +166,33 @@ def _changes_when_used(cls: type) -> bool:
 on_finish(_changes_when_used.cache_clear)
 
 
+def are_interchangeable(equal: Sequence[Any]) -> bool:
+    """Return whether nothing but ``is`` can tell some equal values apart, as it can ``1`` and ``True``."""
+    first = equal[0]
+    cls = type(first)
+    if all(value is first for value in equal):
+        return True
+    if any(type(value) is not cls for value in equal):
+        return False
+    if cls is tuple or (issubclass(cls, tuple) and cls.__eq__ is tuple.__eq__ and not cls.__dictoffset__):
+        return all(map(are_interchangeable, zip(*equal, strict=True)))
+    return cls in _ATOMS
+
+
 def _ignores_order(function: Any, items: list[Any]) -> bool:
     kinds = set(map(type, items))
     if function is sum:
         return kinds <= {int, bool}
     if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
-    if function in (set, frozenset):
-        return False
     with suppress(TypeError):
-        ordered = sorted(items)
-        return all(map(lt, ordered, ordered[1:]))
+        if function in (set, frozenset):
+            groups: dict[Any, list[Any]] = {}
+            for item in items:
+                groups.setdefault(item, []).append(item)
+            return all(map(are_interchangeable, groups.values()))
+        pairs = pairwise(sorted(items))
+        return all(a < b or (a == b and are_interchangeable([a, b])) for a, b in pairs)
     return False
 
 
@@ -153,8 +225,14 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
         attempt.reducing, is_safe = generator.gi_frame, False
         has_fresh_source = attempt.has_fresh_source
         try:
-            items = generator if function in (all, any) else [*islice(generator, limit)]
+            items: Any = generator
+            if attempt.skips_loop_orders:
+                items = _scanned(generator, attempt, None if kwargs else _NEUTRAL.get(function))
+            if function not in (all, any):
+                items = [*islice(items, limit)]
             result = function(items, **kwargs)
+            if function in (set, frozenset) and attempt.skipped_choices != skipped:
+                result = _in_any_order(result)
             has_stopped_early = (function is any and result) or (function is all and not result)
             if has_stopped_early and not has_fresh_source:
                 return result  # the model may still want the rest of its iterator
@@ -171,9 +249,31 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
     return reduce
 
 
+_NEUTRAL = {all: True, any: False, sum: 0}
+"""The item that does not affect the result of a function."""
+
+
+def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[Any]:
+    """Yield the items of a generator expression, and tell its scan which turns affect the result."""
+    frame = generator.gi_frame
+    for item in generator:
+        is_neutral = type(item) in {bool, int} and item == neutral
+        if attempt.scan and attempt.scan.frame is frame and not is_neutral:
+            attempt.scan.keep()
+        yield item
+
+
+def _in_any_order(result: Any) -> Any:
+    """Return a set whose order does not tell in which order it was filled."""
+    if cannot_collide(result):
+        return result
+    return StateSet(result) if type(result) is set else FrozenStateSet(result)
+
+
 def options_in(iterable: Iterable[Any], limit: int) -> list[Any]:
     """List some options of `choose`. A simple generator over a set needs no other orders."""
-    if type(iterable) is GeneratorType and _is_simple(original_code(iterable.gi_code)):
+    frame = iterable.gi_frame if type(iterable) is GeneratorType else None
+    if frame and is_simple_generator(original_code(frame.f_code), frame.f_globals):
         options: list[Any] = for_generators(_as_options, limit)(iterable)
         return options
     return [*islice(iterable, limit)]
@@ -181,6 +281,3 @@ def options_in(iterable: Iterable[Any], limit: int) -> list[Any]:
 
 def _as_options(items: list[Any]) -> list[Any]:
     return items
-
-
-_is_simple = lru_cache(1024)(is_simple_generator)

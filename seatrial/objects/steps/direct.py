@@ -5,14 +5,15 @@ sets. Anything else raises `DetourError`, and `seatrial.objects.steps.step` runs
 what happened.
 """
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from types import CoroutineType
 from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
+from seatrial.objects.copying._sets import Bits, SetRead
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
-from seatrial.objects.copying.footprint import Fields, Parts, StepMemo
+from seatrial.objects.copying.footprint import MAX_REFUSALS, Fields, Parts, StepMemo
 from seatrial.objects.copying.tracking import Read
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
@@ -190,10 +191,22 @@ class DirectPath:
         except _UNUSUAL:
             raise DetourError from None
 
-    def run(self, process: str, parts: Parts, event: Event, choices: Choices) -> tuple[_Run, list[Read]]:
+    def run(
+        self, process: str, parts: Parts, event: Event, choices: Choices, large_sets: Mapping[int, Bits]
+    ) -> tuple[_Run, Sequence[Read | SetRead]]:
         """Return one run of a step and its reads, given the parts of a process and of its shared objects."""
         actor = self._actors[process]
         call = actor.calls.get(id(event)) or actor.prepare(event)
+        invocation, memo = call
+        if large_sets and memo.set_refusals < MAX_REFUSALS:
+            self._activate(actor)
+            reads = memo.begin_with_sets(parts, large_sets)
+            try:
+                return self._run_in_all_orders(actor, parts, invocation, choices), [*reads]
+            except _UNUSUAL:
+                memo.set_refusals += 1
+                if not self.runner.is_open:
+                    raise DetourError from None
         try:
             run = call[1].get(parts, choices) or self._memoize(actor, parts, call, choices)
         except _UNUSUAL:

@@ -50,6 +50,7 @@ from seatrial.support.resources import defer_sigint, with_large_stack
 if TYPE_CHECKING:
     from seatrial.checker.search.compiled.leaves.search import LeafSearch
     from seatrial.checker.search.compiled.resume import Baseline
+    from seatrial.objects.leaves._large_sets import Field
 
 ENGINE = "compiled"
 
@@ -68,6 +69,10 @@ MIN_LOCAL_STATES = 1000
 MAX_RESTARTED = 20_000
 MAX_RUNS_PER_REACTION = 0.75
 """It does not start after more states, or if the steps have needed more runs despite their own memo."""
+
+EARLY = 0.15
+MAX_STATES_PER_LOCAL_STATE = 8
+"""It starts at that share of `MIN_LOCAL_STATES` if a field has had a third as many different sets."""
 
 MIN_BATCH_SECONDS = 0.05
 """Batches shrink as the deadline approaches, down to about this duration."""
@@ -98,6 +103,7 @@ class Exploration(Expansion):
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
     may_use_leaves = False
+    _large_sets: "list[Field] | None" = None
     leaves: "LeafSearch | None" = None
     """The leaf search, if the result is its own."""
 
@@ -184,6 +190,12 @@ class Exploration(Expansion):
     def _has_many_local_states(self) -> bool:
         count = len(self.tables.locals)
         is_early = self.may_use_leaves and self.states <= MAX_RESTARTED
+        if is_early and self._large_sets is None and count >= EARLY * MIN_LOCAL_STATES:
+            from seatrial.objects.leaves._large_sets import large_sets  # noqa: PLC0415  # rarely needed
+
+            self._large_sets = large_sets(self.tables.locals, EARLY * MIN_LOCAL_STATES / 3)
+            if self._large_sets and self.states <= MAX_STATES_PER_LOCAL_STATE * count:
+                return True
         if not is_early or count < MIN_LOCAL_STATES * max(1, self.states / count) ** 2:
             return False
         path = self._source.reactions.direct_path()
@@ -194,6 +206,7 @@ class Exploration(Expansion):
         """Start again with the leaf search. Return None if it gives up."""
         self.may_use_leaves = False
         from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
+        from seatrial.objects.leaves._large_sets import UnsuitableSetError  # noqa: PLC0415
         from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
 
         try:
@@ -201,11 +214,15 @@ class Exploration(Expansion):
                 self.system,
                 self._source,
                 self.tables.properties,
+                large_sets=self._large_sets or (),
                 limits=self.limits,
                 budget=self.budget,
                 on_progress=self.on_progress,
             )
             result = leaves.run(self.until, self.started)
+        except UnsuitableSetError:
+            self._large_sets = []
+            return self._search_by_leaves()
         except UnsupportedError:
             return None
         self.leaves = leaves

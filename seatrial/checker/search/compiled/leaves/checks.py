@@ -1,7 +1,8 @@
 """Find the rows and steps in which a property is violated, or a witness is reached."""
 
+from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 import numpy as np
 
@@ -14,6 +15,9 @@ from seatrial.objects import system as objects
 from seatrial.objects.leaves.columns import Columns, UnsupportedError
 from seatrial.objects.leaves.properties import CheckLearner
 from seatrial.objects.predicates.checks import checks_of
+
+MAX_RUNS_UNSPLIT = 100
+"""A property that has needed more runs is split into its conjuncts, each with its own tree."""
 
 
 class _Binding(NamedTuple):
@@ -35,9 +39,12 @@ class Checker:
         poll: Callable[[], None],
     ) -> None:
         self._columns = columns
-        self.trees = Trees(self._learn, poll)
+        self.trees = Trees(self._learn, poll, columns.sets)
         self.evaluated: set[str] = set()
         self._learners: dict[int, CheckLearner] = {}
+        self._runs: Counter[int] = Counter()
+        self._part_roots: dict[int, list[int]] = {}
+        self._parts: dict[int, Callable[..., Any]] = {}
         self._of_states: list[_Binding] = []
         self._of_steps: list[_Binding] = []
         for prop in properties:
@@ -53,7 +60,22 @@ class Checker:
                 bindings.append(_Binding(prop, root, next(iter(check.sides[0].values()))))
 
     def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
-        return self._learners[root].learn(rows)
+        self._runs[root] += 1
+        learner = self._learners[root]
+        reads, is_notable = learner.learn(rows, self._parts.get(root))
+        if is_notable and root in self._parts:  # it may rely on a conjunct that it has skipped
+            return learner.learn(rows)
+        return reads, is_notable
+
+    def _roots(self, root: int) -> list[int]:
+        """Return the roots of the trees that together decide a property."""
+        if root not in self._part_roots and self._runs[root] >= MAX_RUNS_UNSPLIT:
+            learner = self._learners[root]
+            parts = {self.trees.add_root(): part for part in learner.check.predicate.conjuncts()}
+            self._parts |= parts
+            self._learners |= dict.fromkeys(parts, learner)
+            self._part_roots[root] = list(parts)
+        return self._part_roots.get(root) or [root]
 
     def notable_states(self, rows: Array) -> Iterator[tuple[Property, int]]:
         """Yield each property with the first row that it must be evaluated on in full, if there is one."""
@@ -78,6 +100,8 @@ class Checker:
     ) -> Iterator[tuple[Property, int]]:
         if len(indexes):
             self.evaluated.add(prop.name)
-            results = self.trees.results(sides, indexes, np.full(len(indexes), root))
+            results = np.zeros(len(indexes), np.int32)
+            for own in self._roots(root):
+                results |= self.trees.results(sides, indexes, np.full(len(indexes), own))
             if results.any():
                 yield prop, int(indexes[results.argmax()])

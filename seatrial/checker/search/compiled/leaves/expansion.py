@@ -1,6 +1,7 @@
 """Find the steps from many rows at once, with the semantics and in the order of `System.actions`."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Collection, Sequence
+from operator import xor
 from typing import NamedTuple
 
 import numpy as np
@@ -13,6 +14,7 @@ from seatrial.core.process import Event
 from seatrial.core.system import Action, System
 from seatrial.objects import system as objects
 from seatrial.objects.choose import MAX_OUTCOMES
+from seatrial.objects.leaves._large_sets import Field, from_halves, halves
 from seatrial.objects.leaves.columns import RESERVED, Columns, UnsupportedError
 from seatrial.objects.leaves.steps import Lesson, Patch, StepLearner
 from seatrial.objects.leaves.surroundings import Surroundings
@@ -69,13 +71,15 @@ def settings_of(rows: Array) -> Array:
 class Expander:
     """Expands the rows of one system. `bounds_reached` names the bounds that have pruned a step."""
 
-    def __init__(self, system: System, source: objects.System, poll: Callable[[], None]) -> None:
+    def __init__(
+        self, system: System, source: objects.System, large_sets: Collection[Field], poll: Callable[[], None]
+    ) -> None:
         self._system = system
         self._source = source
-        self.columns = Columns(source)
+        self.columns = Columns(source, large_sets)
         self.surroundings = Surroundings(system, source)
         self._learner = StepLearner(system, source, self.columns)
-        self.trees = Trees(self._learn, poll)
+        self.trees = Trees(self._learn, poll, self.columns.sets)
         self.bounds_reached: set[str] = set()
         self._kinds = {kind.name: index for index, kind in enumerate(system.kinds)}
         self._action_numbers: dict[Action, int] = {}
@@ -91,6 +95,8 @@ class Expander:
         self._patches = GrowableArray(np.int32, 3)
         self._values: Array = np.zeros((64, 4), np.uint16)
         """For each patch, a row with its new values, and 0 in the other columns."""
+        self._toggles: dict[int, list[int]] = {column: [] for column in self.columns.sets}
+        """For each large set and each patch, the bits of the members that it adds or removes."""
         self._sends = Numbering()
         self._exceeded = Numbering()
         self._choices = Numbering()
@@ -172,6 +178,12 @@ class Expander:
         self._values = self.widened(self._values)
         values = self._values.take(patches, axis=0)
         result: Array = np.where(values != 0, values, rows)
+        for first, large in self.columns.sets.items():
+            before = from_halves(*result[:, first : first + 2].T.astype(np.int64)).tolist()
+            toggles = map(self._toggles[first].__getitem__, patches.tolist())
+            masks = map(xor, map(large.masks.__getitem__, before), toggles)
+            after = np.fromiter(map(large.number, masks), np.int64, len(before))
+            result[:, first], result[:, first + 1] = halves(after)
         for column in self.columns.all:  # each comes after its parent
             parent = column.parent
             if parent is None or (parent.parent is None and len(parent.values) == 2):
@@ -257,6 +269,8 @@ class Expander:
         self._values = self.widened(self._values)
         for column, value in patch.values.items():
             self._values[number, column] = value
+        for column, toggles in self._toggles.items():
+            toggles.append(patch.toggles.get(column, 0))
         return number
 
 

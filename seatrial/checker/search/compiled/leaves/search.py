@@ -1,7 +1,7 @@
 """The leaf search's loop. It gives the verdict, the counts and the trace of the reference search."""
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from time import monotonic
 
 import numpy as np
@@ -26,6 +26,7 @@ from seatrial.checker.search.verdict import (
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.objects import system as objects
+from seatrial.objects.leaves._large_sets import Field
 from seatrial.objects.leaves.columns import UnsupportedError, Values
 
 FREE_RUNS = 3500
@@ -42,6 +43,7 @@ class LeafSearch:
         source: objects.System,
         properties: Sequence[Property],
         *,
+        large_sets: Collection[Field],
         limits: Limits,
         budget: Budget,
         on_progress: ProgressCallback,
@@ -56,7 +58,7 @@ class LeafSearch:
         self._most_steps = 1
         self._on_progress = on_progress
         self._inspector = Inspector(properties, raise_model_errors=True)
-        self._expander = Expander(system, source, self._poll)
+        self._expander = Expander(system, source, large_sets, self._poll)
         self._checker = Checker(properties, source, self._expander.columns, self._poll)
         self._visited = Visited()
         self._levels: list[list[tuple[Array, Array]]] = []

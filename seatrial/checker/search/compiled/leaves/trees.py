@@ -1,22 +1,48 @@
-"""Decision trees over the columns of rows, which grow on demand and are walked for many rows at once."""
+"""Decision trees over the columns of rows, which grow on demand and are walked for many rows at once.
 
-from collections.abc import Callable, Iterable, Sequence
+A node that reads a large set branches on the members in its mask. For a scan, the mask lacks the members
+that some run has skipped. Another row would skip them too, provided that the path to the node has everything
+that the run read up to the end of its scan. So if a run reads more, the node is replaced by a deeper one.
+"""
+
+from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 
 import numpy as np
 
 from seatrial.checker.search.compiled.arrays import Array, resized
-from seatrial.objects.leaves.columns import UnsupportedError
+from seatrial.objects.copying._sets import SetRead
+from seatrial.objects.leaves._large_sets import LargeSet, from_halves
+from seatrial.objects.leaves.columns import ColumnRead, UnsupportedError
 
 MAX_EDGES = 1 << 26
 
 _LEAF = -1
+_SET = -1
+"""The `_SIZE` of a node that reads a large set."""
 _COLUMN, _SIDE, _FIRST, _SIZE = range(4)
 """A node reads a column on one side of a step, and has a range of edges. `_FIRST` is a leaf's result."""
 
-Reads = Iterable[tuple[int, int]]
+Reads = Iterable[tuple[int, ColumnRead]]
 
 Learn = Callable[[int, Sequence[list[int]]], tuple[Reads, int]]
 """Takes a root and a row for each side. Returns the side and column of each read, and a result."""
+
+
+class _SetNode:
+    """The edges of a node that reads a large set, by the members in `mask`."""
+
+    __slots__ = ("children", "large", "mask", "name")
+
+    def __init__(self, large: LargeSet, mask: int, name: Hashable) -> None:
+        self.large = large
+        self.mask = mask
+        self.name = name
+        self.children: dict[int, int] = {}
+
+
+def _name_of(side: int, read: ColumnRead) -> Hashable:
+    """Return what is the same about a read in all runs. The mask of a scan is not."""
+    return side, (read._replace(mask=0) if isinstance(read, SetRead) and read.scan else read)
 
 
 class Trees:
@@ -29,7 +55,9 @@ class Trees:
         lookups: The number of results that were asked for.
     """
 
-    def __init__(self, learn: Learn, poll: Callable[[], None]) -> None:
+    def __init__(self, learn: Learn, poll: Callable[[], None], sets: Mapping[int, LargeSet]) -> None:
+        self._sets = sets
+        self._set_nodes: dict[int, _SetNode] = {}
         self._learn = learn
         self._poll = poll
         self.runs = 0
@@ -57,12 +85,15 @@ class Trees:
         values = np.zeros(len(indexes), np.uint16)
         found = self._nodes.take(nodes, axis=0)
         while len(pending):
-            children = self._children(found, values)
+            children = self._children(nodes, found, values)
             if not children.all():
                 for miss in _distinct_misses(nodes, values, children):
-                    row = indexes[pending[miss]]
-                    self._grow(int(roots[pending[miss]]), [side[row].tolist() for side in sides])
-                children = self._children(self._nodes.take(nodes, axis=0), values)
+                    if not self._child(int(nodes[miss]), int(values[miss])):  # a mask may have shrunk
+                        row = indexes[pending[miss]]
+                        self._grow(int(roots[pending[miss]]), [side[row].tolist() for side in sides])
+                children = self._children(nodes, self._nodes.take(nodes, axis=0), values)
+                if self._sets:  # a row starts again if its node was replaced
+                    children[children == 0] = self._edges[self._nodes[roots[pending[children == 0]], _FIRST]]
             nodes = children
             found = self._nodes.take(nodes, axis=0)
             is_leaf = found[:, _COLUMN] == _LEAF
@@ -77,35 +108,78 @@ class Trees:
             if len(sides) > 1:
                 positions += found[:, _SIDE] * sides[0].size
             values = cells[positions]
+            if self._sets:
+                at_sets = np.flatnonzero(found[:, _SIZE] == _SET)
+                values = values.astype(np.int64)
+                values[at_sets] = from_halves(values[at_sets], cells[positions[at_sets] + 1].astype(np.int64))
         return results
 
-    def _children(self, nodes: Array, values: Array) -> Array:
-        positions: Array = (nodes[:, _FIRST] + values) * (values < nodes[:, _SIZE])
-        return self._edges.take(positions)
+    def _children(self, nodes: Array, found: Array, values: Array) -> Array:
+        children: Array = self._edges.take((found[:, _FIRST] + values) * (values < found[:, _SIZE]))
+        if self._sets:
+            at_sets = np.flatnonzero(found[:, _SIZE] == _SET)
+            set_nodes = map(self._set_nodes.__getitem__, nodes[at_sets].tolist())
+            children[at_sets] = [
+                node.children.get(node.large.masks[number] & node.mask, 0)
+                for node, number in zip(set_nodes, values[at_sets].tolist(), strict=True)
+            ]
+        return children
 
     def _grow(self, root: int, rows: Sequence[list[int]]) -> None:
         """Run the model for a row that reaches no leaf, and add the reads that its path lacks."""
+        if self._sets and self._reaches_leaf(root, rows):  # the row was at a node that has been replaced
+            return
         self._poll()
         self.runs += 1
         reads, result = self._learn(root, rows)
+        lacking = {_name_of(side, read): (side, read) for side, read in reads}
         node = root
         value = 0
-        known = set()
         while child := self._child(node, value):
+            column, side, _, size = self._nodes[child].tolist()
+            if column == _LEAF:  # with the masks that this run has narrowed, the row is like an earlier one
+                return
+            name = self._set_nodes[child].name if size == _SET else (side, column)
+            read = lacking.get(name, (side, column))[1]
+            if isinstance(read, SetRead) and read.scan:
+                if name != next(iter(lacking)):
+                    break
+                self._set_nodes[child].mask &= read.mask
+            lacking.pop(name, None)
             node = child
-            column, side, _, _ = self._nodes[node].tolist()
-            known.add((side, column))
-            value = rows[side][column]
-        for side, column in dict.fromkeys(reads):
-            if (side, column) not in known:
-                node = self._attach(node, value, self._add_node(column, side))
-                value = rows[side][column]
+            value = self._value(node, rows)
+        for name, (side, read) in lacking.items():
+            node = self._attach(node, value, self._add_read(side, read, name))
+            value = self._value(node, rows)
         leaf = self._attach(node, value, self._add_node(_LEAF, 0))
         self._nodes[leaf, _FIRST] = result
 
+    def _reaches_leaf(self, root: int, rows: Sequence[list[int]]) -> bool:
+        node = self._child(root, 0)
+        while node and self._nodes.item(node, _COLUMN) != _LEAF:
+            node = self._child(node, self._value(node, rows))
+        return bool(node)
+
+    def _value(self, node: int, rows: Sequence[list[int]]) -> int:
+        row = rows[self._nodes.item(node, _SIDE)]
+        if node in self._set_nodes:
+            return self._set_nodes[node].large.number_in(row)
+        value: int = row[self._nodes.item(node, _COLUMN)]
+        return value
+
     def _child(self, node: int, value: int) -> int:
+        if set_node := self._set_nodes.get(node):
+            return set_node.children.get(set_node.large.masks[value] & set_node.mask, 0)
         is_in_range = value < self._nodes.item(node, _SIZE)
         return self._edges.item(self._nodes.item(node, _FIRST) + value) if is_in_range else 0
+
+    def _add_read(self, side: int, read: ColumnRead, name: Hashable) -> int:
+        if isinstance(read, int):
+            return self._add_node(read, side)
+        node = self._add_node(read.column, side)
+        self._nodes[node, _SIZE] = _SET
+        self._set_nodes[node] = _SetNode(self._sets[read.column], read.mask, name)
+        return node
 
     def _add_node(self, column: int, side: int) -> int:
         if self._node_count == len(self._nodes):
@@ -115,6 +189,9 @@ class Trees:
         return self._node_count - 1
 
     def _attach(self, node: int, value: int, child: int) -> int:
+        if set_node := self._set_nodes.get(node):
+            set_node.children[set_node.large.masks[value] & set_node.mask] = child
+            return child
         if value >= self._nodes.item(node, _SIZE):
             self._reserve(node, value)
         self._edges[self._nodes.item(node, _FIRST) + value] = child
@@ -139,5 +216,5 @@ class Trees:
 def _distinct_misses(nodes: Array, values: Array, children: Array) -> Iterable[int]:
     """Return one position for each edge that is missing."""
     misses = np.flatnonzero(children == 0)
-    keys = nodes[misses].astype(np.int64) << 16 | values[misses]
+    keys = nodes[misses].astype(np.int64) << 32 | values[misses]
     return dict(zip(keys.tolist(), misses.tolist(), strict=True)).values()

@@ -1,0 +1,62 @@
+"""Find the instructions that a loop repeats, and whether one turn can leave a value for later code."""
+
+from collections.abc import Callable, Iterable, Sequence
+from types import CodeType
+
+from seatrial.objects.inspection.instructions import COMPREHENSIONS, JUMPS, Instruction, Op, instructions_of
+
+
+class ControlFlow:
+    """The jumps of one code object. Instructions are given by their index in `ops`."""
+
+    def __init__(self, code: CodeType) -> None:
+        self.ops = instructions_of(code)
+        self._successors = [self._successors_of(index) for index in range(len(self.ops))]
+        self._predecessors: list[list[int]] = [[] for _ in self.ops]
+        for index, successors in enumerate(self._successors):
+            for successor in successors:
+                self._predecessors[successor].append(index)
+
+    def _successors_of(self, index: int) -> list[int]:
+        op = self.ops[index]
+        found = []
+        if op.kind in JUMPS:
+            found.append(next(target for target, other in enumerate(self.ops) if other.offset >= op.value))
+        if not op.ends_block and index + 1 < len(self.ops):
+            found.append(index + 1)
+        return found
+
+    def repeated(self, loop: int) -> list[Instruction]:
+        """Return the instructions that can run between two turns. The others end the loop."""
+        ahead = _reachable([loop + 1], self._successors, lambda index: index in {loop, loop - 1})
+        behind = _reachable(
+            self._predecessors[loop], self._predecessors, lambda index: index in {loop, loop - 1}
+        )
+        return [self.ops[index] for index in sorted((ahead & behind) - {loop, loop - 1})]
+
+    def outlives_turn(self, loop: int, variable: str) -> bool:
+        """Return whether a variable's value at the end of a turn may be read, in the loop or after it."""
+        for op in self.ops:
+            if isinstance(op.value, CodeType) and variable in op.value.co_freevars:
+                is_inside = self.ops[loop].offset < op.offset < self.ops[loop].value
+                if not (is_inside and op.value.co_name in COMPREHENSIONS):
+                    return True
+        handlers = [index for index, op in enumerate(self.ops) if op.kind is Op.CATCH]
+        reached = _reachable(
+            [loop, *handlers], self._successors, lambda index: variable in self.ops[index].variables_stored
+        )
+        ops = [self.ops[index] for index in reached]
+        return any(variable in op.variables_loaded and variable not in op.variables_stored for op in ops)
+
+
+def _reachable(starts: Iterable[int], edges: Sequence[list[int]], stops: Callable[[int], bool]) -> set[int]:
+    """Return the nodes of all paths from `starts`, each of which ends at a node for which `stops` is true."""
+    pending = list(starts)
+    reached = set()
+    while pending:
+        node = pending.pop()
+        if node not in reached:
+            reached.add(node)
+            if not stops(node):
+                pending += edges[node]
+    return reached

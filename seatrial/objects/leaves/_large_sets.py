@@ -1,0 +1,98 @@
+"""Number the values of a field that holds a large set, such as all messages that were ever sent."""
+
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from seatrial.objects.copying._sets import Bits
+from seatrial.objects.copying.cells import Cell, Cells, Part, copy_of
+from seatrial.objects.state.values import FrozenSet
+from seatrial.objects.system import State
+
+Field = tuple[str, int]
+"""The name of a process, and the index of a field."""
+
+MAX_MEMBERS = 1 << 12
+
+MARK = 1 << 15
+"""A set's number takes two columns, with 15 of its bits in each. Adding `MARK` keeps them from being 0."""
+
+
+class UnsuitableSetError(Exception):
+    """A field must be an ordinary leaf after all."""
+
+
+def large_sets(local_states: Iterable[object], minimum: float) -> list[Field]:
+    """Return the fields that hold a set in all of some local states, with at least `minimum` values."""
+    values: dict[Field, set[Any]] = {}
+    others = set()
+    for state in local_states:
+        if isinstance(state, State):
+            for index, snapshot in enumerate(state.snapshots_of_()):
+                if type(snapshot) in {frozenset, FrozenSet}:
+                    values.setdefault((state.place_, index), set()).add(snapshot)
+                else:
+                    others.add((state.place_, index))
+    return [field for field, sets in values.items() if len(sets) >= minimum and field not in others]
+
+
+class LargeSet:
+    """The values of one such field. `masks` has the bits of the members for each number."""
+
+    def __init__(self, cells: Cells, column: int) -> None:
+        self._cells = cells
+        self.column = column
+        self.bits = Bits(column)
+        self.masks: list[int] = []
+        self._numbers: dict[int, int] = {}
+        self._members: dict[int, Part] = {}
+        self._bit_of: dict[Part, int] = {}
+        self._cls: type | None = None
+
+    def number(self, mask: int) -> int:
+        number = self._numbers.setdefault(mask, len(self.masks))
+        if number == len(self.masks):
+            self.masks.append(mask)
+        return number
+
+    def mask_of(self, part: Part) -> int:
+        found = self._cells.members_of(part) if type(part) is Cell else None
+        if found is None or self._cls not in {None, found[0]}:
+            raise UnsuitableSetError
+        self._cls, members = found
+        return sum(self._bit_of.get(member) or self._add(member) for member in members)
+
+    def _add(self, member: Part) -> int:
+        first, second = copy_of(member), copy_of(member)
+        bit = self.bits[hash(first)]
+        if hash(first) != hash(second) or bit in self._members or bit.bit_length() > MAX_MEMBERS:
+            raise UnsuitableSetError
+        self._members[bit] = member
+        self._bit_of[member] = bit
+        return bit
+
+    def number_in(self, row: Sequence[int]) -> int:
+        number: int = from_halves(row[self.column], row[self.column + 1])
+        return number
+
+    def mask_in(self, row: Sequence[int]) -> int:
+        return self.masks[self.number_in(row)]
+
+    def cell_in(self, row: Sequence[int]) -> Cell:
+        mask = self.mask_in(row)
+        members = []
+        while mask:
+            lowest = mask & -mask
+            members.append(self._members[lowest])
+            mask -= lowest
+        assert self._cls is not None
+        return self._cells.set_of(self._cls, members)
+
+
+def halves(number: Any) -> tuple[Any, Any]:
+    """Return the contents of the two columns for a number, or for an array of numbers."""
+    return number % MARK + MARK, number // MARK + MARK
+
+
+def from_halves(low: Any, high: Any) -> Any:
+    """The inverse of `halves`."""
+    return (high - MARK) * MARK + low - MARK

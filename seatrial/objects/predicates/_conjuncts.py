@@ -1,0 +1,180 @@
+"""Split an invariant into functions that each check one of its conjuncts, and so read less of the state.
+
+A *conjunct* is an assertion, a statement such as ``if bad: return False``, or an operand of ``and`` or
+``all`` in an assertion or a result. No conjunct may affect another. The first one that fails in the whole
+function then fails in its own part too, so the invariant holds if all parts do. The converse is not needed.
+"""
+
+import ast
+import builtins
+import linecache
+from collections import deque
+from collections.abc import Iterator, Mapping
+from types import CodeType, FunctionType
+from typing import Any
+
+from seatrial.objects.inspection.instructions import nested_code
+from seatrial.objects.inspection.origin import original_code
+from seatrial.objects.runtime.instrument import instrument
+from seatrial.objects.runtime.shortcuts import READING_METHODS, is_pure_callee
+
+_PART = "seatrial_part_"
+_ITERATOR = "seatrial_iterator_"
+"""The parameters that a part gains: its number, and the class of iterators."""
+
+_STATEMENTS = ast.Assert, ast.Assign, ast.Continue, ast.Expr, ast.For, ast.If, ast.Pass, ast.Raise, ast.Return
+_CHANGING_METHODS = {*dir(list), *dir(set), *dir(dict), *dir(deque)} - READING_METHODS
+
+
+def conjuncts_of(function: object) -> list[FunctionType]:
+    """Return the parts of an invariant, or nothing if it cannot be split."""
+    if type(function) is not FunctionType:
+        return []
+    code = original_code(function.__code__)
+    try:
+        module = ast.parse("".join(linecache.getlines(code.co_filename, function.__globals__)))
+        is_current = _compiled(module, code) == code
+    except SyntaxError:
+        return []
+    definition = _definition(module, code) if is_current else None
+    if definition is None or not _are_independent(definition, function.__globals__):
+        return []
+    splitter = _Splitter()
+    definition.body = splitter.block(definition.body)
+    definition.args.kwonlyargs += [ast.arg(_PART), ast.arg(_ITERATOR)]
+    definition.args.kw_defaults += [None, None]
+    split = _compiled(ast.fix_missing_locations(module), code)
+    assert split is not None
+    return [_part(function, split, number) for number in range(splitter.count)] if splitter.count > 1 else []
+
+
+def _compiled(module: ast.Module, code: CodeType) -> CodeType | None:
+    """Compile a module, and return the code that has the place of another in it."""
+    found = nested_code(compile(module, code.co_filename, "exec", dont_inherit=True))
+    place = code.co_name, code.co_firstlineno
+    return next((other for other in found if (other.co_name, other.co_firstlineno) == place), None)
+
+
+def _definition(module: ast.Module, code: CodeType) -> ast.FunctionDef | None:
+    for node in ast.walk(module):
+        if isinstance(node, ast.FunctionDef) and node.name == code.co_name:
+            first = node.decorator_list[0] if node.decorator_list else node
+            if first.lineno == code.co_firstlineno:
+                return node
+    return None
+
+
+def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
+    cells = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
+    closure = tuple(cells[name] for name in code.co_freevars)
+    part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
+    part.__kwdefaults__ = {**(function.__kwdefaults__ or {}), _PART: number, _ITERATOR: Iterator}
+    if original_code(function.__code__) is not function.__code__:
+        instrument(part)
+    return part
+
+
+def _names(node: ast.AST, context: type[ast.expr_context] = ast.expr_context) -> set[str]:
+    return {
+        name.id for name in ast.walk(node) if isinstance(name, ast.Name) and isinstance(name.ctx, context)
+    }
+
+
+def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) -> bool:
+    """Return whether no conjunct can change a local value. The search refuses any change to the state."""
+    nodes = [node for statement in definition.body for node in ast.walk(statement)]
+    local = {name for node in nodes if isinstance(node, ast.Assign) for name in _names(node, ast.Store)}
+    for node in nodes:
+        if isinstance(node, ast.For | ast.comprehension) and local & _names(node.iter):
+            local |= _names(node.target)
+    for node in nodes:
+        if isinstance(node, ast.NamedExpr | ast.Yield | ast.YieldFrom):
+            return False
+        if isinstance(node, ast.stmt) and not isinstance(node, _STATEMENTS):
+            return False
+        if isinstance(node, ast.Attribute | ast.Subscript) and isinstance(node.ctx, ast.Store):
+            return False
+        if isinstance(node, ast.Attribute) and node.attr in _CHANGING_METHODS:
+            return False
+        if isinstance(node, ast.Call) and local & _names(node) and not _only_reads(node.func, namespace):
+            return False
+    variables = _names(definition, ast.Store) | {
+        arg.arg for arg in ast.walk(definition) if type(arg) is ast.arg
+    }
+    return {"all", "isinstance"}.isdisjoint([*namespace, *variables])
+
+
+def _only_reads(callee: ast.expr, namespace: Mapping[str, Any]) -> bool:
+    if isinstance(callee, ast.Name):
+        return is_pure_callee(namespace[callee.id]) if callee.id in namespace else callee.id in vars(builtins)
+    return isinstance(callee, ast.Attribute) and callee.attr in READING_METHODS
+
+
+def _is_failure(statement: ast.stmt) -> bool:
+    """Return whether a statement ends an invariant with a violation."""
+    value = statement.value if isinstance(statement, ast.Return) else None
+    is_constant = isinstance(value, ast.Constant) and (value.value is False or isinstance(value.value, str))
+    return is_constant or isinstance(value, ast.JoinedStr) or isinstance(statement, ast.Raise)
+
+
+def _statement(source: str) -> Any:
+    return ast.parse(source).body[0]
+
+
+class _Splitter:
+    """Numbers the conjuncts, and makes each depend on the parameter `_PART`."""
+
+    def __init__(self) -> None:
+        self.count = 0
+
+    def _is_wanted(self, first: int) -> ast.expr:
+        """Return the test for the conjuncts from a number to the newest."""
+        return ast.parse(f"{first} <= {_PART} < {self.count}", mode="eval").body
+
+    def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:
+        return [new for statement in statements for new in self._split(statement)]
+
+    def _split(self, statement: ast.stmt) -> list[ast.stmt]:
+        first = self.count
+        match statement:
+            case ast.Assign():  # two conjuncts could share an iterator
+                names = sorted(_names(ast.Tuple(statement.targets), ast.Store))
+                return [statement, *(_statement(f"if isinstance({n}, {_ITERATOR}): raise") for n in names)]
+            case ast.Assert():
+                statement.test = self._expression(statement.test)
+            case ast.Return(value=ast.BoolOp(op=ast.And()) | ast.Call() as value):
+                statement.value = self._expression(value)
+            case ast.Expr(value=ast.Call()):
+                self.count += 1
+                return [ast.If(self._is_wanted(first), [statement], [])]
+            case ast.If(body=[only], orelse=[]) if _is_failure(only):
+                self.count += 1
+                return [ast.If(self._is_wanted(first), [statement], [])]
+            case ast.If() | ast.For():
+                can_leave = any(
+                    isinstance(node, ast.Return) and not _is_failure(node) for node in ast.walk(statement)
+                )
+                statement.body = self.block(statement.body)
+                statement.orelse = self.block(statement.orelse)
+                if isinstance(statement, ast.For) and self.count > first and not can_leave:
+                    return [ast.If(self._is_wanted(first), [statement], _unbound(statement))]
+        return [statement]
+
+    def _expression(self, node: ast.expr) -> ast.expr:
+        first = self.count
+        match node:
+            case ast.BoolOp(op=ast.And()):
+                node.values = [self._expression(value) for value in node.values]
+            case ast.Call(func=ast.Name(id="all"), args=[ast.GeneratorExp() as generator], keywords=[]):
+                generator.elt = self._expression(generator.elt)
+            case _:
+                self.count += 1
+        return ast.IfExp(self._is_wanted(first), node, ast.Constant(value=True))
+
+
+def _unbound(loop: ast.For) -> list[ast.stmt]:
+    """Return statements that unbind the variables of a skipped loop, so that a part which uses one fails."""
+    targets = [node.target for node in ast.walk(loop) if isinstance(node, ast.For)]
+    targets += [target for node in ast.walk(loop) if isinstance(node, ast.Assign) for target in node.targets]
+    names = sorted(_names(ast.Tuple(targets), ast.Store))
+    return [_statement(source) for name in names for source in (f"{name} = None", f"del {name}")]

@@ -1,0 +1,96 @@
+"""With a set of messages, each way to search agrees with the oracle, and refuses a result that needs an order."""
+
+from types import SimpleNamespace
+
+import differential
+import pytest
+from differential import ENGINES, run_engines, run_oracle
+from set_programs import ORDER_DEPENDENT, set_program
+
+from seatrial.checker.search.compiled import search as compiled
+from seatrial.checker.search.compiled.leaves import checks
+from seatrial.checker.search.compiled.leaves.search import LeafSearch
+from seatrial.objects.copying._sets import TrackedSet, _Scan
+from seatrial.objects.predicates._conjuncts import _Splitter
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+
+@pytest.fixture
+def finished(monkeypatch):
+    """Has the verdict of each leaf search with a large set that did not give up."""
+    monkeypatch.setattr(differential, "MAX_STATES", 80)
+    verdicts = []
+    run = LeafSearch.run
+
+    def recorded(search, *arguments):
+        result = run(search, *arguments)
+        if search._expander.columns.sets:
+            verdicts.append(result.verdict.value)
+        return result
+
+    monkeypatch.setattr(LeafSearch, "run", recorded)
+    return verdicts
+
+
+def program(source):
+    return SimpleNamespace(source=source, deadlock=False)
+
+
+def by_leaves(source, depth):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+        patch.setattr(checks, "MAX_RUNS_UNSPLIT", 0)
+        return run_engines(program(source), depth, ENGINES[1:])[0]
+
+
+@pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 300), marks=pytest.mark.deep)])
+def test_random_programs_agree(seeds, finished):
+    for seed in seeds:
+        source = set_program(seed)
+        expected, depth = run_oracle(program(source))
+        assert [expected] * 3 == [*run_engines(program(source), depth), by_leaves(source, depth)], seed
+    assert len(finished) > 0.7 * len(seeds)
+
+
+@pytest.mark.parametrize("statement", ORDER_DEPENDENT)
+def test_a_result_that_depends_on_the_order_is_refused(statement):
+    source = set_program(0, statement)
+    for outcome in [*run_engines(program(source), 3), by_leaves(source, 3)]:
+        assert "depends on the iteration order of a set" in outcome.detail
+
+
+# Bugs in the recording of reads. Each takes the correct function, and returns a wrong one.
+
+
+def skips_every_member(_keep):
+    return lambda _scan: None
+
+
+def forgets_a_member(_read_member):
+    return lambda _field, _member: None
+
+
+def forgets_a_whole_set(_read_all):
+    return lambda _field: None
+
+
+def drops_a_conjunct(is_wanted):
+    return lambda splitter, first: is_wanted(splitter, first + 1)
+
+
+@pytest.mark.parametrize(
+    ("owner", "name", "bug", "seed"),
+    [
+        (_Scan, "keep", skips_every_member, 0),
+        (TrackedSet, "read_member", forgets_a_member, 0),
+        (TrackedSet, "read_all", forgets_a_whole_set, 0),
+        (_Splitter, "_is_wanted", drops_a_conjunct, 0),
+    ],
+)
+@pytest.mark.usefixtures("finished")
+def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatch):
+    source = set_program(seed)
+    expected, depth = run_oracle(program(source))
+    monkeypatch.setattr(owner, name, bug(getattr(owner, name)))
+    assert expected != by_leaves(source, depth)
