@@ -59,12 +59,10 @@ def built_in_jobs(space: Space, jar: Path | None, *, has_stateright: bool) -> It
 
 
 def model_jobs(model: Model, jar: Path | None) -> Iterator[Job]:
-    """Yield the measurements of a Python model: the comparison with TLC, then two workers and scaling."""
+    """Yield the measurements of a Python model: the comparison with TLC, then scaling."""
     if jar and model.space.module:
         yield model.space, "TLC", tools.tlc(model.space, jar)
     yield model.space, "seatrial", tools.seatrial(model.space)
-    if model.has_two_workers:
-        yield from parallel_jobs(model.space)
     if model.scales:
         yield model.small, "seatrial", tools.seatrial(model.small)
         yield model.small, START_UP, tools.start_up(model.small)
@@ -90,8 +88,7 @@ def prepare(spaces: list[Space], models: list[Model], *, needs_all: bool) -> lis
         for workers in (1, 2):
             tools.run(tools.seatrial(BUILT_IN[0], workers))
     for model in models:
-        for workers in (1, 2) if model.has_two_workers else (1,):
-            tools.run(tools.seatrial(model.small, workers))
+        tools.run(tools.seatrial(model.small))
     return [
         *(job for space in spaces for job in built_in_jobs(space, jar, has_stateright=not lacks_stateright)),
         *(job for model in models for job in model_jobs(model, jar)),

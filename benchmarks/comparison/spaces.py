@@ -48,9 +48,6 @@ class Model:
     """The limits of a short search, which warms the kernel cache and tests the specification."""
     scales: bool = False
     """Whether to measure scaling. The short search must then have roughly a tenth of the states."""
-    has_two_workers: bool = False
-    own_code_dominates: bool = False
-    """Whether the target for two workers applies."""
     is_always_counted: bool = False
     """Whether the targets relative to TLC apply even if TLC is quick, as they do to every port."""
 
@@ -109,8 +106,6 @@ PYTHON_MODELS = (
         "port",
         Space("benchmarks/ports/life.py", {"size": 4}, *LIFE, has_equal_transitions=False),
         {"size": 3},
-        has_two_workers=True,
-        own_code_dominates=True,
     ),
     Model("port", Space("benchmarks/ports/readers_writers.py", {"actors": 3}, *QUEUED_LOCK), {"actors": 2}),
     Model("port", Space("benchmarks/ports/coffee_can.py", {"beans": 100}, *BEAN_CAN), {"beans": 10}),
@@ -213,7 +208,6 @@ PYTHON_MODELS = (
         Space("benchmarks/shapes/snapshot_store.py", {"values": 2}, *SNAPSHOT_STORE),
         {"values": 1},
         scales=True,
-        has_two_workers=True,
         is_always_counted=True,
     ),
     Model(
@@ -227,12 +221,5 @@ PYTHON_MODELS = (
         Space("benchmarks/shapes/fifo_mutex.py", {"nodes": 3, "max-clock": 6}, *FIFO_MUTEX),
         {"max-clock": 4},
         scales=True,
-    ),
-    Model(
-        "shape",
-        Space("benchmarks/shapes/checksummed_log.py", {"pages": 7}),
-        {"pages": 3},
-        has_two_workers=True,
-        own_code_dominates=True,
     ),
 )

@@ -7,7 +7,7 @@ from statistics import geometric_mean, median
 
 from comparison import targets
 from comparison.spaces import Model, Space
-from comparison.tools import TWO_SEARCHES, TWO_WORKERS, Runs
+from comparison.tools import Runs
 
 
 def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
@@ -53,17 +53,6 @@ def python_models(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
         yield f"| {' | '.join(cells)} |"
 
 
-def workers(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
-    """Yield the lines of the table that compares two workers with one."""
-    yield f"| Wall-clock seconds | one worker | {TWO_WORKERS} | speed-up | {TWO_SEARCHES} |"
-    yield "|---|--:|--:|--:|--:|"
-    for model in models:
-        tools = runs[str(model.space)]
-        one, two, twice = (targets.seconds(tools[tool]) for tool in ("seatrial", TWO_WORKERS, TWO_SEARCHES))
-        speedup = targets.parallel_speedup(runs, model)
-        yield f"| `{model.space}` | {one:.2f} | {two:.2f} | {speedup:.2f} | {twice:.2f} |"
-
-
 def scaling(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
     """Yield the lines of the table that compares the cost of a transition at each model's two sizes."""
     yield "| Scaling | states | ratio | CPU µs per transition | ratio | bytes per transition | ratio |"
@@ -83,13 +72,9 @@ def python_report(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
     if ratios := [targets.ratio_to_tlc(runs, model) for model in models if targets.is_counted(runs, model)]:
         yield ""
         yield f"The geometric mean of the {len(ratios)} counted ratios is {geometric_mean(ratios):.2f}."
-    for lines, group in (
-        (workers, [model for model in models if model.has_two_workers]),
-        (scaling, [model for model in models if model.scales]),
-    ):
-        if group:
-            yield ""
-            yield from lines(runs, group)
+    if group := [model for model in models if model.scales]:
+        yield ""
+        yield from scaling(runs, group)
 
 
 def write(page: Path, marker: str, lines: Iterable[str]) -> None:

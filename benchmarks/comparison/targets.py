@@ -6,7 +6,7 @@ from statistics import geometric_mean, median
 from attrs import frozen
 
 from comparison.spaces import Model
-from comparison.tools import START_UP, TWO_WORKERS, Run, Runs
+from comparison.tools import START_UP, Run, Runs
 
 MIN_TLC_SECONDS = 3
 """A search that takes TLC no more CPU time than this mostly measures start-up."""
@@ -18,21 +18,19 @@ class Target:
 
     required: float
     goal: float | None = None
-    is_minimum: bool = False
 
     def row(self, title: str, ratio: float | None) -> str:
         """Return the table row that judges a ratio, which is None if it is too small to measure."""
-        bound = "at least" if self.is_minimum else "at most"
         goal = "" if self.goal is None else f"{self.goal:g}"
         measured, verdict = (
             ("", "too small to measure") if ratio is None else (f"{ratio:.2f}", self.judge(ratio))
         )
-        return f"| {title} | {measured} | {bound} {self.required:g} | {goal} | {verdict} |"
+        return f"| {title} | {measured} | at most {self.required:g} | {goal} | {verdict} |"
 
     def judge(self, ratio: float) -> str:
         """Say which of the two figures a ratio reaches."""
         for figure, verdict in (self.goal, "goal met"), (self.required, "requirement met"):
-            if figure is not None and (ratio >= figure if self.is_minimum else ratio <= figure):
+            if figure is not None and ratio <= figure:
                 return verdict
         return "**missed**"
 
@@ -41,7 +39,6 @@ MEAN = Target(0.4, 0.25)
 WORST = Target(1)
 """It does not apply to `life`, whose one step reads the whole state."""
 OPERATOR = Target(0.8)
-SECOND_WORKER = Target(1.5, 1.8, is_minimum=True)
 SCALING = Target(1.2)
 
 
@@ -71,12 +68,6 @@ def is_counted(runs: Runs, model: Model) -> bool:
     tlc = runs[str(model.space)].get("TLC")
     is_required = model.kind == "port" or model.is_always_counted
     return tlc is not None and (is_required or cpu_seconds(tlc) > MIN_TLC_SECONDS)
-
-
-def parallel_speedup(runs: Runs, model: Model) -> float:
-    """Return the wall-clock time of one worker divided by that of two."""
-    tools = runs[str(model.space)]
-    return seconds(tools["seatrial"]) / seconds(tools[TWO_WORKERS])
 
 
 @frozen
@@ -119,10 +110,6 @@ def table(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
         yield WORST.row(f"CPU time relative to TLC, worst (`{slowest}`)", to_tlc[slowest])
     if "operator_model" in to_tlc:
         yield OPERATOR.row("CPU time relative to TLC, `operator_model`", to_tlc["operator_model"])
-    for model in models:
-        if model.has_two_workers and model.own_code_dominates:
-            title = f"Speed-up with two workers (`{model.space.name}`)"
-            yield SECOND_WORKER.row(title, parallel_speedup(runs, model))
     if growths := {model.space.name: growth(runs, model) for model in models if model.scales}:
         for index, cost in enumerate(("CPU time", "memory")):
             ratios = {name: pair[index].ratio for name, pair in growths.items()}

@@ -1,6 +1,6 @@
 """Raft's elections and log replication, as a first draft in plain classes."""
 
-# ruff: noqa: C420, PLR0917  # a first draft, measured as written
+# ruff: noqa: C420  # a first draft, measured as written
 
 from dataclasses import dataclass
 from enum import Enum

@@ -14,7 +14,6 @@ from typing import Any, TypeAlias, TypeVar
 from attrs import define, frozen
 
 from seatrial.core.encoding import arguments_of
-from seatrial.core.parallel import RunJob
 from seatrial.support.text import say
 
 # Any immutable, hashable value. Typed as Any because each model has its own classes.
@@ -140,11 +139,8 @@ React: TypeAlias = Callable[[ProcessId, Local, Event], Outcome | None]
 Query: TypeAlias = tuple[ProcessId, Local, Event]
 """The arguments of ``react``."""
 
-ReactAll: TypeAlias = Callable[[Sequence[Query], RunJob | None], list[Any]]
-"""Returns for each query what ``react`` would, or `UNDECIDED`. It never returns an invalid outcome.
-
-If it is given a `RunJob`, it may use that for the expensive part.
-"""
+ReactAll: TypeAlias = Callable[[Sequence[Query]], list[Any]]
+"""Returns for each query what ``react`` would, or `UNDECIDED`. It never returns an invalid outcome."""
 
 UNDECIDED: Any = object()
 

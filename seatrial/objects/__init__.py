@@ -18,5 +18,5 @@ only those after it:
 `inspection`      Read bytecode, and tell the model's code from that of libraries.
 ================  ==========================================================================================
 
-``docs/development/steps.md`` follows one step through them.
+``docs/development/engine.md`` follows one step through them.
 """

@@ -155,7 +155,7 @@ def _step(number, statements):
 
 def set_program(seed, extra=None):
     """Return the source of a program. `extra` is a statement for one more step."""
-    random = Random(seed)
+    random = Random(seed)  # noqa: S311  # no secret
     is_frozen = seed % 3 == 2
     sends = SENDS if is_frozen else [*SENDS, *MUTATIONS]
     steps = [["self.net.sent |= {Msg(choose('ab'), self.me, choose(range(1 + self.me, 3)))}"]]

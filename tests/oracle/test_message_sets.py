@@ -1,4 +1,4 @@
-"""With a set of messages, each way to search agrees with the oracle, and refuses a result that needs an order."""
+"""With a set of messages, each search agrees with the oracle, and refuses a result that needs an order."""
 
 from types import SimpleNamespace
 

@@ -63,8 +63,6 @@ def model_runs(**cpu_seconds: tuple[float, float]) -> tools.Runs:
         runs[str(model.space)] = {
             "TLC": [Run(10_000, 2**20, seconds=2, cpu_seconds=tlc, memory=500)],
             "seatrial": [Run(10_000, 2**20, seconds=8, cpu_seconds=own, memory=104)],
-            tools.TWO_WORKERS: [Run(10_000, 2**20, seconds=5, cpu_seconds=20, memory=104)],
-            tools.TWO_SEARCHES: [Run(10_000, 2**20, seconds=9, cpu_seconds=26, memory=104)],
         }
         runs[str(model.small)] = {
             "seatrial": [Run(1_000, 2**17, seconds=2, cpu_seconds=2, memory=101)],
@@ -87,7 +85,6 @@ def test_targets() -> None:
         "| geometric mean of 3 models | 0.63 | at most 0.4 | 0.25 | **missed** |",
         "| geometric mean of 2 ports and classics among them | 0.25 | at most 0.4 | 0.25 | goal met |",
         "| worst (`snapshot_store`) | 4.00 | at most 1 |  | **missed** |",
-        "| Speed-up with two workers (`life`) | 1.60 | at least 1.5 | 1.8 | requirement met |",
         "| Growth of CPU time per transition, worst (`barrier`) | 2.00 | at most 1.2 |  | **missed** |",
         "| Growth of memory per transition, worst (`barrier`) | 0.50 | at most 1.2 |  | requirement met |",
     ]

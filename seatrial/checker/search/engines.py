@@ -32,7 +32,7 @@ class Engine:
     Attributes:
         name: One of `NAMES`. A system with a quotient always uses the reference engine, and so does a
             property that reads the messages in flight.
-        workers: The number of threads, and of processes that evaluate expensive steps.
+        workers: The number of threads that expand states.
         symmetric: Whether to apply symmetry reduction.
         checkpoint: The directory in which to save progress and spill states.
         cluster: The address of a Ray cluster, for a distributed search.

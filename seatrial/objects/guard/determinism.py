@@ -62,15 +62,6 @@ def monitor_of(function: Callable[..., Any]) -> "Monitor":
 on_finish(monitor_of.cache_clear)
 
 
-def count_cached_results() -> int:
-    """Return how many results of cached methods the monitors compare with later ones."""
-    if not monitor_of.cache_info().currsize:
-        return 0
-    from seatrial.objects.guard.monitor import CACHED_RESULTS  # noqa: PLC0415  # as above
-
-    return len(CACHED_RESULTS)
-
-
 class _Evaluation(Generic[T]):
     """The attempts of one call of `evaluate`."""
 

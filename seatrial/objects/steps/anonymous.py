@@ -11,7 +11,6 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.core.network import Messages
-from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     UNDECIDED,
     Event,
@@ -72,12 +71,12 @@ def with_mailbox(react: React, *, merges: bool) -> React:
             Mailbox(enqueue(local.links_, sends, ordered=False, merges=merges)) if sends else local
         )
 
-    def extended_all(queries: Sequence[Query], run_job: RunJob | None) -> list[Any]:
+    def extended_all(queries: Sequence[Query]) -> list[Any]:
         plain = [
             (name, local, event.event if type(event) is Post else event) for name, local, event in queries
         ]
         sends = [event.sends if type(event) is Post else () for _, _, event in queries]
-        return [*map(_posting, react_all(plain, run_job), sends)] if react_all else [UNDECIDED] * len(queries)
+        return [*map(_posting, react_all(plain), sends)] if react_all else [UNDECIDED] * len(queries)
 
     react_all = batches_of(react)
     return with_batches(extended, extended_all)

@@ -11,7 +11,6 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.guard import Refusal
 from seatrial.core.network import Messages
-from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     ANONYMOUS,
     UNDECIDED,
@@ -43,7 +42,6 @@ from seatrial.objects.steps.events import (
     without_choices,
 )
 from seatrial.objects.steps.links import dequeue, drop, enqueue
-from seatrial.objects.steps.prefetch import prefetch
 from seatrial.objects.steps.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
 from seatrial.objects.system import State, System, with_links
 
@@ -90,7 +88,7 @@ class Reactions:
         """Return the outcome of an event, or None if it is disabled or is an action without effect."""
         return self._react(process, local, event, self._results)
 
-    def react_all(self, queries: Sequence[Query], run_job: RunJob | None = None) -> list[Any]:
+    def react_all(self, queries: Sequence[Query]) -> list[Any]:
         """Return what `react` would for the queries that the direct path answers, and else UNDECIDED."""
         outcomes: list[Any] = []
 
@@ -108,10 +106,8 @@ class Reactions:
                     append(UNDECIDED)
 
         if path := self.direct_path():
-            results = prefetch(self._system, path, run, run_job) if run_job else path.results
-            outcomes.clear()
             with suppress(DetourError):
-                path.batch(partial(run, results))
+                path.batch(partial(run, path.results))
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
     def reordered(self, parts: Parts) -> Parts:

@@ -15,7 +15,6 @@ from seatrial.core import system as core
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Failure
-from seatrial.core.parallel import RunJob
 from seatrial.core.process import (
     UNDECIDED,
     Event,
@@ -199,11 +198,11 @@ class _Starts:
             yield
         self._branches = tuple(branches)
 
-    def react_all(self, queries: Sequence[Query], run_job: RunJob | None = None) -> list[Any]:
+    def react_all(self, queries: Sequence[Query]) -> list[Any]:
         react_all = batches_of(self._compiled.react)
         assert react_all is not None
         if not (self._branches and any(type(local) is Unstarted for _, local, _ in queries[-1:])):
-            return react_all(queries, run_job)
+            return react_all(queries)
         return [self.react(*query) if type(query[1]) is Unstarted else UNDECIDED for query in queries]
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:

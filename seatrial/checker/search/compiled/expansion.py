@@ -52,7 +52,8 @@ class Expansion:
         *,
         symmetric: bool,
     ) -> None:
-        self.system, self.store, self._workers = system, store, workers
+        self.system = system
+        self.store = store
         self._properties, self._renamings = properties, renamings(system, symmetric=symmetric)
         self.reset()
         self.pool = WorkerPool(workers, len(system.processes), len(self.tables.views))
@@ -80,7 +81,7 @@ class Expansion:
         self.inspector = Inspector(self._properties, raise_model_errors=True, has_messages=False)
         # Checkpoints and the nodes of a cluster exchange ids, which depend on the order of the parts.
         reorders = not (self.store.is_persistent or self.shares_ids)
-        self.tables = Tables(self.system, self._properties, self._renamings, self._workers, reorders=reorders)
+        self.tables = Tables(self.system, self._properties, self._renamings, reorders=reorders)
         self.monitor = PropertyMonitor(self.tables, self.inspector)
         self.store.attach(self.tables, self.monitor)
 

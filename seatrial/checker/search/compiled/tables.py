@@ -15,7 +15,6 @@ import numpy as np
 from seatrial.checker.search.compiled import kernels
 from seatrial.checker.search.compiled.arrays import Array, GrowableArray, KeyMap
 from seatrial.checker.search.compiled.fingerprints import ValueHasher
-from seatrial.checker.search.compiled.forking import ForkingEvaluator
 from seatrial.checker.search.compiled.kernels.program import (
     BLOOM_BITS,
     BUCKET_SHIFT,
@@ -89,12 +88,11 @@ class Tables:
         system: System,
         properties: Iterable[Property],
         renamings: tuple[Renaming, ...],
-        workers: int = 1,
         *,
         reorders: bool = False,
     ) -> None:
         self._reorder = system.reorder if reorders and len(renamings) == 1 and _can_reorder(system) else None
-        self.system, self._evaluator = system, ForkingEvaluator(workers)
+        self.system = system
         self.renamings = renamings
         self.locals: list[Local] = []
         self.messages: list[Message] = []
@@ -319,7 +317,7 @@ class Tables:
         )
         queries = [(process, before, payload) for before, (process, payload) in pairs]
         react_all = batches_of(react)
-        answers = self._evaluator.answer(react_all, queries) if react_all else [UNDECIDED] * len(queries)
+        answers = react_all(queries) if react_all else [UNDECIDED] * len(queries)
         for local, (process, before, payload), answer in zip(local_states, queries, answers, strict=True):
             outcome = react(process, before, payload) if answer is UNDECIDED else answer
             if outcome is None:
