@@ -137,7 +137,7 @@ PYTHON_MODELS = (
         "port",
         Space(
             "benchmarks/ports/paxos_commit.py",
-            {"instances": 2, "n": 3, "ballots": 2},
+            {"instances": 2, "n": 2, "ballots": 2},
             *COMMIT_BY_PAXOS,
             has_equal_transitions=False,
         ),

@@ -155,9 +155,10 @@ class Proof:
     def _visit(self, value: Any) -> list[Any]:
         """Return what can be reached from a value, and note whether it is the culprit of `obstacle`."""
         earlier = self._culprit
+        allowed_proxies = not (self.notices_sharing or self.notices_proxies)
         self._culprit = value
         found = [*self._reachable_from(value)]
-        if earlier is not None or not (self.notices_sharing or self.notices_proxies):
+        if not allowed_proxies or not (self.notices_sharing or self.notices_proxies):
             self._culprit = earlier
         for child in found:
             self._parents.setdefault(id(child), value)
@@ -166,6 +167,8 @@ class Proof:
     def obstacle(self) -> tuple[str, str] | None:
         """Return the location and the name of what has failed the proof, or else rules out proxies."""
         value: Any = self._culprit
+        if value is None:
+            return None
         if type(value) is FunctionType and is_user_module(value.__globals__):
             ops = all_instructions(value.__code__)
             for previous, op in pairwise(ops):

@@ -35,6 +35,7 @@ from seatrial.objects.runtime.sets import (
     FrozenStateSet,
     StateSet,
     cannot_collide,
+    has_stable_hash,
     is_from_state,
     members,
     original,
@@ -93,7 +94,7 @@ def is_pure_callee(value: object) -> bool:
         code = original_code(value.__code__)
         return is_user_code(code, value.__globals__) and not may_have_effects(code, value.__globals__)
     if type(value) is not type or not is_user_class(value):
-        return False
+        return value is tuple.__new__  # which the constructor of a named tuple calls
     return "_fields" in vars(value) or "__dataclass_fields__" in vars(value)
 
 
@@ -232,7 +233,7 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
                 items = [*islice(items, limit)]
             result = function(items, **kwargs)
             if function in (set, frozenset) and attempt.skipped_choices != skipped:
-                result = _in_any_order(result)
+                result = _in_any_order(result, attempt)
             has_stopped_early = (function is any and result) or (function is all and not result)
             if has_stopped_early and not has_fresh_source:
                 return result  # the model may still want the rest of its iterator
@@ -263,10 +264,12 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
         yield item
 
 
-def _in_any_order(result: Any) -> Any:
-    """Return a set whose order does not tell in which order it was filled."""
-    if cannot_collide(result):
+def _in_any_order(result: Any, attempt: Attempt) -> Any:
+    """Return a new set, without an order if it would otherwise show the one in which it was filled."""
+    if {*map(type, result)} <= {int} or not all(map(has_stable_hash, result)):
         return result
+    if not attempt.skips_loop_orders:  # on the general path, such a set iterates as in plain Python
+        attempt.abandon_shortcuts()
     return StateSet(result) if type(result) is set else FrozenStateSet(result)
 
 
