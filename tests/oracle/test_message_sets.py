@@ -1,5 +1,6 @@
 """With a set of messages, each search agrees with the oracle, and refuses a result that needs an order."""
 
+from textwrap import indent
 from types import SimpleNamespace
 
 import differential
@@ -94,3 +95,36 @@ def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatc
     expected, depth = run_oracle(program(source))
     monkeypatch.setattr(owner, name, bug(getattr(owner, name)))
     assert expected != by_leaves(source, depth)
+
+
+@pytest.mark.parametrize(
+    ("statement", "is_large"),
+    [
+        ("sent.add(Msg('c', self, 0)); self.n = choose(m for m in sent if m.who == self).n + 1", True),
+        ("sent.add(Msg('a', self.me, True)); self.n = sum(m.n is True for m in sent)", False),
+        ("sent.add(Msg('a', 0, -1 - self.n)); self.n = 1", False),
+        ("self.net.sent = frozenset(sent)", False),
+    ],
+    ids=["a process", "equal members", "equal hashes", "another class"],
+)
+def test_unusual_members_keep_their_states_apart(statement, is_large, finished):
+    source = set_program(0, statement).replace("assert ", "assert True or ")
+    expected, depth = run_oracle(program(source))
+    assert expected == by_leaves(source, depth)
+    assert bool(finished) == is_large
+
+
+@pytest.mark.parametrize(
+    "clauses",
+    [
+        "rest = iter([1, 0])\nassert not net.sent or any(rest)\nassert any(rest)",
+        "rest = [0, 1]\nassert not net.sent or rest.pop()\nassert rest[-1]",
+        "seen = []\nassert not net.sent or is_first(seen)\nassert not seen",
+        "size = 0\nfor size in [len(net.sent)]:\n    assert size < 9\nassert not size",
+        "assert (size := len(net.sent)) < 9 and not size",
+    ],
+)
+def test_conjuncts_that_affect_each_other_are_not_checked_apart(clauses):
+    definitions = set_program(0, "pass").partition("    known =")[0]
+    outcome = by_leaves(definitions + indent(clauses, "    "), 2)
+    assert (outcome.verdict, outcome.length) == ("violated", 1)
