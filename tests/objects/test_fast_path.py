@@ -51,7 +51,7 @@ CONFIG = Config()
 
 
 class Counters(Process):
-    counts = [0] * 4  # noqa: RUF012  # a list as a default is safe in a process
+    counts = [0] * 4  # a list as a default is safe in a process
     best = 0
 
     @may
@@ -96,7 +96,7 @@ def after_a_loop(node):
 
 def sender(increment):
     class Sender(Process):
-        sent = {Msg("prepare", ballot) for ballot in range(10)}  # noqa: RUF012  # as above
+        sent = {Msg("prepare", ballot) for ballot in range(10)}  # noqa: RUF012  # a set as a default is safe in a process
         best = 0
 
         @may

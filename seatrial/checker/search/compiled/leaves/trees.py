@@ -40,8 +40,9 @@ class _SetNode:
         self.children: dict[int, int] = {}
 
 
-def _name_of(side: int, read: ColumnRead) -> Hashable:
+def _name_of(side_and_read: tuple[int, ColumnRead]) -> Hashable:
     """Return what is the same about a read in all runs. The mask of a scan is not."""
+    side, read = side_and_read
     return side, (read._replace(mask=0) if isinstance(read, SetRead) and read.scan else read)
 
 
@@ -132,27 +133,41 @@ class Trees:
         self._poll()
         self.runs += 1
         reads, result = self._learn(root, rows)
-        lacking = {_name_of(side, read): (side, read) for side, read in reads}
+        lacking = {_name_of(read) if self._sets else read: read for read in reads}
         node = root
         value = 0
         while child := self._child(node, value):
             column, side, _, size = self._nodes[child].tolist()
             if column == _LEAF:  # with the masks that this run has narrowed, the row is like an earlier one
                 return
-            name = self._set_nodes[child].name if size == _SET else (side, column)
-            read = lacking.get(name, (side, column))[1]
-            if isinstance(read, SetRead) and read.scan:
-                if name != next(iter(lacking)):
-                    break
-                self._set_nodes[child].mask &= read.mask
-            lacking.pop(name, None)
+            if size != _SET:
+                lacking.pop((side, column), None)
+                value = rows[side][column]
+            elif self._narrow(self._set_nodes[child], lacking):
+                value = self._value(child, rows)
+            else:
+                break
             node = child
-            value = self._value(node, rows)
         for name, (side, read) in lacking.items():
-            node = self._attach(node, value, self._add_read(side, read, name))
-            value = self._value(node, rows)
+            if isinstance(read, int):
+                node = self._attach(node, value, self._add_node(read, side))
+                value = rows[side][read]
+            else:
+                node = self._attach(node, value, self._add_set_node(side, read, name))
+                value = self._value(node, rows)
         leaf = self._attach(node, value, self._add_node(_LEAF, 0))
         self._nodes[leaf, _FIRST] = result
+
+    def _narrow(self, node: _SetNode, lacking: dict[Hashable, tuple[int, ColumnRead]]) -> bool:
+        """Take a node's read from those of a run. Return False if the node must be replaced instead."""
+        if node.name in lacking:
+            _, read = lacking[node.name]
+            assert isinstance(read, SetRead)
+            if read.scan and node.name != next(iter(lacking)):
+                return False
+            node.mask &= read.mask
+            del lacking[node.name]
+        return True
 
     def _reaches_leaf(self, root: int, rows: Sequence[list[int]]) -> bool:
         node = self._child(root, 0)
@@ -173,9 +188,7 @@ class Trees:
         is_in_range = value < self._nodes.item(node, _SIZE)
         return self._edges.item(self._nodes.item(node, _FIRST) + value) if is_in_range else 0
 
-    def _add_read(self, side: int, read: ColumnRead, name: Hashable) -> int:
-        if isinstance(read, int):
-            return self._add_node(read, side)
+    def _add_set_node(self, side: int, read: SetRead, name: Hashable) -> int:
         node = self._add_node(read.column, side)
         self._nodes[node, _SIZE] = _SET
         self._set_nodes[node] = _SetNode(self._sets[read.column], read.mask, name)
