@@ -15,22 +15,28 @@ LAST = "term_at(log, len(log))"
 
 ANSWERS = {
     "majority": {
-        "holds": [f"{SIZE} // 2 + 1", f"{SIZE} - ({SIZE} - 1) // 2"],
+        "holds": [f"{SIZE} // 2 + 1", f"{SIZE} - ({SIZE} - 1) // 2", f"{SIZE} / 2 // 1 + 1"],
         "violated": [f"({SIZE} + 1) // 2", f"{SIZE} - 1", f"round({SIZE} / 2)", "2", "1", "0", "-1"],
         "differs": [SIZE, "3", "99", f"{SIZE} // 2 + 2", f"({SIZE} + 1) // 2 + 1", f"round({SIZE} / 2 + 1)"],
         "invalid": [f"{SIZE} / 2 + 1", "True", "'3'", "self.servers // 2 + 1"],
     },
     "one-vote": {
-        "holds": ["voted_for in (None, candidate)", "not voted_for or voted_for == candidate"],
-        "violated": ["True", "voted_for != candidate", "voted_for is None or voted_for != candidate"],
+        "holds": [
+            "voted_for in (None, candidate)",
+            "not voted_for or voted_for == candidate",
+            "1 if voted_for in (None, candidate) else None",
+        ],
+        "violated": ["True", "voted_for != candidate", "voted_for is None or candidate"],
         "differs": [
             "False",
             "voted_for is None",
             "voted_for == candidate",
             "voted_for is None and voted_for == candidate",
             "voted_for is None or voted_for is candidate",
+            "voted_for is None or candidate in voted_for",
+            "voted_for is None or voted_for in candidate",
         ],
-        "invalid": ["voted_for", "voted_for is None or candidate", "voted_for <= candidate"],
+        "invalid": ["voted_for <= candidate"],
     },
     "up-to-date": {
         "holds": [
@@ -45,6 +51,7 @@ ANSWERS = {
             f"(last_log_term, last_log_index) <= ({LAST}, len(log))",
             f"(last_log_term, last_log_index) >= ({LAST}, len(log) - 1)",
             f"last_log_term + last_log_index >= {LAST} + len(log)",
+            "not log or (last_log_term, last_log_index) >= (log[0].term, len(log))",
         ],
         "differs": [
             "False",
@@ -53,12 +60,13 @@ ANSWERS = {
             f"last_log_term >= {LAST} and last_log_index >= len(log)",
             f"1000 * last_log_term + last_log_index >= 1000 * {LAST} + len(log)",
         ],
-        "invalid": ["(last_log_term, last_log_index) >= (log[-1].term, len(log))", "log and True"],
+        "invalid": ["(last_log_term, last_log_index) >= (log[-1].term, len(log))"],
     },
     "consistency": {
         "holds": [
             "prev_log_term == term_at(log, prev_log_index)",
             "prev_log_term in [0, *(entry.term for entry in log)][prev_log_index : prev_log_index + 1]",
+            "not prev_log_index or (log and term_at(log, prev_log_index) == prev_log_term)",
         ],
         "violated": [
             "True",
@@ -80,15 +88,20 @@ ANSWERS = {
         "invalid": ["log[prev_log_index - 1].term == prev_log_term", "term_at(log, prev_log_index) >= 0"],
     },
     "commit": {
-        "holds": ["current_term == entry.term", "entry.term >= current_term"],
+        "holds": [
+            "current_term == entry.term",
+            "entry.term >= current_term",
+            "entry.term >= current_term - 1",
+        ],
         "violated": ["entry.term <= current_term", "entry.term < current_term", "entry.term > 0"],
         "differs": [
             "False",
             "entry.term > current_term",
-            "entry.term >= current_term - 1",
+            "entry.term == current_term - 1",
+            "entry.term > 1",
             "entry.term is current_term",
         ],
-        "invalid": ["entry.term", "entry[0] == current_term"],
+        "invalid": ["entry[0] == current_term"],
     },
 }
 
@@ -131,6 +144,20 @@ def test_rule_that_refuses_everything_is_no_solution():
 
 
 @pytest.mark.parametrize(
+    ("name", "body", "text"),
+    [
+        ("one-vote", "voted_for is None", "Your rule returned None, but Raft's returns True."),
+        ("majority", "return 3", "len(self.servers) = 6. Two candidates can then both get enough votes"),
+        ("commit", "return entry.term + 1 >= current_term", "Unlike Raft's rule, it commits an entry"),
+    ],
+)
+def test_difference_from_raft_is_explained_with_the_bounds(name, body, text):
+    result = answer(name, body)
+    assert text in english(result)
+    assert len(EXERCISES[name].searches) == len(result["searches"])
+
+
+@pytest.mark.parametrize(
     ("lines", "line", "text"),
     [
         (["x = 1", "return x ="], 3, "Line 3: SyntaxError"),
@@ -139,7 +166,7 @@ def test_rule_that_refuses_everything_is_no_solution():
         (["raise SystemExit"], 2, "Line 2: SystemExit"),
         (["self.voted = True"], 2, "Line 2: FrozenInstanceError"),
         (["return self.vote_is_free(voted_for, candidate)"], 2, "Line 2: RecursionError"),
-        (["voted_for is None"], None, "returned None, but must return True or False"),
+        (["return term_at((), -1)"], 2, "Line 2: IndexError: term_at got the negative index -1"),
     ],
 )
 def test_error_names_its_line(lines, line, text):

@@ -196,6 +196,22 @@ def test_student_sees_a_counterexample_and_repairs_the_rule(page, url):
     assert f"{url}live/exercises.html#commit" == page.evaluate("location.href")
 
 
+def test_students_code_survives_a_reload_and_a_restore(page, url):
+    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    page.goto(f"{url}live/exercises.html#commit")
+    editor = page.locator("textarea:visible")
+    first = editor.input_value()
+    check_rule(page, "return '</textarea>'")
+    page.get_by_text("The check begins when Python has loaded.").wait_for()
+    edited = editor.input_value()
+    page.reload()
+    assert (edited, "") == (editor.input_value(), page.inner_text("#result"))
+    page.click("#restore")
+    assert first == editor.input_value()
+    editor.press("ControlOrMeta+z")
+    assert edited == editor.input_value()
+
+
 def test_a_page_downloads_at_most_ten_megabytes(site):
     files = [file for file in (site / "live").iterdir() if not file.name.startswith(("ST-", "kubernetes"))]
     assert sum(len(gzip.compress(file.read_bytes(), 6)) for file in files) <= 10_000_000

@@ -1,5 +1,5 @@
 // The page on which a student edits a rule. See `seatrial.teaching._exercises.grading`.
-// The address names only the exercise. Code stays in the editor, and runs only when its author presses Check.
+// The address names only the exercise. Code stays in this browser, and runs only when its author presses Check.
 (() => {
   "use strict";
   const query = (selector) => document.querySelector(selector);
@@ -9,10 +9,13 @@
   const send = connect(site, formatter);
   const sections = Array.from(document.querySelectorAll("[data-exercise]"));
   let section;
-  let pending; // the check under way
+  let started; // resolves when Python has loaded
+  let pending; // the request of the check under way
+  let isRunning = false; // whether Python has got that request
   let render; // returns the elements of the result, in the current language
 
   const editor = () => section.querySelector("textarea");
+  const type = (text) => document.execCommand("insertText", false, text); // unlike its successors, this can be undone
   const localize = (pair) => pair[Number(isChinese())];
   const paragraphs = (...texts) => texts.map((text) => createElement("p", {}, text));
   const draw = () => {
@@ -29,7 +32,7 @@
     send.stop(); // the code may have crashed Python
     report("invalid", () => paragraphs(error.message));
   };
-  const startPython = () => send({}).catch(reportError);
+  const startPython = () => { started = send({}).catch(reportError); };
   const selectLine = (number) => {
     const lines = editor().value.split("\n");
     const end = lines.slice(0, number).join("\n").length;
@@ -51,8 +54,9 @@
 
   // Python cannot be interrupted, so a new one takes its place.
   const abandon = () => {
-    if (!pending) return;
     pending = null;
+    if (!isRunning) return;
+    isRunning = false;
     send.stop();
     startPython();
   };
@@ -65,8 +69,16 @@
     if (pending?.source === request.source) return;
     abandon();
     pending = request;
+    report("", () => paragraphs(gettext("The check begins when Python has loaded.")));
+    await started;
+    if (pending !== request) return;
+    isRunning = true;
     report("", () => paragraphs(gettext("Checking your rule…"), gettext("A check takes a few seconds. If it takes longer, cancel it and look for an endless loop.")));
-    await send(request).finally(() => { pending = null; }).then(showAnswer, reportError);
+    const finish = () => {
+      pending = null;
+      isRunning = false;
+    };
+    await send(request).finally(finish).then(showAnswer, reportError);
   };
   const showExercise = () => {
     section = sections.find(({ dataset }) => `#${dataset.exercise}` === location.hash) ?? sections[0];
@@ -74,7 +86,14 @@
     document.querySelectorAll("nav a").forEach((link) => { link.ariaCurrent = String(link.hash === `#${section.dataset.exercise}`); });
     clear();
   };
+  const keepInStorage = (textarea, key) => {
+    try { textarea.value = localStorage.getItem(key) ?? textarea.value; } catch { /* storage may be disabled */ }
+    textarea.addEventListener("input", () => {
+      try { localStorage.setItem(key, textarea.value); } catch { /* or full */ }
+    });
+  };
 
+  sections.forEach((item) => keepInStorage(item.querySelector("textarea"), `seatrial-rule-${item.dataset.exercise}`));
   query("#check").addEventListener("click", check);
   query("#cancel").addEventListener("click", () => {
     abandon();
@@ -82,7 +101,9 @@
     editor().focus();
   });
   query("#restore").addEventListener("click", () => {
-    editor().value = editor().defaultValue;
+    editor().focus();
+    editor().select();
+    type(editor().defaultValue);
     clear();
   });
   // Edited code must not appear to hold. Any other verdict stays, to help with the repair.
@@ -98,7 +119,7 @@
     }
     const line = editor().value.slice(0, editor().selectionStart).split("\n").at(-1);
     const indent = line.match(/^ */)[0] + (line.endsWith(":") ? "    " : "");
-    document.execCommand("insertText", false, `\n${indent}`); // unlike its successors, this can be undone
+    type(`\n${indent}`);
   });
   addEventListener("hashchange", showExercise);
   new MutationObserver(draw).observe(document.documentElement, { attributeFilter: ["data-lang"] });

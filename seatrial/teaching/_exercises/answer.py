@@ -14,7 +14,14 @@ from seatrial.teaching._exercises.catalogue import Call
 
 FILE = "<your rule>"
 
-NAMES = {"Entry": Entry, "Log": Log, "ServerId": ServerId, "last_index": last_index, "term_at": term_at}
+
+def _term_at(log: Log, index: int) -> int | None:
+    if index < 0:
+        raise IndexError(f"term_at got the negative index {index}")
+    return term_at(log, index)
+
+
+NAMES = {"Entry": Entry, "Log": Log, "ServerId": ServerId, "last_index": last_index, "term_at": _term_at}
 
 
 class InvalidAnswerError(Exception):
@@ -39,20 +46,31 @@ def protocol_with(rule: str, source: str) -> type[Raft]:
     return type("YourRule", (Raft,), {rule: function})
 
 
-def result_of(protocol: type[Raft], rule: str, call: Call) -> int:
-    """Call a rule. Raises InvalidAnswerError if it fails, or returns another type than Raft's rule."""
+def result_of(protocol: type[Raft], rule: str, call: Call) -> Any:
+    """Call a rule. Raises InvalidAnswerError if it fails, or if a number of votes is not a whole number."""
     count, arguments = call
     rules = protocol(tuple(ServerId(f"n{number}") for number in range(1, count + 1)))
-    declared = signature(getattr(Raft, rule))
+    names = [name for name in signature(getattr(Raft, rule)).parameters if name != "self"]
     with _explained(call):
-        result: int = getattr(rules, rule)(
-            *(arguments[name] for name in declared.parameters if name != "self")
-        )
-    if type(result) is not declared.return_annotation:
-        expected = say("True or False") if declared.return_annotation is bool else say("an integer")
-        problem = say("Your rule returned {}, but must return {}.", as_typed(f"{result!r:.80}"), expected)
+        result = getattr(rules, rule)(*(arguments[name] for name in names))
+    is_whole = type(result) in {int, float} and result % 1 == 0
+    if result_type(rule) is int and not is_whole:
+        problem = say("Your rule returned {}, but must return an integer.", as_typed(f"{result!r:.80}"))
         raise InvalidAnswerError(problem, describe_call(call))
     return result
+
+
+def result_type(rule: str) -> type[int]:
+    """Return bool or int. As elsewhere in Python, None counts as False, and 3.0 as 3."""
+    declared: type[int] = signature(getattr(Raft, rule)).return_annotation
+    return declared
+
+
+def with_converted_results(protocol: type[Raft], rule: str) -> type[Raft]:
+    """Return a protocol whose rule returns exactly the type that the model expects."""
+    function = getattr(protocol, rule)
+    convert = result_type(rule)
+    return type(protocol.__name__, (Raft,), {rule: lambda *arguments: convert(function(*arguments))})
 
 
 def describe_call(call: Call) -> str:

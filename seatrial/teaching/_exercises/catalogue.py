@@ -50,6 +50,8 @@ class Exercise:
         help: Explains the names that the rule can use.
         calls: Yields calls that can occur in Raft, on which an answer must agree with Raft's rule.
         if_strict: The harm of a rule that is safe, but refuses too much.
+        if_lenient: The harm of a rule that allows too much.
+        harmless_calls: The calls on which an answer may differ, for the reason in `if_harmless`.
         helpers: Functions that belong to the solution.
     """
 
@@ -61,6 +63,9 @@ class Exercise:
     searches: tuple[Search, ...]
     calls: Callable[[], Iterator[Call]]
     if_strict: str
+    if_lenient: str
+    harmless_calls: tuple[Call, ...] = ()
+    if_harmless: str = ""
     helpers: tuple[Callable[..., Any], ...] = ()
 
 
@@ -83,14 +88,19 @@ def _log_calls(index_name: str, term_name: str) -> Iterator[Call]:
 
 
 def _vote_calls() -> Iterator[Call]:
-    for voted_for, candidate in product((None, N1, N2, N3), ("n1", "n2", "n3")):
-        yield 3, {"voted_for": voted_for, "candidate": ServerId(candidate)}
+    """One name contains another, so that ``in`` fails on them."""
+    for voted_for, candidate in product((None, N1, N2, N3, "n10"), ("n1", "n2", "n3", "n10")):
+        yield 10, {"voted_for": voted_for, "candidate": ServerId(candidate)}
+
+
+def _commit_call(term: int, current_term: int) -> Call:
+    return 3, {"entry": Entry(term, Value("v1")), "current_term": current_term}
 
 
 def _commit_calls() -> Iterator[Call]:
     for current_term, term in product(_terms(), _terms()):
         if term <= current_term:
-            yield 3, {"entry": Entry(term, Value("v1")), "current_term": current_term}
+            yield _commit_call(term, current_term)
 
 
 LOG_HELP = say(
@@ -103,8 +113,8 @@ EXERCISES = {
         title=say("The size of a majority"),
         task=say(
             "How many votes does a candidate need, including its own? Return the smallest number with which "
-            "two candidates cannot both win a term. The checker runs four servers, but your formula must "
-            "suit any number."
+            "two candidates cannot both win a term. The checker begins with four servers, but your formula "
+            "must suit any number."
         ),
         help=say("self.servers is a tuple of the names of all servers."),
         rule="vote_quorum",
@@ -116,6 +126,7 @@ EXERCISES = {
         ),
         calls=lambda: ((servers, {}) for servers in (4, 5, 3, 6, 7, 2, 1, *range(8, 21))),
         if_strict=say("The cluster must be able to elect a leader while a minority is down."),
+        if_lenient=say("Two candidates can then both get enough votes in one term."),
         helpers=(majority,),
     ),
     "one-vote": Exercise(
@@ -130,6 +141,7 @@ EXERCISES = {
         searches=(Search(description=say("Three new servers hold an election.")),),
         calls=_vote_calls,
         if_strict=say("A candidate can then lose an election that it should win."),
+        if_lenient=say("A server can then vote for two candidates in one term."),
     ),
     "up-to-date": Exercise(
         title=say("The up-to-date check"),
@@ -152,9 +164,14 @@ EXERCISES = {
                 description=say("n3 has the longest log, but lacks a committed entry of a later term."),
                 start=((N3, [(), ()]), (N1, [(N2,)])),
             ),
+            Search(
+                description=say("All logs begin alike, but n3 lacks a committed entry of a later term."),
+                start=((N3, [(N1, N2), ()]), (N1, [(N2,)])),
+            ),
         ),
         calls=lambda: _log_calls("last_log_index", "last_log_term"),
         if_strict=say("A candidate can then lose an election that it should win."),
+        if_lenient=say("A candidate that lacks a committed entry may then be elected."),
     ),
     "consistency": Exercise(
         title=say("The consistency check"),
@@ -184,6 +201,7 @@ EXERCISES = {
         ),
         calls=lambda: _log_calls("prev_log_index", "prev_log_term"),
         if_strict=say("A follower that rejects matching entries may never catch up."),
+        if_lenient=say("A follower can then add entries to a log that differs from the leader's."),
     ),
     "commit": Exercise(
         title=say("The commit rule"),
@@ -204,6 +222,14 @@ EXERCISES = {
             ),
         ),
         calls=_commit_calls,
-        if_strict=say("Clients then wait for entries that are never committed."),
+        if_strict=say("Clients may then wait forever for an entry to be committed."),
+        if_lenient=say(
+            "A server with an entry of a term in between can still win, and overwrite this entry."
+        ),
+        harmless_calls=tuple(_commit_call(term, term + 1) for term in _terms()),
+        if_harmless=say(
+            "Unlike Raft's rule, it commits an entry of the previous term. That is safe, because no other "
+            "leader can have come between the two terms."
+        ),
     ),
 }

@@ -23,7 +23,14 @@ from seatrial.scenarios.raft.figures import figure_builder
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.platform import BROWSER
 from seatrial.support.text import as_typed, joined, say
-from seatrial.teaching._exercises.answer import InvalidAnswerError, describe_call, protocol_with, result_of
+from seatrial.teaching._exercises.answer import (
+    InvalidAnswerError,
+    describe_call,
+    protocol_with,
+    result_of,
+    result_type,
+    with_converted_results,
+)
 from seatrial.teaching._exercises.catalogue import EXERCISES, Call, Exercise, Search
 from seatrial.teaching.running.frames import encode_run, encode_stretch
 from seatrial.teaching.running.setup import Setup
@@ -33,16 +40,16 @@ PROPERTIES = tuple(properties_in(safety))
 
 
 @frozen
-class Comparison:
-    """The results of the student's rule and of Raft's for one call: permissions, or numbers of votes."""
+class Difference:
+    """A call for which the student's rule and Raft's decide differently."""
 
     call: Call
-    actual: int
+    actual: Any
     expected: int
 
     @property
     def is_strict(self) -> bool:
-        return not self.actual if isinstance(self.actual, bool) else self.actual > self.expected
+        return self.expected if isinstance(self.expected, bool) else self.actual > self.expected
 
 
 def respond(request: Any) -> dict[str, Any]:
@@ -58,7 +65,7 @@ def respond(request: Any) -> dict[str, Any]:
 def grade(exercise: Exercise, source: str) -> dict[str, Any]:
     """Return the ``verdict`` on an answer, and ``sentences`` in both languages. The first is the headline.
 
-    The verdict is ``holds`` with its ``searches``, ``violated`` with a recorded ``run``, ``differs``, or
+    The verdict is ``holds`` or ``differs`` with its ``searches``, ``violated`` with a recorded ``run``, or
     ``invalid`` with a ``line``.
     """
     try:
@@ -70,31 +77,39 @@ def grade(exercise: Exercise, source: str) -> dict[str, Any]:
 
 
 def _grade(exercise: Exercise, protocol: type[Raft]) -> dict[str, Any]:
-    comparisons = [
-        Comparison(call, result_of(protocol, exercise.rule, call), result_of(Raft, exercise.rule, call))
-        for call in exercise.calls()
-    ]
+    differences = _differences(exercise, protocol)
     searched = []
     for search in exercise.searches:
-        case = _case(search, protocol)
+        case = _case(search, with_converted_results(protocol, exercise.rule))
         with case.checking_determinism():
             result = reference.search(_restricted(case.system, search), case.checked)
         if result.violation is not None:
             return _counterexample(case, search, result.violation)
         if result.verdict is not Verdict.HOLDS:
             raise WrongUsage(f"the search did not finish: {result.stopped_by}")
-        searched.append(_describe_bounds(search, result.states))
-    differences = [item for item in comparisons if item.actual != item.expected]
-    if differences:
-        return _difference(exercise, min(differences, key=lambda item: item.is_strict))
-    headline = say("Your rule holds within these bounds.")
-    agreement = say(
-        "No run violates any of {} safety properties; no server crashes in these runs. "
-        "Your rule also agrees with Raft's in {} test calls.",
-        len(PROPERTIES),
-        f"{len(comparisons):,}",
+        searched.append(text_pair(_describe_bounds(search, result.states)))
+    bounds = say(
+        "These searches, in which no server crashes, found no violation of Raft's safety properties:"
     )
-    return _verdict("holds", headline, agreement, searches=[text_pair(text) for text in searched])
+    harmful = [item for item in differences if item.call not in exercise.harmless_calls]
+    if harmful:
+        difference = min(harmful, key=lambda item: item.is_strict)
+        return _verdict("differs", *_explain(exercise, difference), bounds, searches=searched)
+    agreement = exercise.if_harmless if differences else say("It agrees with Raft's rule in every test call.")
+    return _verdict(
+        "holds", say("Your rule holds within these bounds."), agreement, bounds, searches=searched
+    )
+
+
+def _differences(exercise: Exercise, protocol: type[Raft]) -> list[Difference]:
+    convert = result_type(exercise.rule)
+    differences = []
+    for call in exercise.calls():
+        actual = result_of(protocol, exercise.rule, call)
+        expected = result_of(Raft, exercise.rule, call)
+        if convert(actual) != expected:
+            differences.append(Difference(call, actual, expected))
+    return differences
 
 
 def _case(search: Search, protocol: type[Raft]) -> Case:
@@ -140,17 +155,17 @@ def _counterexample(case: Case, search: Search, violation: Violation) -> dict[st
     return _verdict("violated", headline, story, run=run)
 
 
-def _difference(exercise: Exercise, comparison: Comparison) -> dict[str, Any]:
-    if comparison.is_strict:
+def _explain(exercise: Exercise, difference: Difference) -> tuple[str, ...]:
+    if difference.is_strict:
         headline = say("Your rule is too strict.")
-        reason = exercise.if_strict
+        harm = exercise.if_strict
     else:
-        headline = say("Your rule allows more than Raft's.")
-        reason = say("These small searches found no violation, but that does not show that it is safe.")
-    actual = as_typed(repr(comparison.actual))
-    expected = as_typed(repr(comparison.expected))
+        headline = say("Your rule allows too much, in a case that the searches do not reach.")
+        harm = exercise.if_lenient
+    actual = as_typed(f"{difference.actual!r:.80}")
+    expected = as_typed(repr(difference.expected))
     results = say("Your rule returned {}, but Raft's returns {}.", actual, expected)
-    return _verdict("differs", headline, results, describe_call(comparison.call), reason)
+    return headline, results, describe_call(difference.call), harm
 
 
 def _verdict(verdict: str, *sentences: str, **details: Any) -> dict[str, Any]:
