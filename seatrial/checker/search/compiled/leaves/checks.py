@@ -12,7 +12,8 @@ from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Property, Shape
 from seatrial.objects import system as objects
-from seatrial.objects.leaves.columns import Columns, UnsupportedError
+from seatrial.objects.copying._sets import ALL_BITS, SetRead
+from seatrial.objects.leaves.columns import ColumnRead, Columns, UnsupportedError
 from seatrial.objects.leaves.properties import CheckLearner
 from seatrial.objects.predicates.checks import checks_of
 
@@ -26,6 +27,11 @@ class _Binding(NamedTuple):
     prop: Property
     root: int
     process: str
+
+
+def _without_scan(read: ColumnRead) -> ColumnRead:
+    """Widen a scan of the whole property. In the tree of a part, its number may stand for another loop."""
+    return SetRead(read.column, ALL_BITS) if isinstance(read, SetRead) and read.scan else read
 
 
 class Checker:
@@ -64,7 +70,8 @@ class Checker:
         learner = self._learners[root]
         reads, is_notable = learner.learn(rows, self._parts.get(root))
         if is_notable and root in self._parts:  # it may rely on a conjunct that it has skipped
-            return learner.learn(rows)
+            reads, is_notable = learner.learn(rows)
+            return [(side, _without_scan(read)) for side, read in reads], is_notable
         return reads, is_notable
 
     def _roots(self, root: int) -> list[int]:
