@@ -38,6 +38,11 @@ def program(source):
     return SimpleNamespace(source=source, deadlock=False)
 
 
+def with_invariant(clauses):
+    imports = "from collections import defaultdict\nfrom itertools import groupby\n"
+    return imports + set_program(0, "pass").partition("    known =")[0] + indent(clauses, "    ")
+
+
 def by_leaves(source, depth):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(compiled, "MIN_LOCAL_STATES", 0)
@@ -122,9 +127,18 @@ def test_unusual_members_keep_their_states_apart(statement, is_large, finished):
         "seen = []\nassert not net.sent or is_first(seen)\nassert not seen",
         "size = 0\nfor size in [len(net.sent)]:\n    assert size < 9\nassert not size",
         "assert (size := len(net.sent)) < 9 and not size",
+        "assert not net.sent or is_first(nodes) or True\nassert len(nodes) == 2",
+        "for _, run in groupby([1]):\n    assert not net.sent or any(run)\n    assert any(run)",
+        "assert all((not net.sent or any(run)) and any(run) for _, run in groupby([1]))",
+        "counts = defaultdict(int)\nassert not net.sent or not counts[0]\nassert not counts",
     ],
 )
 def test_conjuncts_that_affect_each_other_are_not_checked_apart(clauses):
-    definitions = set_program(0, "pass").partition("    known =")[0]
-    outcome = by_leaves(definitions + indent(clauses, "    "), 2)
+    outcome = by_leaves(with_invariant(clauses), 2)
+    assert (outcome.verdict, outcome.length) == ("violated", 1)
+
+
+def test_a_conjunct_does_not_skip_the_members_that_another_skips():
+    clauses = "return all(m.n < 3 for m in net.sent) and not any(is_a(m) for m in net.sent)"
+    outcome = by_leaves(with_invariant(clauses), 2)
     assert (outcome.verdict, outcome.length) == ("violated", 1)

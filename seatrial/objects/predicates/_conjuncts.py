@@ -8,7 +8,7 @@ function then fails in its own part too, so the invariant holds if all parts do.
 import ast
 import builtins
 import linecache
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Iterator, Mapping
 from types import CodeType, FunctionType
 from typing import Any
@@ -19,8 +19,8 @@ from seatrial.objects.runtime.instrument import instrument
 from seatrial.objects.runtime.shortcuts import READING_METHODS, is_pure_callee
 
 _PART = "seatrial_part_"
-_ITERATOR = "seatrial_iterator_"
-"""The parameters that a part gains: its number, and the class of iterators."""
+_FRAGILE = "seatrial_fragile_"
+"""The parameters that a part gains: its number, and the classes of values that change when they are used."""
 
 _STATEMENTS = ast.Assert, ast.Assign, ast.Continue, ast.Expr, ast.For, ast.If, ast.Pass, ast.Raise, ast.Return
 _CHANGING_METHODS = {*dir(list), *dir(set), *dir(dict), *dir(deque)} - READING_METHODS
@@ -41,7 +41,7 @@ def conjuncts_of(function: object) -> list[FunctionType]:
         return []
     splitter = _Splitter()
     definition.body = splitter.block(definition.body)
-    definition.args.kwonlyargs += [ast.arg(_PART), ast.arg(_ITERATOR)]
+    definition.args.kwonlyargs += [ast.arg(_PART), ast.arg(_FRAGILE)]
     definition.args.kw_defaults += [None, None]
     split = _compiled(ast.fix_missing_locations(module), code)
     assert split is not None
@@ -68,7 +68,8 @@ def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
     cells = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
     closure = tuple(cells[name] for name in code.co_freevars)
     part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
-    part.__kwdefaults__ = {**(function.__kwdefaults__ or {}), _PART: number, _ITERATOR: Iterator}
+    added = {_PART: number, _FRAGILE: (Iterator, defaultdict)}
+    part.__kwdefaults__ = {**(function.__kwdefaults__ or {}), **added}
     if original_code(function.__code__) is not function.__code__:
         instrument(part)
     return part
@@ -83,6 +84,7 @@ def _names(node: ast.AST, context: type[ast.expr_context] = ast.expr_context) ->
 def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) -> bool:
     """Return whether no conjunct can change a local value. The search refuses any change to the state."""
     nodes = [node for statement in definition.body for node in ast.walk(statement)]
+    parameters = {node.arg for node in ast.walk(definition) if isinstance(node, ast.arg)}
     local = {name for node in nodes if isinstance(node, ast.Assign) for name in _names(node, ast.Store)}
     for node in nodes:
         if isinstance(node, ast.For | ast.comprehension) and local & _names(node.iter):
@@ -96,12 +98,11 @@ def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) 
             return False
         if isinstance(node, ast.Attribute) and node.attr in _CHANGING_METHODS:
             return False
-        if isinstance(node, ast.Call) and local & _names(node) and not _only_reads(node.func, namespace):
-            return False
-    variables = _names(definition, ast.Store) | {
-        arg.arg for arg in ast.walk(definition) if type(arg) is ast.arg
-    }
-    return {"all", "isinstance"}.isdisjoint([*namespace, *variables])
+        if isinstance(node, ast.Call) and not _only_reads(node.func, namespace):
+            arguments = ast.Tuple([*node.args, *(keyword.value for keyword in node.keywords)])
+            if local & _names(node) or parameters & _names(arguments):  # a group is a local list too
+                return False
+    return {"all", "isinstance"}.isdisjoint([*namespace, *parameters, *_names(definition, ast.Store)])
 
 
 def _only_reads(callee: ast.expr, namespace: Mapping[str, Any]) -> bool:
@@ -121,6 +122,18 @@ def _statement(source: str) -> Any:
     return ast.parse(source).body[0]
 
 
+def _are_shareable(targets: list[ast.expr]) -> ast.expr:
+    """Return the test that no assigned variable holds a value that one conjunct could change for the next."""
+    names = sorted(_names(ast.Tuple(targets), ast.Store))
+    tests = [f"not isinstance({name}, {_FRAGILE})" for name in names]
+    return ast.parse(" and ".join(tests) or "True", mode="eval").body
+
+
+def _guard(targets: list[ast.expr]) -> ast.stmt:
+    """Return a statement that fails a part unless `_are_shareable` holds, so that the whole function runs."""
+    return ast.If(_are_shareable(targets), [ast.Pass()], [ast.Raise()])
+
+
 class _Splitter:
     """Numbers the conjuncts, and makes each depend on the parameter `_PART`."""
 
@@ -137,9 +150,8 @@ class _Splitter:
     def _split(self, statement: ast.stmt) -> list[ast.stmt]:
         first = self.count
         match statement:
-            case ast.Assign():  # two conjuncts could share an iterator
-                names = sorted(_names(ast.Tuple(statement.targets), ast.Store))
-                return [statement, *(_statement(f"if isinstance({n}, {_ITERATOR}): raise") for n in names)]
+            case ast.Assign():
+                return [statement, _guard(statement.targets)]
             case ast.Assert():
                 statement.test = self._expression(statement.test)
             case ast.Return(value=ast.BoolOp(op=ast.And()) | ast.Call() as value):
@@ -156,8 +168,10 @@ class _Splitter:
                 )
                 statement.body = self.block(statement.body)
                 statement.orelse = self.block(statement.orelse)
-                if isinstance(statement, ast.For) and self.count > first and not can_leave:
-                    return [ast.If(self._is_wanted(first), [statement], _unbound(statement))]
+                if isinstance(statement, ast.For):
+                    statement.body.insert(0, _guard([statement.target]))
+                    if self.count > first and not can_leave:
+                        return [ast.If(self._is_wanted(first), [statement], _unbound(statement))]
         return [statement]
 
     def _expression(self, node: ast.expr) -> ast.expr:
@@ -166,7 +180,8 @@ class _Splitter:
             case ast.BoolOp(op=ast.And()):
                 node.values = [self._expression(value) for value in node.values]
             case ast.Call(func=ast.Name(id="all"), args=[ast.GeneratorExp() as generator], keywords=[]):
-                generator.elt = self._expression(generator.elt)
+                guard = _are_shareable([loop.target for loop in generator.generators])
+                generator.elt = ast.BoolOp(ast.And(), [guard, self._expression(generator.elt)])
             case _:
                 self.count += 1
         return ast.IfExp(self._is_wanted(first), node, ast.Constant(value=True))
