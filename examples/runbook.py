@@ -14,15 +14,22 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
         cluster.settle()
         # With no goal to meet, an outage raises no error, and the table still shows it.
         report = check(scenario, start_from=cluster, events=1, categories=["host"], never=GOALS)
-        fatal = [row for row in report.survival.table if row["writes"].status == "fails"]
-        if cluster.outage:
-            risk = f"DOWN: {cluster.outage}"
-        elif fatal:
-            risk = "; ".join(f"writes stop if {row.failure}" for row in fatal)
-        else:
-            risk = "survives any one host"
+        risks = [f"if {row.failure}, {harm}" for row in report.survival.table if (harm := lasting_harm(row))]
+        if cluster.outcomes("write") != {"acknowledged"}:
+            risks = [f"writes already fail: {cluster.outage or 'some time out'}"]
         up = sum(member.is_up for member in cluster.etcd.members)
-        yield " ".join([verb, *arguments]), f"{up} of {len(cluster.etcd.members)} members up", risk
+        step = " ".join(map(str, [verb, *arguments]))
+        yield (
+            step,
+            f"{up} of {len(cluster.etcd.members)} members up",
+            "; ".join(risks) or "survives any one host",
+        )
+
+
+def lasting_harm(row):
+    """Return the first cell of a row that does not recover by itself, if any."""
+    lasting = (cell for cell in row.effects.values() if cell.status != "ok" and cell.seconds is None)
+    return next((f"{cell.heading}: {cell.text}" for cell in lasting), None)
 
 
 ADD_CP4 = [("add_member", "cp4"), ("start", "cp4", "etcd")]

@@ -149,8 +149,12 @@ class Survival:
         if self.remedy:
             yield self.remedy
 
+    def _has_goals(self) -> bool:
+        """Return whether any goal was judged. `tolerated` is also empty if no failure is counted."""
+        return bool(self.tolerated or self.tolerated_by_goal)
+
     def _no_outage_sentence(self) -> str:
-        if not self.tolerated or not self.events:
+        if not self._has_goals() or not self.events:
             return say("An outage is not ruled out.")
         if self.left_out:
             return say(
@@ -194,7 +198,7 @@ class Survival:
 
     def _recovers_from(self, found: Finding) -> bool:
         """Return whether the search has shown that so few events cause no lasting outage."""
-        is_judged = bool(self.tolerated) and not self.left_out and len(found.events) <= self.events
+        is_judged = self._has_goals() and not self.left_out and len(found.events) <= self.events
         is_earlier = self.outage is None or len(found.events) < len(self.outage)
         return is_judged and is_earlier and not self._stays_down()
 
@@ -234,7 +238,7 @@ class Survival:
 
     def _remainder(self) -> Iterator[str]:
         """Yield the conclusion of a search that found no outage."""
-        if not self.tolerated or not self.events:
+        if not self._has_goals() or not self.events:
             yield say("an outage is not ruled out")
         elif self.left_out:
             yield say("not judged: {}", [*map(Identifier, self.left_out)])

@@ -76,6 +76,32 @@ def test_removing_a_member_beside_a_stalled_one_stops_writes_until_the_disk_reco
     assert [member.name for member in cluster.etcd.members] == ["cp1", "cp3"]
 
 
+@pytest.mark.parametrize("stalled", ["cp1", "cp3"])
+@pytest.mark.parametrize(
+    "change",
+    [lambda cluster: cluster.remove_member("cp2"), lambda cluster: cluster.add_member("cp4", start=False)],
+    ids=["remove", "add"],
+)
+def test_a_change_beside_a_stalled_member_is_an_outage(stalled, change):
+    cluster = Cluster("kubernetes-stacked", workers=1)
+    cluster.stall_disk(stalled)
+    cluster.settle()
+    change(cluster)
+    cluster.settle()
+    assert cluster.outage.startswith("etcd has no quorum")
+    assert cluster.serving == ()
+
+
+@pytest.mark.parametrize("fault", [("crash", "cp1"), ("expire_certificates",)])
+def test_the_alarm_is_disarmed_only_through_etcd(fault):
+    cluster = single()
+    cluster.exceed_quota()
+    verb, *arguments = fault
+    getattr(cluster, verb)(*arguments)
+    with pytest.raises(NotPossible, match="needs a quorum and valid certificates"):
+        cluster.free_space()
+
+
 def test_a_node_with_pods_is_not_deleted_over_the_quota():
     cluster = single()
     cluster.exceed_quota()

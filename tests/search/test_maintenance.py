@@ -38,13 +38,6 @@ def test_each_program_has_a_row_and_a_trace():
     assert "no controller manager works, so no workload gets a new pod" == replay(row.trace).finding
 
 
-def test_a_standby_takes_over_from_a_stopped_scheduler():
-    report = check(
-        STACKED, workers=1, replicas=0, stops=1, categories=["program"], events=1, never=["new-pod-runs"]
-    )
-    assert ["ok", "pause, up to 34 s"] == cells(report)["kube-scheduler on cp2 stops"]
-
-
 def test_a_story_that_stops_a_program_asks_for_no_more_stops():
     cluster = Cluster(STACKED, workers=2)
     cluster.stop("cp1", "scheduler")
@@ -60,6 +53,7 @@ def test_no_recovery_is_promised_while_the_workers_have_no_kube_proxy(replicas, 
         cluster.stop(worker, "kube-proxy")
     report = report_of(start_from=cluster, categories=["host"])
     assert f"{cell} (running, but not reached)" == cells(report)["w1 dies"][-1]
+    assert "kube-proxy on w2 has stopped, so it has no route to a new replica" == replay(report.trace).finding
     assert "for a while" not in " ".join(report.survival.summary)
 
 
@@ -174,4 +168,24 @@ def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(title):
     for (_, members, risk), (up, total) in zip(rows, EXPECTED_MEMBERS[title], strict=True):
         assert f"{up} of {total} members up" == members
         assert (2 * (up - 1) > total) == (risk == "survives any one host")
-        assert risk.startswith(("survives", "writes stop if cp"))
+        assert risk.startswith("survives") or risk.endswith("API writes: FAIL until repair")
+
+
+@pytest.mark.parametrize(
+    ("scenario", "step", "risk"),
+    [
+        (STACKED, ("stop", "w1", "kubelet"), "if w2 dies, new pods: FAIL until repair"),
+        (STACKED, ("scale", "web", 3), "survives any one host"),
+        ("kubernetes-external", ("stall_disk", "db1"), "writes already fail: some time out"),
+    ],
+)
+def test_the_example_reports_every_lasting_harm(scenario, step, risk):
+    example = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
+    ((_, _, actual),) = example["runbook"]([step], scenario, workers=2)
+    assert risk == actual
+
+
+def test_failures_that_are_not_counted_still_get_an_answer():
+    report = check(STACKED, control_planes=3, workers=2, stops=1, categories=["program"], events=1)
+    assert "No single failure that was tried causes a lasting outage." == report.survival.summary[0]
+    assert ["ok", "pause, up to 34 s", "serves"] == cells(report)["kube-scheduler on cp2 stops"]

@@ -77,7 +77,7 @@ COMPONENTS_QUESTION = Question(
     "What is each of the seven components for? What stops working without it?",
     short=(
         line(
-            "Pods that are running keep answering without any one component.",
+            "Pods that are running keep answering at their own addresses without any one component.",
             "Running pods do not always keep answering.",
             _never(
                 "pods-outlive-components",

@@ -29,7 +29,7 @@ from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_ext
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, with_first_nodes
-from seatrial.scenarios.kubernetes.whole.goals import controllers_run
+from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
@@ -129,7 +129,13 @@ class WholeClusterScenario(ClusterScenario):
         return ClusterFailures
 
     def settled_goals(self) -> Sequence[Property]:
-        return (*super().settled_goals(), *GOALS, controllers_run, ClusterFailures.interim_goal)
+        return (
+            *super().settled_goals(),
+            *GOALS,
+            controllers_run,
+            routes_restored,
+            ClusterFailures.interim_goal,
+        )
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))

@@ -26,6 +26,7 @@ from seatrial.scenarios.kubernetes.whole.goals import (
     keeps_serving,
     new_pod_runs,
     replicas_restored,
+    routes_restored,
     writes_succeed,
 )
 from seatrial.scenarios.kubernetes.whole.health import Health, health_of
@@ -272,7 +273,9 @@ class ClusterFailures(StagedVerbs):
         trials: dict[str, Callable[[], str | None]] = {
             writes_succeed.name: self._try_writes,
             new_pod_runs.name: lambda: self._try_new_pod(on_every_node=is_detailed),
-            replicas_restored.name: lambda: replicas_restored(self.script.locals),
+            replicas_restored.name: lambda: (
+                replicas_restored(self.script.locals) or routes_restored(self.script.locals)
+            ),
         }
         for goal, trial in trials.items():
             self.script.rewind(start)

@@ -14,7 +14,7 @@ from seatrial.core.incidents import Incident
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.actions.failures import links_between
-from seatrial.model.kubernetes.whole.conditions import KINDS, ConditionKind
+from seatrial.model.kubernetes.whole.conditions import EXPIRY, KINDS, QUOTA, ConditionKind
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.support.text import Identifier, say
@@ -101,6 +101,9 @@ class Situation:
         """Return whether a program is a static pod, and its host's container runtime has stopped."""
         stopped = [component.name for component in self.view[host].components if not component.is_up]
         return program in STATIC_PODS and "runtime" in stopped
+
+    def accepts_etcdctl(self) -> bool:
+        return self.view.etcd.has_quorum and not self.network.has(EXPIRY)
 
     def in_zone(self, zone: str) -> list[str]:
         """Return the hosts of a zone. They include a load balancer that can fail."""
@@ -223,6 +226,9 @@ def _condition(kind: ConditionKind) -> Fault:
     def is_in_force(situation: Situation, host: str = "") -> bool:
         return situation.network.has(kind, host)
 
+    def may_end(situation: Situation, host: str = "") -> bool:
+        return is_in_force(situation, host) and (kind is not QUOTA or situation.accepts_etcdctl())
+
     def may_begin(situation: Situation, host: str = "") -> bool:
         return situation.is_up(host) and not is_in_force(situation, host)
 
@@ -236,7 +242,7 @@ def _condition(kind: ConditionKind) -> Fault:
     return Fault(
         targets=targets,
         failure=verb(cause, kind.name, may_begin, kind.onset),
-        repair=verb(repair, "repair", is_in_force, kind.repair),
+        repair=verb(repair, "repair", may_end, kind.repair),
         category="condition",
         is_counted=False,
     )

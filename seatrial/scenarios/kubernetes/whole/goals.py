@@ -18,6 +18,7 @@ from seatrial.scenarios.kubernetes.whole.health import (
     health_of,
     needed_replicas,
     restored_replicas,
+    without_proxy,
 )
 from seatrial.support.text import Identifier, say
 
@@ -63,6 +64,18 @@ controllers_run = evolve(new_pod_runs, check=_lacks_controllers)
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
     return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET), accepts_majority=True)
+
+
+def _lacks_routes(states: Locals) -> PropertyResult:
+    view = view_of(states)
+    for host in without_proxy(view):
+        if not set(view.endpoints) <= set(host.routes):
+            return say("kube-proxy on {} has stopped, so it has no route to a new replica", host.name)
+    return None
+
+
+routes_restored = evolve(replicas_restored, check=_lacks_routes)
+"""The part of that goal which the API does not show."""
 
 
 @always(Shape.ALL, object, cites="")

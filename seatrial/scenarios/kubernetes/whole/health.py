@@ -125,11 +125,12 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
             for host in view.serving
             for program in ("scheduler", "controller-manager")
         ),
-        stopped_proxies=len(_without_proxy(view)),
+        stopped_proxies=len(without_proxy(view)),
     )
 
 
-def _without_proxy(view: KubernetesView) -> list[HostView]:
+def without_proxy(view: KubernetesView) -> list[HostView]:
+    """Return the running hosts that take pods, and whose kube-proxy has stopped."""
     return [host for host in view.workers or view.control_planes if host.is_up and not host.runs("proxy")]
 
 
@@ -154,10 +155,14 @@ def count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Net
 def restored_replicas(view: KubernetesView) -> list[Replica]:
     """Return the replicas that run on Ready nodes."""
     ready = {node.name for node in view.nodes if node.is_ready}
+    running = {(sandbox.pod, sandbox.host) for sandbox in view.sandboxes if sandbox.state == "running"}
     return [
         Replica(STATEFUL_SET if pod.name.startswith(STATEFUL_SET) else DEPLOYMENT, str(pod.node))
         for pod in view.pods
-        if not pod.is_bare and pod.phase == "Running" and pod.node in ready and pod.name in view.running
+        if not pod.is_bare
+        and pod.phase == "Running"
+        and pod.node in ready
+        and (pod.name, pod.node) in running
     ]
 
 
@@ -225,7 +230,7 @@ def _serving_replicas(
     hosts = [host for host in view.hosts if host.name in side and host.is_up]
     informed = [host for host in hosts if proxy_on(host.name) in clients]
     routes = {address for host in informed or hosts for address in host.routes}
-    for host in _without_proxy(view):
+    for host in without_proxy(view):
         if host.name in side:
             routes &= set(host.routes)
     bare = {pod.name for pod in view.pods if pod.is_bare}

@@ -163,7 +163,9 @@ class FaultVerbs(WholeRoutine):
         self._begin(QUOTA)
 
     def free_space(self) -> None:
-        """Compact and defragment etcd, and disarm its alarm."""
+        """Compact and defragment etcd, and disarm its alarm. That needs a quorum and valid certificates."""
+        if self._network.is_over_quota and not self._faults.accepts_etcdctl():
+            raise self.script.impossible("disarm etcd's alarm", "that needs a quorum and valid certificates")
         self._end(QUOTA)
 
     def stall_disk(self, host: str) -> None:

@@ -175,8 +175,11 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         self._allow("member-changes", what)
         self.script.take_first(self.script.with_event(Query(events.ChangeMembers(leader, host, adds))), what)
         # A second member must start before the first has a quorum again.
-        if self._survey().leader is not None:
+        survey = self._survey()
+        if survey.leader is not None:
             self._commit(everywhere=True)
+        elif status := survey.status_of(leader):
+            self._propose(status)  # as in etcd, the members that it reaches get the change
         if joins:
             self._join(host)
         self._commit(everywhere=True)
