@@ -31,6 +31,7 @@ from seatrial.core.recovery import Recovery
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.core.view import warn_without_raising
 from seatrial.registry.catalogue import (
     find_listed,
     find_mutant,
@@ -192,22 +193,32 @@ def make_case(
     properties = allow_properties(properties)
     if is_random and start_from is None and not found.is_outdated(given):
         given = {**found.random_parameters, **given}
-    build = partial(case_of, found, name, property=property, count_calls=count_calls, properties=properties)
+    build = partial(case_of, property=property, count_calls=count_calls, properties=properties)
     if start_from is None:
-        return build(given, mutant)
+        return build(found, name, given, mutant)
     run = recorded_run(start_from)
     if run.scenario.name != found.name:
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
+    values = {**found.from_stored(run.trace.parameters), **given}
     inherited = inherited_properties(start_from, run.trace)
-    case = build(
-        {**found.from_stored(run.trace.parameters), **given}, mutant or run.trace.mutant, inherited=inherited
-    )
-    unchecked = case.without_secondary().checked
-    if isinstance(start_from, ReplayedStory) and start_from.is_checked:
-        unchecked = tuple(prop for prop in unchecked if prop.source is not None)
-    start = start_of(run, case.system, unchecked)
-    liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
-    return evolve(case, system=start.rest(), liveness=liveness, start=start)
+    is_checked = isinstance(start_from, ReplayedStory) and start_from.is_checked
+
+    def continued_on(model: Scenario) -> Case:
+        case = build(model, name, values, mutant or run.trace.mutant, inherited=inherited)
+        unchecked = [prop for prop in case.without_secondary().checked if prop.source or not is_checked]
+        start = start_of(run, case.system, unchecked)
+        liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
+        return evolve(case, system=start.rest(), liveness=liveness, start=start)
+
+    try:
+        return continued_on(found)
+    except WrongUsage:
+        earlier = found.earlier_model() if run.is_earlier_model else None
+        if earlier is None:
+            raise
+    case = continued_on(earlier)
+    warn_without_raising(f"{run.trace.id} continues on an older model with known errors; record it again", 2)
+    return case
 
 
 def recorded_case(trace: Trace) -> Case:

@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from seatrial import Cluster, NotPossible, replay
+from seatrial import CheckFailed, Cluster, NotPossible, check, replay
 
 RELEASED = Path(__file__).parents[1] / "compatibility" / "combined-faults"
 
@@ -127,9 +127,9 @@ def test_keepalived_keeps_a_host_without_etcd_only_if_it_hears_no_other(lost, po
     assert cluster.balancer == pool
 
 
-@pytest.mark.parametrize(("check", "pool"), [({}, "cp1 cp2 cp3"), ({"health_check": "readyz"}, "cp2 cp3")])
-def test_k3s_keeps_a_server_that_has_lost_etcd(check, pool):
-    cluster = Cluster("kubernetes-stacked", workers=1, api_endpoint="per-node", **check)
+@pytest.mark.parametrize(("options", "pool"), [({}, "cp1 cp2 cp3"), ({"health_check": "readyz"}, "cp2 cp3")])
+def test_k3s_keeps_a_server_that_has_lost_etcd(options, pool):
+    cluster = Cluster("kubernetes-stacked", workers=1, api_endpoint="per-node", **options)
     cluster.isolate("cp1")
     cluster.settle()
     assert cluster.balancer == pool.split()
@@ -166,3 +166,11 @@ def test_reconcile_takes_real_names():
 def test_a_released_trace_of_the_wrong_behaviour_replays_on_the_earlier_model(path):
     replayed = replay(path)
     assert (replayed.is_earlier_model, replayed.finding) == (True, "a scripted run")
+
+
+@pytest.mark.parametrize("name", ["restarted-kubelet", "per-node"])
+@pytest.mark.filterwarnings("ignore:.*continues on an older model")
+def test_a_released_trace_still_starts_a_search(name):
+    with pytest.raises(CheckFailed) as failure:
+        check("kubernetes-stacked", start_from=RELEASED / f"{name}.json", events=1, categories=["host"])
+    assert replay(failure.value.report.trace).finding is not None

@@ -118,7 +118,9 @@ def test_a_harmless_story_keeps_the_verdict(story):
     cluster = Cluster(STACKED, workers=2)
     story(cluster)
     cluster.settle()
-    assert check(STACKED, start_from=cluster, events=1, cuts=0).survival.tolerated == {"host": 1}
+    survival = check(STACKED, start_from=cluster.trace, events=1, cuts=0).survival
+    assert survival.tolerated == {"host": 1}
+    assert any("This assumes --capacity" in line for line in survival.summary)
 
 
 def test_a_story_about_a_full_cluster_stays_full():

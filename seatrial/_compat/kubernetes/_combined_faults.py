@@ -33,7 +33,10 @@ def as_in_release_0_6(scenario: Scenario) -> Scenario:
         kinds = (evolve(kind, static=tuple(map(_without_alarm, kind.static))) for kind in system.kinds)
         return evolve(system, kinds=tuple(kinds), react=partial(_react, system.react))
 
-    return evolve(scenario, build=build)
+    parameters = (
+        evolve(item, default=0) if item.name == "health-check" else item for item in scenario.parameters
+    )
+    return evolve(scenario, build=build, parameters=tuple(parameters))
 
 
 def _without_alarm(action: Action) -> Action:

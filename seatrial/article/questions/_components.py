@@ -87,7 +87,8 @@ COMPONENTS_QUESTION = Question(
             ),
         ),
         line(
-            "Everything else depends on some of them. An HA cluster can lose one instance of a control-plane component, but each node needs its own three.",
+            "Everything else depends on some of them. An HA cluster can lose one instance of a control-plane component, "
+            "but each node needs its own kubelet, container runtime and kube-proxy.",
             "Even an HA cluster suffers when one instance of a control-plane component stops.",
             _never(
                 "ha-outlives-one-instance",

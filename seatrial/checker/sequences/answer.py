@@ -6,6 +6,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Survival
+from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.support.text import Identifier, say
 
 
@@ -35,8 +36,10 @@ def survival_of(
         incidents = [incident for _, incident in outage.run.incidents]
         diagnosis = model.diagnose(values, outage.run.view, incidents, outage.unmet.property)
     remarks = list(model.remarks(values, causes)) if outage is None else []
+    caveats = list(model.caveats(values, is_new=is_new))
     if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
         remarks.append(say("NOT CHECKED: failures in other categories ({}); see --categories", skipped))
+        caveats.append(Caveat(CaveatKind.SCOPE, say("failures in other categories ({})", skipped)))
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
@@ -50,7 +53,7 @@ def survival_of(
         violation=_violation(graph),
         assumptions=tuple(model.assumptions(values, is_new=is_new)),
         remarks=tuple(remarks),
-        caveats=tuple(model.caveats(values, is_new=is_new)),
+        caveats=tuple(caveats),
         explanation=None if case.mutant else diagnosis.cause,
         remedy=diagnosis.remedy if is_new and not case.mutant else None,
         layout=diagnosis.layout,

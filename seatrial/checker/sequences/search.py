@@ -36,7 +36,7 @@ from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, Branching, System
 from seatrial.support.collector import collecting_rarely
-from seatrial.support.text import say
+from seatrial.support.text import Identifier, say
 
 MAX_EVENTS = 20
 
@@ -120,7 +120,7 @@ def check_sequences(
         else:
             finished = _search_all_starts(search, case, events, merging, limits)
     _check_categories(finished, categories or ())
-    report = _report(finished, events, goals, never)
+    report = _with_room_remark(_report(finished, events, goals, never), {**values, **changed})
     unfinished = finished.unfinished
     if unfinished is not None:
         purpose = say("first placements that differ only in names")
@@ -151,6 +151,22 @@ def _case_with_room(
         return rebuild({})
 
 
+def _with_room_remark(report: Report, requested: Mapping[str, Any]) -> Report:
+    """Say which parameters `_case_with_room` has raised. A trace does not record if the user chose them."""
+    assert report.survival is not None
+    scenario = report.case.scenario
+    actual = scenario.with_defaults(report.case.parameters)
+    raised = [
+        Identifier(f"{parameter.option} {actual[parameter.name]}")
+        for parameter in scenario.parameters
+        if actual[parameter.name] != requested[parameter.name]
+    ]
+    if not raised or report.case.start is None:
+        return report
+    remark = say("This assumes {}, so that there is room. Give that option to use your own.", raised)
+    return evolve(report, survival=evolve(report.survival, remarks=(*report.survival.remarks, remark)))
+
+
 def _check_categories(search: _Search, selected: Collection[str]) -> None:
     """Raise WrongUsage if a complete search has found no failure of a selected category."""
     tried = {edge.incident.category for edge in search.graph.edges if not edge.incident.is_repair}
@@ -158,7 +174,7 @@ def _check_categories(search: _Search, selected: Collection[str]) -> None:
         if category not in tried and search.result.verdict is Verdict.HOLDS:
             raise WrongUsage(
                 f"this cluster has no failure of the category {category}; remove it from --categories, or "
-                "add such failures, as with --zones 3, --stops 1 or --disk-stalls 1"
+                "add the option that docs/guides/failures.md#events names for it"
             )
 
 

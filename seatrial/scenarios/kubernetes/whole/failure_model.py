@@ -85,7 +85,7 @@ class ClusterFailures(StagedVerbs):
     ) -> dict[str, Any]:
         for name in ClusterFailures.budgets:
             if name == "stops":
-                if name in given and values[name] > 1:
+                if is_new and name in given and values[name] > 1:  # a story's stops count too
                     raise WrongUsage("--events limits the number of stops; use --stops 1 to include them")
             elif name in given and (name not in SWITCHES or values[name]):
                 remedy = "remove it, or use 0 to leave those events out" if name in SWITCHES else "remove it"
@@ -118,7 +118,7 @@ class ClusterFailures(StagedVerbs):
         store = next(local for local in states if isinstance(local, ReplicatedStore))
         wanted = sum(scale.replicas for scale in store.latest.values(Scale))
         wanted += sum(pod.is_bare for pod in view.pods)
-        return {"capacity": max(values["capacity"], wanted + 1)}
+        return {"capacity": wanted + 1} if wanted >= values["capacity"] else {}
 
     @staticmethod
     def is_usual(states: Locals) -> bool:
