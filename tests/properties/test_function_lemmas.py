@@ -31,6 +31,7 @@ def cached_majority(n): return n // 2 + 1
 class Log:
     term: int
     index: int
+ODD_SIZES = (2 * f + 1 for f in range(4))
 """
 
 
@@ -124,6 +125,12 @@ TESTED = {
     "type": ("n: type(n) is not int or n != 7**9", "type()"),
     "identity": ("a, b: a is not b or a == b", "`is`"),
     "random": ("n: n + random.randint(1, 5) > n", "random"),
+    "caught-error": (
+        "n\ntry:\n return Decimal(n) != 7**9\nexcept TypeError:\n return True",
+        "raises TypeError",
+    ),
+    "library": ("a, b: statistics.mean([a, b]) <= max(a, b)", "only plain numbers"),
+    "used-up-iterator": ("n: n not in ODD_SIZES", "iterator"),
     "only-with-rounding": ("n: n != 1 or n / 49 * 49 != n", "exact"),
 }
 
@@ -171,7 +178,7 @@ def test_a_true_claim_is_proved(load, name):
     assert_agrees_with_brute_force(proof, 8)
 
 
-@pytest.mark.parametrize("name", quick_cases(TESTED, "type", "set"))
+@pytest.mark.parametrize("name", quick_cases(TESTED, "type", "set", "caught-error"))
 def test_a_claim_without_full_coverage_is_only_tested(load, name):
     case, reason = TESTED[name]
     proof = prove(load(case))
@@ -185,6 +192,23 @@ def test_a_false_claim_has_its_smallest_counterexample(load, name):
     proof = prove(load(case))
     assert values == list(proof.counterexample.values())
     assert_agrees_with_brute_force(proof, 8)
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        "n: n < 1000 or 1 / n * n == 1",
+        "n: n > -1000 or 1 / n * n == 1",
+        "n: n < 1 or math.ceil(n / 100 * 55) == (55 * n + 99) // 100",
+        "k, n: not 0 < k <= n or k / n * n == k",
+        "n, p: n < 1000 or not 0 < p < 100 or math.ceil(p / 100 * n) == -(-p * n // 100)",
+    ],
+)
+def test_rounding_is_tested_where_the_premises_hold(load, case, monkeypatch):
+    monkeypatch.setattr(_function, "thread_time", lambda: 0)
+    proof = prove(load(case))
+    assert "rounded floats" in proof.reason
+    assert proof.lemma.claim(**proof.counterexample) is False
 
 
 @pytest.mark.parametrize("name", REFUSED)
@@ -220,7 +244,7 @@ def random_claim(rng):
 def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
     """The samples are switched off, so that the paths alone must find each counterexample."""
     monkeypatch.setattr(_function.IntegerFunction, "samples", lambda _: [])
-    monkeypatch.setattr(_function.IntegerFunction, "rounding_samples", lambda _: [])
+    monkeypatch.setattr(_function.IntegerFunction, "rounding_samples", lambda *_: [])
     with warnings.catch_warnings(action="ignore"):
         proof = prove(load(random_claim(random.Random(seed))))  # noqa: S311
     assert "exact" not in str(proof.reason)

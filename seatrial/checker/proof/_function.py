@@ -19,7 +19,7 @@ import z3
 from seatrial.checker.proof._source import only_asserts
 from seatrial.checker.proof.terms import InvalidLemmaError
 from seatrial.core.lemma import Lemma
-from seatrial.support.bindings import reachable
+from seatrial.support.bindings import reachable, reads_iterator
 from seatrial.support.text import Identifier, say
 
 Point = tuple[int, ...]
@@ -27,6 +27,9 @@ Point = tuple[int, ...]
 
 SAMPLES = 1000
 """The number of samples of each kind: the smallest values, and random choices among the likely ones."""
+
+ROUNDING_SAMPLES = 5000
+"""The number of neighbouring values on which a function that uses floats is tested as well."""
 
 MAX_SMALL = 200
 MAX_CONSTANT = 10**7
@@ -44,14 +47,18 @@ def size_of(point: Point) -> tuple[int, ...]:
 
 
 class IntegerFunction:
-    """The function of a lemma that has parameters. Each call may take `seconds` of CPU time."""
+    """The function of a lemma that has parameters. Each call may take `seconds` of CPU time.
+
+    `raised` has the types of the exceptions in the latest call, including those that the function caught.
+    """
 
     def __init__(self, lemma: Lemma, seconds: float) -> None:
         self._lemma = lemma
         self._seconds = seconds
         self._signature = inspect.signature(lemma.claim)
         self._accepts_none = only_asserts(lemma.claim)
-        self._objects = reachable(lemma.claim)[1]
+        self._bindings, self._objects = reachable(lemma.claim)
+        self.raised: set[type] = set()
         self.names = lemma.variables
         for name, parameter in self._signature.parameters.items():
             is_starred = parameter.kind in (parameter.VAR_POSITIONAL, parameter.VAR_KEYWORD)
@@ -73,8 +80,9 @@ class IntegerFunction:
     def result(self, values: Sequence[Any]) -> Any:
         """Call the function. A failed assertion means False."""
         call = inspect.BoundArguments(self._signature, self.arguments(values))
+        self.raised = set()
         try:
-            with redirect_stdout(StringIO()), _time_limit(self._seconds):
+            with redirect_stdout(StringIO()), _watched(self._seconds, self.raised):
                 result: Any = self._lemma.claim(*call.args, **call.kwargs)
         except AssertionError:
             return False
@@ -115,22 +123,34 @@ class IntegerFunction:
         points.update(tuple(random.choices(numbers, k=count)) for _ in range(SAMPLES))
         return sorted(points, key=size_of)
 
-    def rounding_samples(self) -> list[Point]:
-        """Return larger values, since floats are seldom rounded for the smallest."""
+    def rounding_samples(self, starts: Sequence[Point]) -> list[Point]:
+        """Return values beyond some `starts`, since floats are seldom rounded for the smallest of a path."""
+        count = len(self.names)
+        side = int((ROUNDING_SAMPLES / len(starts)) ** (1 / count))
+        points = {_beyond(start, steps) for start in starts for steps in product(range(side), repeat=count)}
         random = Random(0)  # noqa: S311  # as above
-        points = {tuple(random.choices(range(MAX_SMALL), k=len(self.names))) for _ in range(SAMPLES)}
+        for start in random.choices(starts, k=SAMPLES):
+            points.add(_beyond(start, random.choices(range(MAX_SMALL), k=count)))
         return sorted(points, key=size_of)
 
     def blind_spot(self) -> str | None:
         """Return a reason for which the paths may not show all that the function depends on."""
         if any(isinstance(value, Random) for value in self._objects):
             return say("the function uses random numbers")
+        if reads_iterator(self._bindings):
+            return say("the function reads an iterator, which one call can use up; make it a list")
         codes = [value for value in self._objects if type(value) is CodeType]
         home = getattr(inspect.unwrap(self._lemma.claim), "__code__", None)
         folder = home and Path(home.co_filename).parent
         if any(Path(code.co_filename).parent == folder and _inspects_objects(code) for code in codes):
             return say("the function uses type(), id() or `is`; use isinstance or == instead")
         return None
+
+
+def _beyond(start: Point, steps: Sequence[int]) -> Point:
+    """Move each value some steps away from zero."""
+    pairs = zip(start, steps, strict=True)
+    return tuple(value - step if value < 0 else value + step for value, step in pairs)
 
 
 def _inspects_objects(code: CodeType) -> bool:
@@ -142,13 +162,18 @@ def _inspects_objects(code: CodeType) -> bool:
 
 
 @contextmanager
-def _time_limit(seconds: float) -> Iterator[None]:
-    """Raise TooCostly in Python code that runs for too long. Unlike a signal, this works in any thread."""
+def _watched(seconds: float, raised: set[type]) -> Iterator[None]:
+    """Add the type of each exception to `raised`, and raise TooCostly in Python code that runs for too long.
+
+    Unlike a signal, this works in any thread.
+    """
     deadline = thread_time() + seconds
     lines = 0
 
-    def check(*_: object) -> Any:
+    def check(_frame: object, event: str, details: Any) -> Any:
         nonlocal lines
+        if event == "exception" and details[0] not in (StopIteration, GeneratorExit):
+            raised.add(details[0])
         lines += 1
         if lines % 1000 == 0 and thread_time() > deadline:
             raise TooCostly

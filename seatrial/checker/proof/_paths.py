@@ -17,7 +17,7 @@ from seatrial.checker.proof._queries import SEED, minimize, sizes_of, solve_unti
 from seatrial.checker.proof._source import misses_claim
 from seatrial.checker.proof.solver import solve, solver_limit
 from seatrial.core.lemma import Lemma
-from seatrial.support.text import say
+from seatrial.support.text import Identifier, say
 
 MAX_PATHS = 1000
 
@@ -37,7 +37,7 @@ class PathSearch:
         counterexample: The smallest known arguments for which it is false on plain integers.
         gap: The reason for which the paths prove nothing about some arguments, or None.
         tested: The plain arguments for which the function was true.
-        has_fractions: Whether a path has used exact fractions for floats.
+        with_fractions: The arguments of each path that has used exact fractions for floats.
         is_rounded: Whether the counterexample is one only because floats are rounded.
     """
 
@@ -60,15 +60,15 @@ class PathSearch:
         self.counterexample: Point | None = None
         self.gap = self._function.blind_spot()
         self.tested: set[Point] = set()
-        self.has_fractions = False
+        self.with_fractions: list[Point] = []
         self.is_rounded = False
 
     def run(self) -> "PathSearch":
         """Search until the paths cover all arguments or a limit is reached, and return this search."""
         self._test(self._function.samples())
         gap = self._cover()
-        if self.has_fractions and not gap and self.counterexample is None:
-            self._test(self._function.rounding_samples())
+        if self.with_fractions and not gap and self.counterexample is None:
+            self._test(self._function.rounding_samples(self.with_fractions))
         self.gap = self.gap or gap
         return self
 
@@ -114,12 +114,19 @@ class PathSearch:
             self._refute(point)
             return
         self.tested.add(point)
+        plain_errors = self._function.raised
         result, condition = self._record(point)
-        if result is not True:
+        if errors := self._function.raised - plain_errors:  # the function may have caught them
+            self.gap = self.gap or say(
+                "the function calls code that accepts only plain numbers, and raises {} on symbolic ones",
+                Identifier(min(error.__name__ for error in errors)),
+            )
+        elif result is not True:
             self.gap = self.gap or say(
                 "for {}, the function is true on plain integers, but not on exact or symbolic numbers",
                 self._function.describe(point),
             )
+        if errors or result is not True:
             condition = self._exactly(point)
         self.paths.append(condition)
         self._remaining.add(z3.Not(condition))
@@ -133,7 +140,8 @@ class PathSearch:
             result = self._function.result(numbers)
         is_complete = path.is_recording
         path.is_recording = False
-        self.has_fractions |= path.has_fractions
+        if path.has_fractions:
+            self.with_fractions.append(point)
         self._narrowed_by = self._narrowed_by or path.narrowed_by
         if not is_complete:
             return result, self._exactly(point)
@@ -146,7 +154,7 @@ class PathSearch:
         self._failing = self._exactly(point)
         with suppress(TooCostly):
             result, condition = self._record(point)
-            self.is_rounded = result is True and self.has_fractions
+            self.is_rounded = result is True and point in self.with_fractions
             status, model = solve_until(z3.And(condition, self._failing), self._deadline)
             if result is False and status == z3.sat:
                 self._failing = condition

@@ -131,13 +131,13 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
     notes = []
-    if search.has_fractions:
+    if search.with_fractions:
         notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
     if search.counterexample is not None:
         values = dict(zip(lemma.variables, search.counterexample, strict=True))
         reason = search.gap and say("a smaller counterexample may exist, because {}", search.gap)
         if search.is_rounded:
-            reason = say("the claim is true here for exact fractions, but not for Python's rounded floats")
+            reason = say("it fails here only for Python's rounded floats; a smaller counterexample may exist")
         explanation = lemma.format_counterexample(values)
         return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
     if search.gap:
@@ -148,7 +148,11 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     else:
         outcome = ProofOutcome.PROVED
         names = [Identifier(name) for name in lemma.variables]
-        scope = say("It holds for all integers {}. Paths checked: {}.", names, len(search.paths))
+        paths = len(search.paths)
+        if search.with_fractions:
+            scope = say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
+        else:
+            scope = say("It holds for all integers {}. Paths checked: {}.", names, paths)
     if search.is_vacuous():
         problem = "reaches its claim on no path that ran; check whether its premises can be met"
         warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
