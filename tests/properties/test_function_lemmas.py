@@ -1,5 +1,6 @@
 """Lemmas that are plain functions of integers, compared with brute force in plain Python."""
 
+import functools
 import itertools
 import json
 import random
@@ -91,6 +92,9 @@ PROVED = {
     "round-to-even": "n: round((2 * n + 1) / 2) % 2 == 0",
     "ratio": "votes, n: n < 1 or (votes / n > 0.5) == (votes >= majority(n))",
     "fraction-remainder": "n: (n / 2 % 1 == 0) == (n % 2 == 0)",
+    "is-integer": "n: (n / 2).is_integer() == (n % 2 == 0)",
+    "bits": "n: (n >> 1) + 1 == majority(n) and (n >> 2 << 2) + (n & 3) == n",
+    "copy": "a, b: dataclasses.astuple(Log(a, b)) == (copy.copy(a), b)",
     "square": "n: n**2 >= n and n * (n - 1) % 2 == 0",
     "grid": "rows, columns: min(rows, columns) < 1 or rows + columns - 1 <= rows * columns",
     "infinity": "n: min(math.inf, n) == n",
@@ -225,6 +229,7 @@ def random_number(rng, depth):
         *("({} + {})", "({} - {})", "min({}, {})", "max({}, {})", "abs({})", "(-{})", "({} * {k})"),
         *("({} // {k})", "({} % {k})", "divmod({}, {k})[1]", "sorted([{}, {}, 2])[1]", "({} > {})"),
         *("round({} / {k})", "math.ceil({} / {k})", "math.floor({} / {k} + 0.5)", "math.trunc({} / {k})"),
+        *("({} >> 1)", "({} << 2)", "({} & 3)", "({} & 2)", "({} / {k}).is_integer()"),
         *("({} % ({} % 3 - 1 or 2))", "({} // ({} % 3 - 1 or -2))", "int({} / {k})", "len({{{}, {}}})"),
     ]
     operands = [random_number(rng, rng.randrange(depth)) for _ in range(2)]
@@ -257,12 +262,15 @@ def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
     [
         "n\nif n > 5 and n < 3:\n return n == 7\nreturn True",
         "n\nif n < 2 or n % 2 or n % 2 == 0:\n return True\nassert n == 7",
-        "n: not 5 < n < 3 or all(n == k for k in (1, 2))",
+        "n: not 5 < n < 3 or all(n == 7 for k in (1, 2))",
         "n: n == 7 if majority(n) * 2 < n else True",
+        "n: not (5 < n < 3 and n == 7)",
+        "n\nif 5 < n < 3 and n == 7:\n return False\nreturn True",
+        "n: all(n == 7 for k in (1, 2) if k > 2)",
     ],
 )
 def test_a_claim_that_no_path_reaches_gets_a_warning(load, case):
-    with pytest.warns(ModelWarning, match="reaches its claim on no path"):
+    with pytest.warns(ModelWarning, match="reaches its claim on no path that ran: n == 7;"):
         check_lemma(load(case))
 
 
@@ -276,6 +284,14 @@ def test_a_variable_that_changes_later_cannot_hide_a_false_claim():
     claims = [lemma()(lambda n: 2 * (n // 2 + extra) > n) for extra in (0, 1)]  # noqa: B023
     with pytest.raises(WrongUsage, match="changes later"):
         check_lemma(claims[0])
+
+
+def test_a_decorator_that_hides_the_parameters_is_refused():
+    def claim(n):
+        return n + 1 > n
+
+    with pytest.raises(WrongUsage, match="a decorator hides its parameters"):
+        check_lemma(lemma()(functools.wraps(claim)(lambda *args: claim(*args))))  # noqa: PLW0108
 
 
 def test_a_test_passes_only_if_it_is_expected():

@@ -65,7 +65,8 @@ class IntegerFunction:
             is_integer = parameter.annotation in (parameter.empty, int, "int")
             if is_starred or (name in self.names and not is_integer):
                 raise InvalidLemmaError(
-                    f"lemma {lemma.name} has the parameter {parameter}; each parameter must be one int"
+                    f"lemma {lemma.name} has the parameter {parameter}; each parameter must be one int. "
+                    "Use 0 and 1 for a bool, and a Z3 formula for real numbers or sets"
                 )
 
     def arguments(self, values: Sequence[Any]) -> dict[str, Any]:

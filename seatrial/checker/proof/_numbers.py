@@ -27,13 +27,14 @@ MAX_DENOMINATOR = 1024
 
 COMPARISONS = {"eq": "=", "ne": "distinct", "lt": "<", "le": "<=", "gt": ">", "ge": ">="}
 ARITHMETIC = {"add": "+", "sub": "-", "mul": "*", "floordiv": "div", "mod": "mod"}
+SHIFTS = {"lshift": "mul", "rshift": "floordiv"}
 
 AS_INDEX = say("range(n), an index or a function such as math.comb needs the value of a number")
 AS_KEY = say("a set, a dictionary or a cache needs the value of a number; use a tuple or a list")
 AS_TEXT = say("a number is converted to text")
 AS_INT = say("int() needs the value of a number; use // or math.trunc instead")
-AS_FLOAT = say("a computation with floats needs the value of a number; write 2 * n / 3, not 2 / 3 * n")
-AS_OPERAND = say("an operation needs the value of a number, as 2 ** n and n & 1 do")
+AS_FLOAT = say("floats need the value of a number, as in math.sqrt(n) or 2 / 3 * n, but not in 2 * n / 3")
+AS_OPERAND = say("an operation needs the value of a number, as 2 ** n, a & b and Fraction(n, 3) do")
 TOO_LONG = say("a loop or a recursion depends on a number")
 
 
@@ -87,6 +88,12 @@ class _Number:
 
     def __float__(self) -> float:
         return float(_fixed(self, AS_FLOAT))
+
+    def __copy__(self) -> Any:
+        return self
+
+    def __deepcopy__(self, _copies: object) -> Any:
+        return self
 
     def __pos__(self) -> Any:
         return self
@@ -149,6 +156,9 @@ class _Ratio(_Number):
             if isinstance(part, Integer):
                 part.path.has_fractions = True
 
+    def is_integer(self) -> bool:
+        return bool(_apply("mod", self, 1) == 0)
+
 
 def _fixed(number: Any, reason: str) -> Any:
     """Return the plain value of a number, and restrict its path to that value."""
@@ -184,8 +194,8 @@ def _is_exact(number: Any) -> bool:
 def _apply(name: str, left: Any, right: Any) -> Any:
     """Return the result of the binary operator of a name, such as ``add``."""
     function = getattr(operator, f"__{name}__")
-    if name == "pow" and type(right) is int and 0 < right <= MAX_EXPONENT:
-        return math.prod([left] * right)
+    if type(right) is int and right > 0 and (result := _as_arithmetic(name, left, right)) is not None:
+        return result
     if name in COMPARISONS and type(right) is float and not math.isfinite(right):
         return function(0, right)
     if name in (*COMPARISONS, *ARITHMETIC, "truediv") and _is_exact(left) and _is_exact(right):
@@ -194,6 +204,17 @@ def _apply(name: str, left: Any, right: Any) -> Any:
         return _apply_to_fractions(name, left, right)
     reason = AS_FLOAT if float in (type(left), type(right)) else AS_OPERAND
     return function(_fixed(left, reason), _fixed(right, reason))
+
+
+def _as_arithmetic(name: str, left: Any, constant: int) -> Any:
+    """Return the result of a power, a shift or a mask of the lowest bits, or None for other operations."""
+    if name == "pow" and constant <= MAX_EXPONENT:
+        return math.prod([left] * constant)
+    if name in SHIFTS and isinstance(left, int):
+        return _apply(SHIFTS[name], left, 2**constant)
+    if name == "and" and isinstance(left, int) and (constant + 1).bit_count() == 1:
+        return left % (constant + 1)
+    return None
 
 
 def _apply_to_integers(name: str, left: Any, right: Any) -> Any:
@@ -246,6 +267,6 @@ def _method(name: str, *, is_reflected: bool = False) -> Callable[[Any, Any], An
 
 for _name in COMPARISONS:
     setattr(_Number, f"__{_name}__", _method(_name))
-for _name in (*ARITHMETIC, "truediv", "pow", "lshift", "rshift", "and", "or", "xor"):
+for _name in (*ARITHMETIC, "truediv", "pow", *SHIFTS, "and", "or", "xor"):
     setattr(_Number, f"__{_name}__", _method(_name))
     setattr(_Number, f"__r{_name}__", _method(_name, is_reflected=True))

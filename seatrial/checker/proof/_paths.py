@@ -14,7 +14,7 @@ import z3
 from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly, size_of
 from seatrial.checker.proof._numbers import Integer, Path
 from seatrial.checker.proof._queries import SEED, minimize, sizes_of, solve_until
-from seatrial.checker.proof._source import misses_claim
+from seatrial.checker.proof._source import unreached_claim
 from seatrial.checker.proof.solver import solve, solver_limit
 from seatrial.core.lemma import Lemma
 from seatrial.support.text import Identifier, say
@@ -77,8 +77,8 @@ class PathSearch:
         """A claim that is valid if the paths cover everything, or false just on a path that fails."""
         return z3.Or(self.paths) if self._failing is None else z3.Not(self._failing)
 
-    def is_vacuous(self) -> bool:
-        return misses_claim(self._lemma.claim, map(self._function.arguments, sorted(self.tested)))
+    def unreached_claim(self) -> str | None:
+        return unreached_claim(self._lemma.claim, map(self._function.arguments, sorted(self.tested)))
 
     def _test(self, samples: list[Point]) -> None:
         """Check the function in a way that relies on neither Z3 nor the recording of paths."""

@@ -33,20 +33,21 @@ def only_asserts(function: Callable[..., Any]) -> bool:
     return __debug__ and has_assert and all(isinstance(result, ast.Constant) for result in results)
 
 
-def misses_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, Any]]) -> bool:
-    """Return whether a function has a claim, and evaluates it for none of some arguments.
+def unreached_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, Any]]) -> str | None:
+    """Return the source of a function's claim if it evaluates no claim for any of some arguments.
 
-    A claim is what the function returns or asserts, apart from constants and the operands before an ``or``,
-    or the condition of a ``return False``. A copy of the function runs in which each claim reports itself.
+    A claim is what the function returns or asserts, or the negated condition of a ``return False``. Constants
+    are no claims. Nor are premises: the operands before the last in ``a or b`` and in ``not (a and b)``, and
+    the filters in ``all(…)``. A copy of the function runs in which each claim reports itself.
     """
     definition = _definition(function)
     if definition is None:
-        return False
+        return None
     marker = _ClaimMarker()
     for statement in _statements(definition):
         marker.mark(statement)
-    if not marker.count:
-        return False
+    if not marker.claims:
+        return None
     copy: Any = ast.parse(f"def copy({', '.join(inspect.signature(function).parameters)}): pass")
     copy.body[0].body = definition.body
     reached: list[bool] = []
@@ -60,22 +61,30 @@ def misses_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, Any]
             if reached:
                 break
         if not reached:
-            return True
-    return False
+            return marker.claims[-1]
+    return None
 
 
 class _ClaimMarker:
     """Rewrites each claim to ``_report_claim() or claim``."""
 
     def __init__(self) -> None:
-        self.count = 0
+        self.claims: list[str] = []
 
     def mark(self, statement: ast.AST) -> None:
         match statement:
             case ast.Return(value=ast.expr() as value):
                 statement.value = self._marked(value)
-            case ast.Assert() | ast.If(body=[ast.Return(value=ast.Constant(value=False))]):
+            case ast.Assert():
                 statement.test = self._marked(statement.test)
+            case ast.If(body=[ast.Return(value=ast.Constant(value=False))]):
+                statement.test = self._marked_negation(statement.test)
+
+    def _marked_negation(self, violation: ast.expr) -> ast.expr:
+        match violation:
+            case ast.BoolOp(op=ast.And(), values=[*premises, last]):
+                return ast.BoolOp(ast.And(), [*premises, self._marked_negation(last)])
+        return self._reported(violation)
 
     def _marked(self, claim: ast.expr) -> ast.expr:
         match claim:
@@ -85,7 +94,15 @@ class _ClaimMarker:
                 return ast.BoolOp(ast.Or(), [*premises, self._marked(last)])
             case ast.IfExp():
                 return ast.IfExp(claim.test, self._marked(claim.body), self._marked(claim.orelse))
-        self.count += 1
+            case ast.UnaryOp(op=ast.Not()):
+                return ast.UnaryOp(ast.Not(), self._marked_negation(claim.operand))
+            case ast.Call(func=ast.Name(id="all"), args=[ast.GeneratorExp() | ast.ListComp() as items]):
+                items.elt = self._marked(items.elt)
+                return claim
+        return self._reported(claim)
+
+    def _reported(self, claim: ast.expr) -> ast.expr:
+        self.claims.append(ast.unparse(claim))
         return ast.BoolOp(ast.Or(), [ast.parse("_report_claim()", mode="eval").body, claim])
 
 

@@ -9,6 +9,7 @@ A lemma that has parameters returns no formula. `_paths` decides it.
 
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
+from inspect import unwrap
 from time import monotonic
 from typing import Any
 from warnings import catch_warnings, warn
@@ -52,7 +53,7 @@ class ProofOutcome(Enum):
     UNKNOWN = "unknown"
     """Z3 gave up or timed out."""
     TESTED = "tested"
-    """A lemma that has parameters is true for all values that were tried, but its paths do not cover all."""
+    """A lemma that has parameters is true for the values that were tried, but others remain."""
 
 
 @former_fields(told="explanation")
@@ -153,10 +154,10 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
             scope = say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
         else:
             scope = say("It holds for all integers {}. Paths checked: {}.", names, paths)
-    if search.is_vacuous():
-        problem = "reaches its claim on no path that ran; check whether its premises can be met"
+    if claim := search.unreached_claim():
+        problem = f"reaches its claim on no path that ran: {claim}; check whether its premises can be met"
         warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
-        notes.append(say("No path reaches the claim, so this says nothing about it."))
+        notes.append(say("No path reaches `{}`, so the verdict says nothing about it.", Identifier(claim)))
     return Proof(lemma, outcome, monotonic() - start, reason=search.gap, notes=(scope, *notes))
 
 
@@ -263,6 +264,13 @@ def _call(lemma: Lemma) -> ClaimCall:
         if origin is None or origin.claim is not lemma.claim or origin.call.result is None or origin.changed:
             raise
         call = origin.call
+    except TypeError as error:
+        if not evolve(lemma, claim=unwrap(lemma.claim)).variables:
+            raise
+        raise InvalidLemmaError(
+            f"lemma {lemma.name} raised TypeError: {error}; a decorator hides its parameters, "
+            "so remove it, or let its wrapper name them instead of *args"
+        ) from error
     if not isinstance(call.result, z3.BoolRef):
         raise InvalidLemmaError(f"lemma {lemma.name} returned {call.result!r}; return a Z3 formula instead")
     return call
