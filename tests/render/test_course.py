@@ -125,6 +125,7 @@ def test_exercise_can_be_solved(name, capsys):
 
 
 FEWEST_FAILURES = {
+    "components": 1,
     "stacked-or-external": 2,
     "three-members": 2,
     "network-partition": 1,
