@@ -1,6 +1,5 @@
 """Call a lemma's function of integers, and choose plain values on which to test it."""
 
-import dis
 import inspect
 import sys
 from collections.abc import Iterator, Sequence
@@ -19,6 +18,7 @@ import z3
 from seatrial.checker.proof._source import only_asserts
 from seatrial.checker.proof.terms import InvalidLemmaError
 from seatrial.core.lemma import Lemma
+from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.support.bindings import reachable, reads_iterator
 from seatrial.support.text import Identifier, say
 
@@ -156,9 +156,9 @@ def _beyond(start: Point, steps: Sequence[int]) -> Point:
 
 def _inspects_objects(code: CodeType) -> bool:
     return any(
-        (step.opname == "IS_OP" and previous.argrepr not in ("None", "True", "False"))
-        or (step.opname == "LOAD_GLOBAL" and step.argval in ("type", "id"))
-        for previous, step in pairwise(dis.get_instructions(code))
+        (step.kind is Op.IS and previous.symbol not in ("None", "True", "False"))
+        or (step.kind is Op.GLOBAL and step.value in ("type", "id"))
+        for previous, step in pairwise(instructions_of(code))
     )
 
 
