@@ -58,6 +58,7 @@ STATEMENTS = [
 ORDER_DEPENDENT = [
     "self.n = [*[m.n for m in sent], 0][0]",
     "self.n = next((m.n for m in sent), 0)",
+    "self.n = next(iter(set(m.n * 8 for m in sent)), 0) // 8",
     "self.n = int(type_of(max((m.n > 0 if is_a(m) else min(m.n, 1) for m in sent), default=0)))",
     "self.n = int(any(type_of(k) for k in {m.n > 0 if is_a(m) else min(m.n, 1) for m in sent}))",
     "self.n = int(any(type_of(k) for k in set(m.n > 0 if is_a(m) else min(m.n, 1) for m in sent)))",

@@ -266,7 +266,10 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
 
 def _in_any_order(result: Any, attempt: Attempt) -> Any:
     """Return a new set, without an order if it would otherwise show the one in which it was filled."""
-    if {*map(type, result)} <= {int} or not all(map(has_stable_hash, result)):
+    if not all(map(has_stable_hash, result)):
+        return result
+    slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many
+    if {*map(type, result)} <= {int} and len({hash(item) % slots for item in result}) == len(result):
         return result
     if not attempt.skips_loop_orders:  # on the general path, such a set iterates as in plain Python
         attempt.abandon_shortcuts()
