@@ -1,5 +1,6 @@
 """With a set of messages, each search agrees with the oracle, and refuses a result that needs an order."""
 
+import sys
 from textwrap import indent
 from types import SimpleNamespace
 
@@ -64,6 +65,15 @@ def test_a_result_that_depends_on_the_order_is_refused(statement):
     source = set_program(0, statement)
     for outcome in [*run_engines(program(source), 3), by_leaves(source, 3)]:
         assert "depends on the iteration order of a set" in outcome.detail
+
+
+@pytest.mark.skipif(sys.version_info < (3, 15), reason="older comprehensions cannot unpack")
+def test_a_comprehension_that_unpacks_reads_every_member_in_every_order():
+    source = set_program(0, "self.n = len({*[m.n] for m in sent})")
+    expected, depth = run_oracle(program(source))
+    assert expected == by_leaves(source, depth)
+    outcome = by_leaves(set_program(0, "self.n = [*[*[m.n] for m in sent], 0][0]"), 3)
+    assert "depends on the iteration order of a set" in outcome.detail
 
 
 # Bugs in the recording of reads. Each takes the correct function, and returns a wrong one.

@@ -181,13 +181,18 @@ class Instruction:
         return self.opname in {"LIST_APPEND", "MAP_ADD"} and self.value > 1
 
     @property
+    def unpacks_into_result(self) -> bool:
+        """Whether it adds several items to a comprehension, as in ``[*a for a in b]`` of Python 3.15."""
+        return self.opname in {"DICT_UPDATE", "LIST_EXTEND", "SET_UPDATE"} and self.value > 1
+
+    @property
     def family(self) -> str:
         """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
         return self._raw.opname.partition("_")[0].lower()
 
     @property
     def symbol(self) -> str:
-        """The sign of an `Op.OPERATOR`, such as ``+``."""
+        """The sign of an `Op.OPERATOR`, such as ``+``, or the text of an `Op.CONSTANT`."""
         return self._raw.argrepr
 
     @property

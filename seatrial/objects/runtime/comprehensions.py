@@ -38,6 +38,8 @@ def _kind(flow: ControlFlow, index: int, code: CodeType, namespace: Mapping[str,
     body = flow.repeated(index)
     if not all(loop.offset < op.offset < loop.value and not op.suspends for op in body):
         return LoopKind.ORDERED
+    if any(op.unpacks_into_result for op in body):
+        return LoopKind.ORDERED
     variables = {variable for op in body for variable in op.variables_stored}
     if not only_computes(body, code, namespace) or any(flow.outlives_turn(index, name) for name in variables):
         return LoopKind.ORDERED
