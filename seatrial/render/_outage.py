@@ -12,7 +12,19 @@ def is_outage(captions: Sequence[Caption]) -> bool:
     return bool(captions) and captions[0].text == SETTLING
 
 
+def _failures(captions: Sequence[Caption]) -> list[Caption]:
+    """Return the captions of an outage's failures. Any other trace has none."""
+    if not is_outage(captions):
+        return []
+    return [caption for caption in captions if caption.text not in {SETTLING, WORKING}]
+
+
+def last_healthy_step(captions: Sequence[Caption]) -> int:
+    """Return the step before the first failure of an outage, or 0 for any other trace."""
+    return min((caption.start for caption in _failures(captions)), default=0)
+
+
 def what_happened(captions: Sequence[Caption], finding: str) -> str:
     """Return a heading with the finding of a trace, after the failures of an outage."""
-    failures = [as_typed(caption.text) for caption in captions if caption.text not in {SETTLING, WORKING}]
-    return say("after {}, {}", failures, finding) if is_outage(captions) and failures else finding
+    failures = [as_typed(caption.text) for caption in _failures(captions)]
+    return say("after {}, {}", failures, finding) if failures else finding

@@ -2,11 +2,14 @@
 
 import re
 from collections.abc import Sequence
+from functools import cached_property
 from typing import Any, Self
 
 from attrs import frozen
 
 from seatrial.checker.case import Case, make_case, recorded_case
+from seatrial.checker.narration.description import parts_of
+from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.link import damaged_link
 from seatrial.checker.trace.replay import Replay
@@ -38,7 +41,15 @@ def is_cluster_trace(replayed: Replay) -> bool:
         return False
     if replayed.trace.scenario not in {STACKED, EXTERNAL} or replayed.trace.loop is not None:
         return False
-    return console_of(recorded_case(replayed.trace)) is not None
+    case = recorded_case(replayed.trace)
+    if console_of(case) is None:
+        return False
+    if replayed.trace.property != SCRIPTED:
+        try:
+            Story.along(case, replayed.run)
+        except WrongUsage:  # a story ends at any violation, but a search for one property goes past others
+            return False
+    return True
 
 
 def with_shape(case: Case, shape: str) -> Case:
@@ -82,20 +93,31 @@ class Origin:
         case = recorded_case(replayed.trace)
         return cls(case, Story.along(case, replayed.run), replayed)
 
-    @property
+    @cached_property
+    def bug_step(self) -> int | None:
+        """The first step in which a planted bug makes a rule differ from the correct one."""
+        if self.cited is None or self.case.rule_monitor is None:
+            return None
+        states = states_of(self.case.system, self.cited.run)
+        for number, (state, action) in enumerate(zip(states, self.cited.run, strict=False), 1):
+            parts = parts_of(self.case.system, state, action, self.case.rule_monitor)
+            if any(deviations for _, deviations in parts):
+                return number
+        return None
+
+    @cached_property
     def stops(self) -> list[int]:
-        """The steps at which the page stops: the healthy cluster, each failure, and the end of each phase."""
+        """The steps at which the page stops: the healthy cluster, each failure, the bug and the phases."""
         if self.cited is None:
             return [0]
         length = len(self.cited.run)
-        faults = [
-            number for number, action in enumerate(self.cited.run, 1) if self.cited.system.is_fault(action)
-        ]
+        faults = [step for step in range(1, length + 1) if self._is_fault(step)]
         ends = {caption.start for caption in self.cited.trace.captions} | {length}
         before_faults = min(faults, default=1) - 1
         healthy = min((end for end in ends if 0 < end <= before_faults), default=before_faults)
         last_faults = {number for number in faults if number + 1 not in faults}  # a partition takes several
-        return sorted(step for step in {healthy, *ends, *last_faults} if step >= healthy)
+        stops = {healthy, *ends, *last_faults, self.bug_step or healthy}
+        return sorted(step for step in stops if step >= healthy)
 
     def encode_step(self, step: int, *, is_single: bool) -> dict[str, Any]:
         """Return the title of a step of the trace, and its finding if it is the last one."""
@@ -113,16 +135,19 @@ class Origin:
         started = [caption for caption in captions if caption.start < step]
         is_end = step in {len(self.cited.run), *(caption.start for caption in captions)}
         if step == 0:
-            return say("The initial state")
+            return say("The cluster starts, and has not settled yet")
         if not is_single and step == self.stops[0] and not self.cited.trace.title:
             return say("The cluster is healthy")
         first = step - 1
-        while not is_single and first > 0 and self.cited.system.is_fault(self.cited.run[first - 1]):
+        while not is_single and first not in self.stops and self._is_fault(first):
             first -= 1
         if not is_single and started and (is_end or step - first > MAX_NAMED_FAULTS):
             return as_typed(started[-1].text)
         reword = self.case.scenario.description.reword
         return joined("; ", (reword(str(action)) for action in self.cited.run[first:step]))
+
+    def _is_fault(self, step: int) -> bool:
+        return self.cited is not None and step > 0 and self.cited.system.is_fault(self.cited.run[step - 1])
 
     def opening(self, step: int) -> Sequence[Call]:
         """Return the calls with which a test gets to a step."""
@@ -138,7 +163,7 @@ class Origin:
             heading: str = as_typed(trace.title or trace.id)
             if not trace.title and self.finding:
                 heading = what_happened(trace.captions, self.finding)
-            about["heading"] = text_pair(heading)
+            about |= {"heading": text_pair(heading), "mutant": self.case.mutant, "bugStep": self.bug_step}
         return about
 
     @property

@@ -69,8 +69,8 @@ def page(browser, tmp_path):
     tab.context.close()
 
 
-def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, url, tmp_path):
-    page.goto(make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE), url).link)
+def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, player):
+    page.goto(make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE), player).link)
     page.get_by_role("button", name="Play").click()
     page.locator("#said .violated", has_text="n1 and n3 were both elected in term 1").wait_for()
     assert 2 == page.locator('[data-role="leader"]').count()
@@ -144,6 +144,8 @@ def test_a_lecture_on_an_outage(page, player):
 
     page.select_option("#control-planes", "4")
     page.get_by_role("button", name="crash cp4").wait_for()
+    page.set_viewport_size({"width": 390, "height": 800})
+    assert page.evaluate("stage.scrollWidth <= stage.clientWidth")
     page.get_by_role("button", name="繁體中文").click()
     page.evaluate(f"location.hash = '#v1/trace={OUTAGE}/step=999'")
     page.get_by_text("這次執行只有 117 步").wait_for()

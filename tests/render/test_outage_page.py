@@ -5,6 +5,7 @@ import re
 from functools import cache
 
 import pytest
+from attrs import evolve
 from console import assert_usage_error, run_in_process
 from postmen import letters_narrative
 
@@ -57,6 +58,24 @@ def test_a_cited_outage_starts_healthy_and_moves_by_phases():
     assert [(1, "balancer", True)] == hops_of(reply(trace=OUTAGE, step=117)["answer"])
 
 
+def test_the_step_of_a_planted_bug_is_a_stop():
+    about = reply(trace="ST-XUJT3FC7PE")["answer"]["about"]
+    assert ("forward-across-cut", 8, [6, 7, 8]) == (about["mutant"], about["bugStep"], about["stops"])
+    assert "cut off" not in reply(trace="ST-XUJT3FC7PE", step=8)["answer"]["title"][0]
+
+
+def test_a_trace_that_goes_on_after_a_violation_is_left_to_the_page_of_single_steps():
+    replayed = replay("ST-XUJT3FC7PE")
+    cluster = Cluster("kubernetes-stacked")
+    cluster.crash("cp2")
+    assert is_cluster_trace(replayed)
+    assert not is_cluster_trace(evolve(replayed, run=(*replayed.run, *replay(cluster.trace).run)))
+
+
+def test_the_trace_of_a_loop_keeps_a_link_of_version_1():
+    assert encode_link({"trace": shortest_field(evolve(external_outage(), loop=1))}).startswith("#v1/")
+
+
 @pytest.mark.slow
 def test_every_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end():
     traces = [trace for file in sorted(SHIPPED.glob("*/*.json")) for trace in traces_in(file)]
@@ -105,9 +124,10 @@ def test_replication_shares_a_number_and_routine_requests_are_left_out():
     assert [(1, "api"), (2, "a"), (3, "b"), (3, "c")] == [(hop.number, hop.stops[1]) for hop in hops]
 
 
-def test_the_heading_of_an_outage_says_what_happened():
-    heading = re.search(r"<h1>(.*?)</h1>", trace_html(narrate(replay(OUTAGE), has_pictures=False)))[1]
-    assert "After the zone a is lost, etcd has no quorum" in heading
+def test_the_page_of_an_outage_says_what_happened_and_opens_before_the_failure():
+    page = trace_html(narrate(replay(OUTAGE), has_pictures=False))
+    assert "After the zone a is lost, etcd has no quorum" in re.search(r"<h1>(.*?)</h1>", page)[1]
+    assert re.search(r'"start": ?110\b', page)
 
 
 def test_a_users_model_is_not_called_correct():
@@ -130,12 +150,23 @@ def test_a_new_outage_has_a_short_link():
     assert external_outage() == replay(link).trace
 
 
-@pytest.mark.parametrize("actions", [[], [["settle", 3]], [["copy", 1]], ["AAAA"], 3, [None]])
-def test_a_short_link_with_other_actions_is_refused(actions):
+def test_a_link_in_which_the_viewer_took_over_is_not_read_as_its_trace():
+    with pytest.raises(WrongUsage, match="holds a played run"):
+        replay(f"#v2/trace={OUTAGE}/step=110/story=crash:w1")
+
+
+@pytest.mark.parametrize(
+    ("actions", "reason"),
+    [
+        *((actions, "another version of the model") for actions in ([], [["settle", 3]], ["AAAA"])),
+        *((actions, "damaged") for actions in ([["copy", 1]], 3, [None])),
+    ],
+)
+def test_a_short_link_with_other_actions_is_refused(actions, reason):
     cluster = Cluster("kubernetes-stacked", control_planes=1, workers=1)
     cluster.settle()
     content = unpack(shortest_field(cluster.trace).removeprefix(SHORT), SHORT_DICTIONARY)
-    with pytest.raises(WrongUsage, match="damaged"):
+    with pytest.raises(WrongUsage, match=reason):
         replay(encode_link({"trace": SHORT + pack({**content, "actions": actions}, SHORT_DICTIONARY)}))
 
 

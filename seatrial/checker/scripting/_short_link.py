@@ -1,7 +1,8 @@
 """Abbreviate the actions of a whole cluster's trace, so that its link fits on a slide.
 
 Most of them are routine. ``["settle", 90]`` stands for the first 90 steps of that verb, and any other
-action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result.
+action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result, so
+a change to the model or to a verb can never make a link play another trace.
 """
 
 from base64 import urlsafe_b64encode
@@ -19,6 +20,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import recorded_scenario
+from seatrial.support.text import say
 
 VERBS = ("settle", "write")
 
@@ -36,9 +38,9 @@ def shortest_field(trace: Trace) -> str:
         return whole
     case = recorded_case(trace)
     console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
-    if console is None or not console.is_default:
-        return whole
-    with suppress(WrongUsage):  # such as a trace of an earlier model, which has no verbs
+    if console is None or not console.is_default or case.is_outdated or trace.loop is not None:
+        return whole  # the cluster's page, which opens short links, cannot play it
+    with suppress(WrongUsage):  # such as a trace of an earlier model, or one that goes on after a violation
         short = {**content, "actions": list(_abbreviate(Run(case), trace)), "steps": []}
         expand(short)
         return min(whole, SHORT + pack(short, SHORT_DICTIONARY), key=len)
@@ -75,14 +77,26 @@ def expand(content: Json) -> Json:
             match item:
                 case [str(verb), int(count)] if verb in VERBS:
                     _take(run, _steps_of(run, verb)[:count])
+                case str(digest):
+                    _take(run, [_enabled_action(run, digest)])
                 case _:
-                    _take(run, [_enabled_action(run, item)])
+                    raise damaged_link()
         actions = [encode_action(action) for action in run.actions]
         if trace_id(name, content["parameters"], content["mutant"], actions) != content["id"]:
-            raise damaged_link()
+            raise _another_model()
     except (LookupError, TypeError, AttributeError) as error:
         raise damaged_link() from error
     return {**content, "actions": actions}
+
+
+def _another_model() -> WrongUsage:
+    """Return the error for a link that has passed its checksum, and so was copied correctly."""
+    return WrongUsage(
+        say(
+            "this link was made with another version of the model, and its steps differ here; "
+            "open it with the release that made it, or ask for the trace file"
+        )
+    )
 
 
 def _steps_of(run: Run, verb: str) -> list[Action]:
@@ -108,7 +122,7 @@ def _enabled_action(run: Run, digest: str) -> Action:
     for action in run.enabled():
         if _digest(encode_action(action)) == digest:
             return action
-    raise damaged_link()
+    raise _another_model()
 
 
 def _digest(action: Json) -> str:
@@ -118,5 +132,5 @@ def _digest(action: Json) -> str:
 def _take(run: Run, steps: Sequence[Action]) -> None:
     with suppress(Violated):  # by the last step of a counterexample
         for step in steps:
-            if not run.try_take(step):
-                raise damaged_link()
+            if run.violation is not None or not run.try_take(step):
+                raise _another_model()

@@ -234,7 +234,7 @@ def load_json(path: Path) -> Json:
     """Return the JSON of a file, or of the trace with a cited id or link."""
     if is_link(path.as_posix()) and not isfile(path):  # noqa: PTH113  # a link may be too long for a name
         fields = decode_link(path.as_posix())
-        if "trace" not in fields or "moves" in fields:
+        if "trace" not in fields or "moves" in fields or "story" in fields:
             raise WrongUsage("this link holds a played run; open it in a browser, and choose Save as a trace")
         return linked_trace(fields["trace"])
     try:

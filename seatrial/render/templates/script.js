@@ -353,7 +353,7 @@ const createControls = (actions) => {
   query("#unmoved")?.addEventListener("change", (event) => {
     query(".state").classList.toggle("all", event.target.checked);
   });
-  go(stepFromUrl() ?? 0, { remember: false });
+  go(stepFromUrl() ?? narrative.start, { remember: false });
   // Lecture mode resizes the diagram, and entering full screen resizes it again.
   const box = query("#stage .scroller");
   if (box) new ResizeObserver(bringIntoView).observe(box);

@@ -84,13 +84,17 @@
     else if (refusal) lines.push(paragraph(localize(refusal), "outage"));
     else if (events[0]) lines.push(paragraph(capitalize(localize(events))));
     else if (title && current.step === about.stops[0]) lines.push(paragraph(gettext("Press → to see what happens, or click a host to take over.")));
+    if (about.bugStep && about.bugStep <= current.step) {
+      const isNow = about.bugStep === current.step && !path.length;
+      lines.push(paragraph(`◆ ${isNow ? gettext("The planted bug acts here") : gettext("The planted bug acted in step {}", about.bugStep)}`));
+    }
     if (finding) lines.push(paragraph(`${finding[0]} ${gettext("is violated here")}`, "quiet"));
     else if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
     if (outage) lines.push(paragraph(gettext("An outage: {}", localize(outage)), "outage"));
     if (outage && packed.fewest !== null) lines.push(verdict());
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
-    query("#heading").textContent = about.heading ? capitalize(localize(about.heading)) : "";
+    query("#heading").textContent = about.heading ? [capitalize(localize(about.heading)), about.mutant].filter(Boolean).join(" · ") : "";
     query("#heading").hidden = !about.heading;
     query("#subject").hidden = Boolean(about.heading);
   };
@@ -153,7 +157,8 @@
     drawButtons([...drawStage(), ...steps]);
     query("#terminal").textContent = current.terminal.map(localize).join("\n");
     query("#moves").replaceChildren(...current.path.map((control) => createElement("li", {}, localize(control.text))));
-    const { position, last } = positions();
+    const { position, last, steps: stops } = positions();
+    bar.mark(stops.includes(current.about.bugStep) ? [stops.indexOf(current.about.bugStep) / last] : []);
     const isInTrace = origin.trace && !current.path.length;
     bar.show(position, last, isInTrace ? { label: gettext("step {} of {}", current.step, current.about.stops.at(-1)) } : {});
     if (!isOpening) history.replaceState(null, "", address());
