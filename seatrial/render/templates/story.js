@@ -76,14 +76,17 @@
     if (count > packed.fewest) return paragraph(gettext("Failures used: {}. Fewer are enough; try again.", count));
     return paragraph(`✓ ${gettext("You did it.")} ${gettext("Failures used: {}. Fewer are not enough.", count)}`, "seen");
   };
+  const hasTargets = () => current.controls.some(({ target }) => target);
   const drawHeadline = () => {
     const { path, title, events, outage, violation, finding, refusal, about } = current;
     const heading = finding?.[1] ?? path.at(-1)?.text ?? title;
     const lines = [createElement("h2", { className: finding ? "outage" : "" }, heading ? capitalize(localize(heading)) : gettext("You choose what fails."))];
-    if (!heading) lines.push(paragraph(gettext("Click a host, a zone or a link to make it fail, and again to repair it.")));
+    if (!heading) lines.push(paragraph(hasTargets() ? gettext("Click a host, a zone or a link to make it fail, and again to repair it.") : gettext("Choose a failure from the list.")));
     else if (refusal) lines.push(paragraph(localize(refusal), "outage"));
     else if (events[0]) lines.push(paragraph(capitalize(localize(events))));
     else if (title && current.step === about.stops[0]) lines.push(paragraph(gettext("Press → to see what happens, or click a host to take over.")));
+    const isFresh = isLive && !violation && path.findLast(({ isRefused }) => !isRefused)?.target;
+    if (isFresh) lines.push(paragraph(gettext("The cluster reacts when time passes."), "quiet"));
     if (about.bugStep && about.bugStep <= current.step) {
       const isNow = about.bugStep === current.step && !path.length;
       lines.push(paragraph(`◆ ${isNow ? gettext("The planted bug acts here") : gettext("The planted bug acted in step {}", about.bugStep)}`));
@@ -119,7 +122,7 @@
     const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(({ move, text }) => renderButton(move, capitalize(localize(text)), () => advance(move)));
     const groups = [...new Set(controls.map((control) => localize(control.group)))].filter(Boolean);
     query("#buttons").replaceChildren(...buttonsOf(""));
-    query("#groups").replaceChildren(...groups.map((group) => createElement("details", { open: opened.includes(group) }, createElement("summary", {}, group), createElement("div", {}, ...buttonsOf(group)))));
+    query("#groups").replaceChildren(...groups.map((group) => createElement("details", { open: opened.includes(group) || !hasTargets() }, createElement("summary", {}, group), createElement("div", {}, ...buttonsOf(group)))));
   };
   // One request is drawn at a time: at first the user's, if there is one. Returns the controls that have no shape.
   const drawStage = () => {
