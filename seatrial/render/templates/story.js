@@ -61,7 +61,10 @@
 
   // Handlers run one at a time, because a move may wait for the server. The page is redrawn after each.
   let queue = Promise.resolve();
-  const report = (error) => query("#refusal").replaceChildren(capitalize(error.message));
+  const report = (error) => {
+    query("#opening")?.remove();
+    query("#refusal").replaceChildren(capitalize(error.message));
+  };
   const handler = (work) => (...values) => {
     queue = queue.then(() => {
       query("#refusal").replaceChildren();
@@ -85,8 +88,9 @@
     else if (refusal) lines.push(paragraph(localize(refusal), "outage"));
     else if (events[0]) lines.push(paragraph(capitalize(localize(events))));
     else if (title && current.step === about.stops[0]) lines.push(paragraph(gettext("Press → to see what happens, or click a host to take over.")));
-    const isFresh = isLive && !violation && path.findLast(({ isRefused }) => !isRefused)?.target;
-    if (isFresh) lines.push(paragraph(gettext("The cluster reacts when time passes."), "quiet"));
+    const latest = path.findLast(({ isRefused }) => !isRefused);
+    const isFault = latest && (latest.target || /^(stop|start|cut):/.test(latest.move));
+    if (about.shape && isFault && !violation) lines.push(paragraph(gettext("The cluster reacts when time passes."), "quiet"));
     if (about.bugStep && about.bugStep <= current.step) {
       const isNow = about.bugStep === current.step && !path.length;
       lines.push(paragraph(`◆ ${isNow ? gettext("The planted bug acts here") : gettext("The planted bug acted in step {}", about.bugStep)}`));
@@ -97,7 +101,9 @@
     if (outage && packed.fewest !== null) lines.push(verdict());
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
-    query("#heading").textContent = about.heading ? [capitalize(localize(about.heading)), about.mutant].filter(Boolean).join(" · ") : "";
+    // The heading of a trace no longer holds once the viewer has taken over.
+    const subject = about.heading && (path.length ? gettext("You choose what fails.") : capitalize(localize(about.heading)));
+    query("#heading").textContent = [subject, about.mutant].filter(Boolean).join(" · ");
     query("#heading").hidden = !about.heading;
     query("#subject").hidden = Boolean(about.heading);
   };
@@ -120,7 +126,7 @@
   const drawButtons = (controls) => {
     const opened = Array.from(document.querySelectorAll("#groups [open] summary"), (summary) => summary.textContent);
     const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(({ move, text }) => renderButton(move, capitalize(localize(text)), () => advance(move)));
-    const groups = [...new Set(controls.map((control) => localize(control.group)))].filter(Boolean);
+    const groups = [...new Set(controls.map((control) => localize(control.group)))].filter(Boolean).sort();
     query("#buttons").replaceChildren(...buttonsOf(""));
     query("#groups").replaceChildren(...groups.map((group) => createElement("details", { open: opened.includes(group) || !hasTargets() }, createElement("summary", {}, group), createElement("div", {}, ...buttonsOf(group)))));
   };
