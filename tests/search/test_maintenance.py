@@ -191,3 +191,9 @@ def test_failures_that_are_not_counted_still_get_an_answer():
     report = check(STACKED, control_planes=3, workers=2, stops=1, categories=["program"], events=1)
     assert "No single failure that was tried causes a lasting outage." == report.survival.summary[0]
     assert ["ok", "pause, up to 34 s", "serves"] == cells(report)["kube-scheduler on cp2 stops"]
+
+
+def test_a_worker_that_is_cut_off_needs_no_routes():
+    cluster = Cluster(STACKED, workers=2, replicas=1)
+    cluster.stop("w1", "kube-proxy")
+    assert "holds" == report_of(start_from=cluster, categories=["partition"]).verdict

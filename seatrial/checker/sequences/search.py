@@ -1,6 +1,7 @@
 """Run the reference engine over the graph of settled states, and report what the system survives."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from contextlib import suppress
 from functools import partial
 from typing import Any
 
@@ -97,7 +98,7 @@ def check_sequences(
     def rebuild(others: Mapping[str, Any]) -> Case:
         return build({**given, **changed, **others}, mutant, selected or None)
 
-    case = rebuild({}) if story is None else _case_with_room(model, values, given, story, rebuild)
+    case, room = _with_room(rebuild, _room_after(story, case, given))
     if case.witness is not None or case.liveness:
         raise WrongUsage(
             "--events checks neither a witness nor a liveness property; use a function of the cluster"
@@ -120,7 +121,7 @@ def check_sequences(
         else:
             finished = _search_all_starts(search, case, events, merging, limits)
     _check_categories(finished, categories or ())
-    report = _with_room_remark(_report(finished, events, goals, never), {**values, **changed})
+    report = _with_room_remark(_report(finished, events, goals, never), room)
     unfinished = finished.unfinished
     if unfinished is not None:
         purpose = say("first placements that differ only in names")
@@ -136,33 +137,30 @@ def _hook(model: type[FailureModel], name: str) -> Any:
     return getattr(model, name, getattr(FailureModel, name))
 
 
-def _case_with_room(
-    model: type[FailureModel],
-    values: Mapping[str, Any],
-    given: Collection[str],
-    story: ReplayedStory,
-    rebuild: Rebuild,
-) -> Case:
-    """Continue a story with room for the goals' trials, unless its steps depend on having less."""
+def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str]) -> dict[str, Any]:
+    """Return the parameters that give the goals' trials room after a story."""
+    if story is None:
+        return {}
+    values = case.scenario.with_defaults(case.parameters)
     end = states_of(story.replayed.system, story.replayed.run)[-1]
-    try:
-        return rebuild(_hook(model, "room_after")(values, {*given, *story.given_parameters}, end.locals))
-    except WrongUsage:
-        return rebuild({})
+    chosen = {*given, *story.given_parameters}
+    return dict(_hook(failure_model_of(case), "room_after")(values, chosen, end.locals))
 
 
-def _with_room_remark(report: Report, requested: Mapping[str, Any]) -> Report:
-    """Say which parameters `_case_with_room` has raised. A trace does not record if the user chose them."""
-    assert report.survival is not None
-    scenario = report.case.scenario
-    actual = scenario.with_defaults(report.case.parameters)
-    raised = [
-        Identifier(f"{parameter.option} {actual[parameter.name]}")
-        for parameter in scenario.parameters
-        if actual[parameter.name] != requested[parameter.name]
-    ]
-    if not raised or report.case.start is None:
+def _with_room(rebuild: Rebuild, room: Mapping[str, Any]) -> tuple[Case, Mapping[str, Any]]:
+    """Return the case with more room and that room, unless the story's steps depend on having less."""
+    if room:
+        with suppress(WrongUsage):
+            return rebuild(room), room
+    return rebuild({}), {}
+
+
+def _with_room_remark(report: Report, room: Mapping[str, Any]) -> Report:
+    """Name the parameters that were raised, since a trace does not record whether the user chose them."""
+    if not room or report.survival is None:
         return report
+    parameters = (parameter for parameter in report.case.scenario.parameters if parameter.name in room)
+    raised = [Identifier(f"{parameter.option} {room[parameter.name]}") for parameter in parameters]
     remark = say("This assumes {}, so that there is room. Give that option to use your own.", raised)
     return evolve(report, survival=evolve(report.survival, remarks=(*report.survival.remarks, remark)))
 

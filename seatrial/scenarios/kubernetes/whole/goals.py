@@ -69,7 +69,8 @@ def replicas_restored(states: Locals) -> PropertyResult:
 def _lacks_routes(states: Locals) -> PropertyResult:
     view = view_of(states)
     for host in without_proxy(view):
-        if not set(view.endpoints) <= set(host.routes):
+        is_ready = host.node is not None and host.node.is_ready
+        if is_ready and not set(view.endpoints) <= set(host.routes):
             return say("kube-proxy on {} has stopped, so it has no route to a new replica", host.name)
     return None
 
