@@ -151,8 +151,12 @@ def _bindings(owner: Any, names: set[str], home: str | None) -> Iterator[Binding
 
 def reads_iterator(bindings: Iterable[Binding]) -> bool:
     """Return whether a call may use up one of the values, so that it cannot be repeated."""
-    values = (binding.value for binding in bindings)
-    return any(isinstance(value, Iterator) and not isinstance(value, count | IOBase) for value in values)
+    return any(can_be_used_up(binding.value) for binding in bindings)
+
+
+def can_be_used_up(value: object) -> bool:
+    """Return whether a value is an iterator, other than a counter or a file."""
+    return isinstance(value, Iterator) and not isinstance(value, count | IOBase)
 
 
 def is_cached_function(value: Any) -> bool:

@@ -135,6 +135,7 @@ TESTED = {
     ),
     "library": ("a, b: statistics.mean([a, b]) <= max(a, b)", "only plain numbers"),
     "used-up-iterator": ("n: n not in ODD_SIZES", "iterator"),
+    "iterator-in-a-default": ("n, sizes=iter([3, 5]): n not in sizes", "iterator"),
     "only-with-rounding": ("n: n != 1 or n / 49 * 49 != n", "exact"),
 }
 
@@ -144,6 +145,7 @@ REFUTED = {
     "far": ("a, b: a * 7 + b != 7**9 or b < 0", [7**8, 0]),
     "far-on-two-paths": ("n: -(7**8) < n < 7**9", [-(7**8)]),
     "positive-first": ("n: abs(n) != 7**8", [7**8]),
+    "rounded-multiple": ("n: n < 1 or n % 1000 != 0 or 1 / n * n == 1", [11000]),
     "int-truncates": ("n: int(n / 2) == n // 2", [-1]),
     "round-up": ("n: n < 0 or round(n / 2) == (n + 1) // 2", [1]),
     "remainder": ("n, k: k == 0 or n % k >= 0", [1, -2]),

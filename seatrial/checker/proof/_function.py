@@ -19,7 +19,7 @@ from seatrial.checker.proof._source import only_asserts
 from seatrial.checker.proof.terms import InvalidLemmaError
 from seatrial.core.lemma import Lemma
 from seatrial.objects.inspection.instructions import Op, instructions_of
-from seatrial.support.bindings import reachable, reads_iterator
+from seatrial.support.bindings import can_be_used_up, reachable
 from seatrial.support.text import Identifier, say
 
 Point = tuple[int, ...]
@@ -57,7 +57,7 @@ class IntegerFunction:
         self._seconds = seconds
         self._signature = inspect.signature(lemma.claim)
         self._accepts_none = only_asserts(lemma.claim)
-        self._bindings, self._objects = reachable(lemma.claim)
+        _, self._objects = reachable(lemma.claim)
         self.raised: set[type] = set()
         self.names = lemma.variables
         for name, parameter in self._signature.parameters.items():
@@ -129,6 +129,9 @@ class IntegerFunction:
         count = len(self.names)
         side = int((ROUNDING_SAMPLES / len(starts)) ** (1 / count))
         points = {_beyond(start, steps) for start in starts for steps in product(range(side), repeat=count)}
+        # A multiple of a start also meets a premise on divisibility.
+        for start, factor in product(starts, range(2, max(2, SAMPLES // len(starts)))):
+            points.add(tuple(factor * value for value in start))
         random = Random(0)  # noqa: S311  # as above
         for start in random.choices(starts, k=SAMPLES):
             points.add(_beyond(start, random.choices(range(MAX_SMALL), k=count)))
@@ -138,7 +141,7 @@ class IntegerFunction:
         """Return a reason for which the paths may not show all that the function depends on."""
         if any(isinstance(value, Random) for value in self._objects):
             return say("the function uses random numbers")
-        if reads_iterator(self._bindings):
+        if any(map(can_be_used_up, self._objects)):
             return say("the function reads an iterator, which one call can use up; make it a list")
         codes = [value for value in self._objects if type(value) is CodeType]
         home = getattr(inspect.unwrap(self._lemma.claim), "__code__", None)

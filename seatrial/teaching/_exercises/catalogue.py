@@ -124,7 +124,7 @@ EXERCISES = {
             Search(description=say("Three new servers hold an election."), candidates=(N1, N2)),
             Search(description=say("Two new servers hold an election."), servers=2, candidates=(N1, N2)),
         ),
-        calls=lambda: ((servers, {}) for servers in (4, 5, 3, 6, 7, 2, 1, *range(8, 21))),
+        calls=lambda: ((servers, {}) for servers in (4, 5, 3, 6, 7, 2, 1, *range(8, 21), 51, 101)),
         if_strict=say("The cluster must be able to elect a leader while a minority is down."),
         if_lenient=say("Two candidates can then both get enough votes in one term."),
         helpers=(majority,),
