@@ -152,3 +152,12 @@ def test_a_conjunct_does_not_skip_the_members_that_another_skips():
     clauses = "return all(m.n < 3 for m in net.sent) and not any(is_a(m) for m in net.sent)"
     outcome = by_leaves(with_invariant(clauses), 2)
     assert (outcome.verdict, outcome.length) == ("violated", 1)
+
+
+@pytest.mark.parametrize("quorum", [(0, 1, 3), (1, 3, 4), (0, 2, 4, 5), (0, 2, 4, 6)])
+def test_any_majority_may_come_first(quorum):
+    names = "abcdefg"[: max(5, max(quorum) + 1)]
+    chosen = [names[index] for index in quorum]
+    statement = f"self.n = int(sorted(list(set({names!r}))[:{len(quorum)}]) == {chosen})"
+    outcome = run_engines(program(set_program(0, statement)), 1, ENGINES[1:])[0]
+    assert "depends on the iteration order of a set" in outcome.detail

@@ -5,17 +5,14 @@ from collections import deque
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from enum import Enum
-from itertools import islice, permutations
-from math import factorial
+from itertools import islice
 from types import FrameType, FunctionType, MappingProxyType
 from typing import Any, Protocol
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import is_process, user_location
+from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.support.cleanup import on_finish
-
-MAX_PERMUTED = 4
-"""Sets up to this size are tried in every order, larger ones in every rotation, forward and backward."""
 
 _SORTABLE = {int}, {str}
 
@@ -110,14 +107,10 @@ class Attempt:
 
     def arrange(self, items: list[Any]) -> list[Any]:
         """Return sorted items in this run's order. Equal sets get the same order."""
-        size, content = len(items), frozenset(items)
+        content = frozenset(items)
         if content not in self._orders:
-            self._orders[content] = self.choose(factorial(size) if size <= MAX_PERMUTED else 2 * size)
-        order = self._orders[content]
-        if size <= MAX_PERMUTED:
-            return list(next(islice(permutations(items), order, None)))
-        is_backward, start = divmod(order, size)
-        return (items[start:] + items[:start])[:: -1 if is_backward else 1]
+            self._orders[content] = self.choose(count_of_orders(len(items)))
+        return arranged(items, self._orders[content])
 
     def alternatives(self) -> Iterator[Plan]:
         """Yield each plan that deviates from this one at one later choice point."""
