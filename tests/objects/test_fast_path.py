@@ -1,6 +1,7 @@
 """Everyday ways to write a model do not multiply the calls of its code, and the other ways get a notice."""
 
 import re
+import warnings
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
@@ -148,7 +149,7 @@ def by_type(node):
 @pytest.mark.parametrize(
     ("increment", "line", "cause"),
     [
-        (by_counting, 2, "many orders of a set. Loop over sorted"),
+        (by_counting, 2, "many orders of a set. First select"),
         (by_reflection, 1, "`getattr` prevents the proof"),
         (by_importing, 1, "`import` prevents the proof"),
         (by_a_library, 1, "`re` prevents the proof"),
@@ -161,3 +162,21 @@ def test_a_slow_model_is_told_its_line(increment, line, cause, monkeypatch):
     where = f"test_fast_path.py, line {increment.__code__.co_firstlineno + line}: "
     with pytest.warns(ModelWarning, match=f"{where}.*{cause}"):
         assert states_of(sender(increment)) == 9
+
+
+def by_identity(node):
+    wanted = Config
+    return len([m for m in node.sent if m.ballot == 0 and CONFIG is not wanted])
+
+
+def test_many_orders_are_traced_to_the_line_that_rules_out_one_order(monkeypatch):
+    monkeypatch.setattr(_notices, "MAX_EXTRA_ORDERS", 50)
+    with pytest.warns(ModelWarning) as notices:
+        assert states_of(sender(by_identity)) == 9
+    assert "`is` makes all code depend on whole fields" in str(notices[0].message)
+
+
+def test_a_notice_does_not_fail_a_program_that_treats_warnings_as_errors(monkeypatch):
+    monkeypatch.setattr(_notices, "MAX_EXTRA_ORDERS", 50)
+    with warnings.catch_warnings(record=True, action="error"):
+        assert states_of(sender(by_counting)) == 9

@@ -19,20 +19,23 @@ on_finish(_extra_orders.clear)
 on_finish(_shown.clear)
 
 
-def count_orders(choices: tuple[tuple[int, str], ...]) -> None:
+def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
     """Count the runs that some choice points cause, given the alternatives and the location of each."""
     for alternatives, where in choices:
+        before = _extra_orders[where]
         _extra_orders[where] += alternatives - 1
-        if where and _extra_orders[where] > MAX_EXTRA_ORDERS:
+        if where and before <= MAX_EXTRA_ORDERS < _extra_orders[where]:
+            explain_slow_runs(proof)  # such a line makes even a simple comprehension take many orders
             _show(
                 f"{where}: the check is slow, because it repeats this code for many orders of a set. "
-                "Loop over sorted(...), or first select members with a comprehension that only computes, "
-                "as in [m for m in sent if m.kind == kind]"
+                "First select members with a plain comprehension, as in [m for m in sent if m.kind == kind], "
+                "or use any(), sum() or max() on a generator expression. A key= argument takes many orders, "
+                "and so does a loop that changes something or ends early"
             )
 
 
 def explain_slow_runs(proof: Proof) -> None:
-    """Name the line because of which a proof has failed, or allows no proxies."""
+    """Name the line because of which a proof has failed, or allows no proxies, if there is one."""
     obstacle = proof.obstacle()
     if obstacle is None:
         return
@@ -40,7 +43,8 @@ def explain_slow_runs(proof: Proof) -> None:
     if proof.holds:
         _show(
             f"{where}: the check is slow, because `{name}` makes all code depend on whole fields. "
-            "Compare with == or isinstance(), and use `is` only with None, a class or an enum member"
+            "Compare with == or isinstance(). `is` is fast only if None, a class or an enum member "
+            "is written on its right, not a variable"
         )
     else:
         _show(

@@ -51,7 +51,8 @@ class Runner:
     _external_ids: AbstractSet[int] = frozenset()
 
     def __init__(self, proof: Proof) -> None:
-        self._unexplained = None if self.allows_proxies else proof
+        self._proof = proof
+        self._is_explained = self.allows_proxies
         self.attempt = self._idle = self._new_attempt(())
         self.is_open = MAX_POLLS > 0
         self._runs = self._runs_at_last_poll = self._polls = 0
@@ -72,9 +73,9 @@ class Runner:
         """Call a function that calls `run`. Raises DetourError if one run takes long."""
         self._current, outer = vars(current), current.attempt
         self._runs += 1
-        if self._unexplained and self._runs > MAX_SLOW_RUNS:
-            explain_slow_runs(self._unexplained)
-            self._unexplained = None
+        if not self._is_explained and self._runs > MAX_SLOW_RUNS:
+            explain_slow_runs(self._proof)
+            self._is_explained = True
         try:
             return call_with_watchdog(function, self._is_stuck, Interrupted)
         except Interrupted:
@@ -108,7 +109,7 @@ class Runner:
         if not (is_usual and self.is_open) or attempt.must_repeat:
             raise DetourError
         if attempt.choices:
-            count_orders(attempt.choices)
+            count_orders(attempt.choices, self._proof)
         return result
 
 
@@ -175,7 +176,7 @@ class ProvenRunner(Runner):
         if not (is_usual and self.is_open):
             raise DetourError
         if attempt.choices:
-            count_orders(attempt.choices)
+            count_orders(attempt.choices, self._proof)
         return result
 
 
