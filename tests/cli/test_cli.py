@@ -257,7 +257,8 @@ def test_option_names_are_reserved() -> None:
         for option in (*parameter.opts, *parameter.secondary_opts)
         if option.startswith("--")
     }
-    newer = {"verbose", "max-delays", "events", "logs"}  # a parameter with such a name takes precedence
+    # A parameter with such a name takes precedence.
+    newer = {"verbose", "max-delays", "events", "logs", "categories"}
     assert option_names - newer == RESERVED_NAMES
     assert not RESERVED_NAMES & {
         parameter.label or parameter.name
