@@ -29,12 +29,12 @@ def command_seconds(*arguments: str) -> float:
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-def check_seconds(control_planes: int) -> float:
+def check_seconds(control_planes: int, goals: list[str]) -> float:
     """Return the CPU time of the search of a cluster without a story, once its modules are loaded."""
     times = []
     for _ in range(REPETITIONS):
         start = process_time()
-        check("kubernetes-stacked", control_planes=control_planes, events=1)
+        check("kubernetes-stacked", control_planes=control_planes, events=1, never=goals)
         times.append(process_time() - start)
     return median(times)
 
@@ -46,8 +46,8 @@ def main() -> int:
         for _ in range(REPETITIONS)
     )
     print(f"ask components: {table:.2f} (target {TABLE_TARGET})")
-    plain = {size: check_seconds(size) for size in (3, 4, 5)}
     example = runpy.run_path(str(RUNBOOK))
+    plain = {size: check_seconds(size, example["GOALS"]) for size in (3, 4, 5)}
     ratios = []
     of_default = []
     for title, steps in example["PROCEDURES"].items():
