@@ -638,7 +638,7 @@ class WholeCluster(KubernetesCluster):
         """Make one container of a running pod fail. Its kubelet restarts it in `settle`, if it can.
         """
     def free_space(self) -> None:
-        """Compact and defragment etcd, and disarm its alarm.
+        """Compact and defragment etcd, and disarm its alarm. That needs a quorum and valid certificates.
         """
     def heal(self) -> None:
         """Restore every link that was cut.

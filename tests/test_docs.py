@@ -139,7 +139,7 @@ def test_every_trace_id_opens() -> None:
     """Each id in the documentation, its figures and the course is built in, and its trace replays."""
     files = [*PAGES, *(ROOT / "docs").rglob("*.svg"), *SHIPPED.rglob("*.toml"), SHIPPED / "captions.json"]
     ids = {name for file in files for name in re.findall(r"\bST-[A-Z2-7]{10}\b", file.read_text("utf-8"))}
-    assert len(ids) > 5
+    assert {"ST-2PAWDJDPDQ", "ST-7M3BDLCELN"} <= ids  # those of the README's figures
     assert [] == [name for name in sorted(ids) if not is_shipped(name)]
     assert [] == [name for name in sorted(ids) if seatrial.replay(load(Path(name))).finding is None]
 

@@ -102,7 +102,8 @@ def test_joint_events_must_be_in_one_search(court):
 
 
 def test_every_sentence_with_a_search_declares_its_subjects():
-    assert [line.yes for line in LINES if not line.about] == []
+    lines = [line for line in LINES if any(isinstance(item, Search) for item in line.evidence)]
+    assert [line.yes for line in lines if not line.about] == []
     searched = [claim for claim in CLAIMS if any(isinstance(item, Search) for item in claim.evidence)]
     assert [claim.id for claim in searched if not claim.about + claim.also_about] == []
 

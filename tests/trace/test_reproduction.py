@@ -11,6 +11,7 @@ from console import ROOT, run_in_process
 
 from seatrial import Cluster, Fuzz, replay
 from seatrial.checker import reproduction
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
 
 
@@ -132,9 +133,18 @@ def shipped(*patterns):
     )
 
 
-@pytest.mark.parametrize("identifier", shipped(CLAIM_EVIDENCE.name, QUESTION_EVIDENCE.name)[::8])
+def evidence(*, is_scripted):
+    traces = [*traces_in(CLAIM_EVIDENCE), *traces_in(QUESTION_EVIDENCE)]
+    return sorted({trace["id"] for trace in traces if (trace["property"] == SCRIPTED) == is_scripted})
+
+
+@pytest.mark.parametrize("identifier", evidence(is_scripted=False)[::8])
 def test_some_evidence(run, identifier):
     assert "check" == reproduce(run, identifier)
+
+
+def test_scripted_evidence_is_replayed(run):
+    assert "replay" == reproduce(run, evidence(is_scripted=True)[0])
 
 
 @pytest.mark.deep
