@@ -24,7 +24,7 @@ class Headline:
         is_provisional: Whether a later headline with the same `text` replaces it, unless a fault or the end
             of a phase comes between them.
         topic: A headline with the same topic in the very next step of a phase replaces it, so that a change
-            which takes several steps is told once.
+            which takes several steps is reported once.
 
     Example:
         >>> crash = Headline("w1 dies", importance=Importance.KEY)

@@ -125,7 +125,7 @@ class IntegerFunction:
         return sorted(points, key=size_of)
 
     def rounding_samples(self, starts: Sequence[Point]) -> list[Point]:
-        """Return values beyond some `starts`, since floats are seldom rounded for the smallest of a path."""
+        """Return values beyond some `starts`, since floats are rarely rounded for the smallest of a path."""
         count = len(self.names)
         side = int((ROUNDING_SAMPLES / len(starts)) ** (1 / count))
         points = {_beyond(start, steps) for start in starts for steps in product(range(side), repeat=count)}

@@ -88,7 +88,7 @@ class CompiledBackend:
         return explore_graph(system, properties, limits, on_progress, workers=self.workers, store=store)
 
     def _connect(self, address: str, problem: Problem) -> Transport:
-        from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # seldom needed
+        from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # rarely needed
 
         assert self.build_model is not None, "a distributed search needs build_model"
         kinds = tuple((prop.name, prop.kind) for prop in problem.properties)

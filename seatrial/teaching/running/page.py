@@ -82,7 +82,7 @@ class RunningPage:
     def _open(self, link: str, *, forwards: bool) -> dict[str, Any]:
         """Return the run of a link. A trace that is not Raft's gets a ``page`` instead.
 
-        If the page `forwards`, it is told when a trace ``isCluster``, and opens the cluster's page.
+        If the page `forwards`, a cluster's trace gives ``isCluster``, so that it opens the cluster's page.
         """
         fields = decode_link(link) if link else {}
         if not fields.keys() <= FIELDS:
