@@ -93,7 +93,6 @@ class ReplayedStory:
 
     replayed: Replay
     added_properties: Sequence[AddedProperty]
-    given_parameters: frozenset[str]
     is_checked: bool = False
 
     @classmethod
@@ -103,7 +102,7 @@ class ReplayedStory:
             story: ReplayedStory = value._as_story()  # noqa: SLF001  # a Cluster's public names are its verbs
             return story
         replayed = recorded_run(value)
-        return cls(replayed, inherited_properties(value, replayed.trace), given_parameters(value))
+        return cls(replayed, inherited_properties(value, replayed.trace))
 
     def without_steps(self) -> "ReplayedStory":
         """Return a story that only passes on its parameters, its mutant and its properties."""

@@ -144,6 +144,14 @@ class OptionalParameter(Parameter):
 
 
 @frozen
+class RoomParameter(OptionalParameter):
+    """A capacity that ``check --events`` raises for its trials, unless the user has set it.
+
+    If a story sets it to its default, the trace lists it as `fixed`.
+    """
+
+
+@frozen
 class EventsParameter(OptionalParameter):
     """A duration that only the report of ``check --events`` reads. The model does not depend on it."""
 

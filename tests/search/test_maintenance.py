@@ -123,6 +123,19 @@ def test_a_harmless_story_keeps_the_verdict(story):
     assert any("This assumes --capacity" in line for line in survival.summary)
 
 
+@pytest.mark.parametrize(("capacity", "version"), [(2, 6), (1, 3)])
+def test_a_saved_story_keeps_the_capacity_that_it_was_given(capacity, version, tmp_path):
+    cluster = Cluster(STACKED, workers=2, capacity=capacity)
+    cluster.backup()
+    cluster.settle()
+    trace = cluster.save(tmp_path / "story.json")
+    assert version == trace.as_json()["format_version"]
+    for start in (cluster, tmp_path / "story.json", replay(tmp_path / "story.json").trace):
+        survival = report_of(start_from=start, categories=["host"]).survival
+        assert "violated" == survival.goals["new-pod-runs"]
+        assert not any("This assumes --capacity" in line for line in survival.summary)
+
+
 def test_a_story_about_a_full_cluster_stays_full():
     cluster = Cluster(STACKED, control_planes=1, workers=1)
     cluster.scale("web", 3)

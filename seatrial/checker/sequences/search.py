@@ -143,7 +143,7 @@ def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str])
         return {}
     values = case.scenario.with_defaults(case.parameters)
     end = states_of(story.replayed.system, story.replayed.run)[-1]
-    chosen = {*given, *story.given_parameters}
+    chosen = {*given, *story.replayed.trace.fixed}
     return dict(_hook(failure_model_of(case), "room_after")(values, chosen, end.locals))
 
 
@@ -156,7 +156,7 @@ def _with_room(rebuild: Rebuild, room: Mapping[str, Any]) -> tuple[Case, Mapping
 
 
 def _with_room_remark(report: Report, room: Mapping[str, Any]) -> Report:
-    """Name the parameters that were raised, since a trace does not record whether the user chose them."""
+    """Name the parameters that were raised, since the verdict depends on them."""
     if not room or report.survival is None:
         return report
     parameters = (parameter for parameter in report.case.scenario.parameters if parameter.name in room)

@@ -43,13 +43,13 @@ from seatrial.support.text import plural
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 5
+FORMAT_VERSION = 6
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
-"""A trace that uses none of these fields is written as version 3, which more readers accept."""
-
 SINCE_VERSION_5 = ("abridged", "settled")
+SINCE_VERSION_6 = ("fixed",)
+"""A trace is written as the oldest version from 3 on that has its fields, so that more readers accept it."""
 
 MAX_UNABRIDGED_STEPS = 200
 """A longer trace is abridged if it has long values, which needs version 5."""
@@ -87,6 +87,7 @@ class Trace:
         unbounded: Whether the steps may exceed the scenario's bounds, as those of a script may.
         abridged: Whether the changes in `steps` omit the unchanged items of long values.
         settled: Whether the property applies only to the last state, in which the system has settled.
+        fixed: The parameters that a story set to their defaults, and that a search from it must not raise.
     """
 
     id: str
@@ -106,6 +107,7 @@ class Trace:
     unbounded: bool = False
     abridged: bool = False
     settled: bool = False
+    fixed: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return str(resolve_name(COMPONENTS["trace"])(self))
@@ -144,11 +146,12 @@ class Trace:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
         unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
         version = 3 if len(unused) == len(SINCE_VERSION_4) else 4
-        for name in SINCE_VERSION_5:
-            if getattr(self, name):
-                version = 5
-            else:
-                unused.append(name)
+        for since, names in ((5, SINCE_VERSION_5), (6, SINCE_VERSION_6)):
+            for name in names:
+                if getattr(self, name):
+                    version = since
+                else:
+                    unused.append(name)
         omitted = unused if self.loop is not None else ["loop", "returns", "fair", *unused]
         fields = attrs.asdict(self, filter=lambda field, _: field.name not in omitted)
         return {"format_version": version, **swap_trace_property(fields)}

@@ -10,7 +10,14 @@ from attrs import field, frozen
 
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.lists import AmbiguousList, read_json_names
-from seatrial.core.parameter import MAX_SIZE, EventsParameter, OptionalParameter, Parameter, Values
+from seatrial.core.parameter import (
+    MAX_SIZE,
+    EventsParameter,
+    OptionalParameter,
+    Parameter,
+    RoomParameter,
+    Values,
+)
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS, LABELS
@@ -305,7 +312,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         off("stateful-quorum", "1 makes db work only while a majority of its pods does", maximum=1),
         off("spread-zones", "1 spreads the pods of each workload over the zones", maximum=1),
         OptionalParameter("containers", "containers in each pod", 1, minimum=1, maximum=MAX_CONTAINERS),
-        OptionalParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
+        RoomParameter("capacity", "pods that fit on a node", _room_for_all, minimum=1, maximum=110),
         ApiEndpoint("api-endpoint", "how clients reach the API", 0, maximum=len(ENDPOINTS) - 1),
         HealthCheck("health-check", "what the load balancer checks", _usual_health_check, maximum=1),
         EventsParameter(
