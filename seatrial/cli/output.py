@@ -22,7 +22,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
-from seatrial.render.text.saved import describe_saved
+from seatrial.render.text.saved import describe_other_figure, describe_saved
 from seatrial.support.atomic import has_trace, is_stream, write_file, write_generated
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
@@ -97,9 +97,13 @@ def publish(  # noqa: C901  # one branch per format and destination
             return document
         # Imported late to keep start-up fast.
         from seatrial.checker.trace.replay import replay  # noqa: PLC0415
-        from seatrial.render.formats import render_in_format  # noqa: PLC0415
+        from seatrial.render.formats import render_in_format, render_summary  # noqa: PLC0415
 
-        return render_in_format(replay(trace), form, language, claim)
+        replayed = replay(trace)
+        if form == "svg" and trace.captions:
+            (figure,) = render_summary(replayed, [form], language or ENGLISH, for_paper=is_for_paper(output))
+            return figure
+        return render_in_format(replayed, form, language, claim)
 
     on_screen: str | None = ""
     if summary and sys.stdout.isatty() and (output or form in {None, "text"}):
@@ -125,6 +129,9 @@ def publish(  # noqa: C901  # one branch per format and destination
         if is_written:
             hinted = trace if form in {None, "json"} else None
             print_result(f"\n{describe_saved(output, hinted, language or ENGLISH, form)}")
+            if form == "svg" and trace is not None and document is None:
+                for line in describe_other_figure(output, trace, language or ENGLISH):
+                    print_result(line)
     return 0 if is_written else WRONG_USAGE
 
 
@@ -154,6 +161,11 @@ def format_of(form: str | None, output: Path | None) -> str | None:
     """Return the requested format of a trace. An SVG, PDF or PNG file implies a figure."""
     is_figure = output is not None and output.suffix.lower() in {".svg", *IMAGE_SUFFIXES}
     return "svg" if form is None and is_figure else form
+
+
+def is_for_paper(output: Path | None) -> bool:
+    """Return whether a summary figure should be laid out for print."""
+    return output is not None and output.suffix.lower() == ".pdf"
 
 
 def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:

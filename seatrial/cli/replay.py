@@ -21,7 +21,7 @@ from seatrial.cli.options import (
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import format_for, publish, require_text, verbose_option
+from seatrial.cli.output import format_for, is_for_paper, publish, require_text, verbose_option
 from seatrial.cli.screen import print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -29,11 +29,9 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render import SUMMARY_FORMATS
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph
+from seatrial.render.text.saved import MAX_SLIDE_STEPS
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import plural, say
-
-MAX_SLIDE_STEPS = 10
-"""A figure of more steps is too tall for a slide."""
 
 SHOW_SUFFIXES = {
     ".dot": "dot",
@@ -215,7 +213,7 @@ def show(
     replayed, document = replay_stored(read(content, str(trace), drivers), str(trace)), None
     if summary:
         return _show_summary(replayed, form or "text", output, language or ENGLISH)
-    if steps is not None:
+    if form == "svg":
         from seatrial.render.formats import render_in_format  # noqa: PLC0415  # slow to import
 
         document = render_in_format(replayed, "svg", language, steps=steps)
@@ -269,8 +267,7 @@ def _trace_format(
 def _show_summary(replayed: Replay, form: str, output: Path | None, language: str) -> int:
     from seatrial.render.formats import render_summary  # noqa: PLC0415  # slow to import
 
-    for_paper = output is not None and output.suffix.lower() == ".pdf"
-    text, document = render_summary(replayed, ("text", form), language, for_paper=for_paper)
+    text, document = render_summary(replayed, ("text", form), language, for_paper=is_for_paper(output))
     return publish({}, lambda _: text, form, output, language=language, document=document)
 
 

@@ -1,5 +1,6 @@
 """The last line of a report that was also written to a file."""
 
+from collections.abc import Iterator
 from pathlib import Path
 from shlex import quote
 
@@ -7,6 +8,9 @@ from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
 from seatrial.render.language import localize
 from seatrial.support.text import say
+
+MAX_SLIDE_STEPS = 10
+"""A figure of more steps is too tall for a slide."""
 
 
 def describe_saved(path: Path, trace: Trace | None, language: str, form: str | None = None) -> str:
@@ -20,3 +24,14 @@ def describe_saved(path: Path, trace: Trace | None, language: str, form: str | N
     command = f"seatrial replay {quote(path.as_posix())}{options}"
     template = localize(say("The report is in {}; to replay its trace: {}", "{}", "{}"), language)
     return template.format(path, command)
+
+
+def describe_other_figure(path: Path, trace: Trace, language: str) -> Iterator[str]:
+    """Yield the command for every step if a report's figure has phases, or for a summary if it is tall."""
+    options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+    command = f"seatrial show {trace.id}{options} -o {quote(path.as_posix())}"
+    if trace.captions:
+        yield localize(say("It shows the phases. For every step: {}", "{}"), language).format(command)
+    elif len(trace.actions) > MAX_SLIDE_STEPS:
+        hint = say("It covers {} steps. For panels that fit a slide: {}", len(trace.actions), "{}")
+        yield localize(hint, language).format(f"{command} --summary")
