@@ -18,6 +18,12 @@ MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
 
 
+OUTAGES = (
+    "an outage is no failure if it ends with the repair. To find what stops this cluster, call "
+    "seatrial.check with events=1."
+)
+
+
 class Row(TypedDict):
     """A test's row. pytest-xdist sends only built-in types.
 
@@ -45,6 +51,8 @@ def row_of(stats: Mapping[str, Any]) -> Row:
     notes = [*_describe_recoveries([stats]), *filter(None, [stats.get("mutated rule")])]
     if stats.get("inconclusive"):
         notes.append(f"recovery checks: {stats['recoveries']:,} ({stats['inconclusive']:,} inconclusive)")
+    if stats.get("allows outages") and not stats.get("violated"):
+        notes.append(OUTAGES)
     unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
     return Row(
         runs=sum(item["runs"] for item in series),

@@ -195,6 +195,7 @@ class Coverage:
                 if all(name in off for off in self._faults_off)
             ],
             "recovery goals": {key: sorted(names - self._violated) for key, names in self._goals.items()},
+            "allows outages": case.scenario.failure_model() is not None,
             "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
         }
         return {

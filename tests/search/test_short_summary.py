@@ -3,7 +3,9 @@
 from unittest.mock import Mock
 
 import pytest
+from hypothesis import settings
 
+from seatrial import Fuzz, WrongUsage
 from seatrial.testing._summary import ROW, row_of
 from seatrial.testing.pytest_plugin import PROPERTY, pytest_terminal_summary, short_lines
 
@@ -99,6 +101,21 @@ def test_the_details_of_one_test_are_not_credited_to_another():
         "  shop: 2 runs, 9 steps; sizes tried: n = 3; witnesses reached: paid",
         *TABLE,
     ] == lines[2:]
+
+
+@pytest.mark.parametrize(("scenario", "is_cluster"), [("kubernetes-stacked", True), ("raft", False)])
+def test_a_pass_of_a_whole_cluster_does_not_promise_availability(scenario, is_cluster):
+    brief = settings(max_examples=1, stateful_step_count=5, database=None, derandomize=True)
+    machine = type("Machine", (Fuzz,), {"scenario": scenario, "settings": brief})
+    machine().test_keeps_its_properties()
+    text = " ".join(summary_of(report_of(machine.fuzzed)))
+    assert is_cluster == ("an outage is no failure" in text)
+
+
+def test_events_in_a_fuzz_test_lead_to_check():
+    machine = type("Machine", (Fuzz,), {"scenario": "kubernetes-stacked", "parameters": {"events": 1}})
+    with pytest.raises(WrongUsage, match=r'check\("kubernetes-stacked", events=1\)'):
+        machine().test_keeps_its_properties()
 
 
 def test_what_qualifies_a_pass_is_shown_with_the_table():

@@ -67,6 +67,8 @@ def _caveats(report: SimulationReport) -> Iterator[Caveat]:
     if not checks_availability(report):
         _, omissions = scope_of(report.case)
         yield from omissions
+    if report.case.scenario.failure_model() is not None:
+        yield Caveat(CaveatKind.SCOPE, say("outages that end with the repair; check --events 1 finds those"))
     if off := faults_never_taken(report.case, report.plan.weights):
         yield Caveat(CaveatKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
     if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses

@@ -116,6 +116,11 @@ class WholeClusterScenario(ClusterScenario):
                 f"each control-plane node has one member, so use {option}; "
                 "for separate ones, use kubernetes-external"
             )
+        if name in {"events", "categories"}:
+            return (
+                "only a check takes that, since it tries every sequence of failures. Remove it, or use "
+                f'seatrial check {self.name} --events 1, which is check("{self.name}", events=1) in Python'
+            )
         if name in {"load-balancer", "load-balancers", "balancers", "lb"}:
             return "to let the load balancer fail, use --api-endpoint balancer"
         return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
