@@ -160,6 +160,22 @@ def failures(mutant: type | None) -> tuple[Failure, ...]:
     return tuple(sorted(found, key=lambda failure: list(COMPONENTS).index(failure.program)))
 
 
+@cache
+def pods_fail_without_quorum(mutant: type | None) -> str | None:
+    """Return why running pods do not answer after two of three control-plane hosts have died, or None."""
+    from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # as above
+
+    cluster = Cluster("kubernetes-stacked", mutant=mutant, **SIZE)
+    try:
+        cluster.settle()
+        cluster.crash("cp2", "cp3")
+        cluster.settle()
+    except CheckFailed as error:
+        finding: str = error.trace.finding
+        return finding
+    return _pods_answer(cluster)
+
+
 def _failures_without(program: str, cluster: "Cluster", *, is_ha: bool) -> Iterator[Failure]:
     """The first control-plane node leads etcd, and holds every lease."""
     hosts = [host.name for host in (cluster.control_planes if program in STATIC_PODS else cluster.workers)]

@@ -1,12 +1,14 @@
 """Operators' questions about adding, removing and recovering etcd members."""
 
-from seatrial.article.claim import ValueTable, always, never, some_run
+from seatrial.article.claim import Count, ValueTable, always, never, some_run
 from seatrial.article.evidence import subjects
+from seatrial.article.evidence._components import pods_fail_without_quorum
 from seatrial.article.evidence.growth import GROWTH, quorum_is_up, write_after_change
 from seatrial.article.evidence.outages import SURVIVOR
 from seatrial.article.evidence.readings import ChangeOnCommit, NewClusterOfOne, WipedDisk
 from seatrial.article.question import Question, line
 from seatrial.article.studies.study import Row
+from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes.store import acknowledged_survives
 from seatrial.properties.raft import pre_vote, safety
@@ -158,6 +160,17 @@ LOST_QUORUM = Question(
             never(PROGRESS, committed, servers=3, down=2),
             never(REPLACED_ONE, changed, target="n1,n2", dead="n2,n3"),
             about=[subjects.REMOVAL & subjects.QUORUM_DOWN],
+        ),
+        line(
+            "Pods that are running keep answering meanwhile.",
+            "Running pods do not always keep answering.",
+            Count(
+                "pods-outlive-the-quorum",
+                "One running pod reaches another at its address.",
+                "a scripted run of kubernetes-stacked, in which two of three control-plane nodes die",
+                pods_fail_without_quorum,
+                protocols=(Kubernetes,),
+            ),
         ),
         line(
             "Create a new cluster from the surviving member. Writes that it had not received are lost, even if they were acknowledged.",
