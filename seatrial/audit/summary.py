@@ -83,7 +83,7 @@ def _may_go_down(case: Case) -> bool:
 def _outages(findings: Findings) -> Iterator[str]:
     cases = findings.cases
     if any(case.control_plane and not isinstance(case.control_plane, Doubt) for case in cases):
-        yield say("The control plane stops working.")
+        yield say("The control plane can stop working.")
     if any(case.drain in {Drain.BLOCKS, Drain.MAY_BLOCK} for case in cases):
         yield _STUCK
     down = {workload.name for case in cases for workload in case.affected if workload.impact is Impact.DOWN}

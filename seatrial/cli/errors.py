@@ -56,7 +56,34 @@ def format_click_error(error: click.ClickException) -> str:
         remedy = f"did you mean {suggestions[0]}?" if suggestions else f"see {path} --help"
         return f"no such option '{option}'; {remedy}"
     message = error.format_message().rstrip(".")
-    return f"{message[0].lower()}{message[1:]}; see {path} --help"
+    remedy = f"see {path} --help"
+    if context and type(error) is click.UsageError and _takes_only_options(context):
+        remedy = f"this command takes only options, so run {path} alone, or {remedy}"
+    return f"{message[0].lower()}{message[1:]}; {remedy}"
+
+
+def _takes_only_options(context: click.Context) -> bool:
+    if isinstance(context.command, click.Group):
+        return False
+    return not any(isinstance(item, click.Argument) for item in context.command.get_params(context))
+
+
+def with_known_options(command: click.Command, arguments: list[str]) -> list[str]:
+    """Replace each option that a command lacks by its synonym, so that a suggested command works."""
+    try:
+        context = command.make_context(command.name, [*arguments], resilient_parsing=True)
+    except WrongUsage:  # the suggested command reports it
+        return arguments
+    known = {name for item in command.get_params(context) for name in item.opts}
+    replaced = []
+    for argument in arguments:
+        option, equals, value = argument.partition("=")
+        synonyms = [] if option in known else _synonyms(option, context)
+        if synonyms and synonyms[0] in known:
+            replaced.append(f"{synonyms[0]}{equals}{value}")
+        else:
+            replaced.append(argument)
+    return replaced
 
 
 def _close_options(option: str, candidates: Sequence[str]) -> list[str]:

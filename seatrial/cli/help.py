@@ -6,12 +6,13 @@ The headings and examples are in ``seatrial/help.toml``, because they mention sp
 from collections.abc import Mapping
 from functools import cache
 from pkgutil import get_data
+from typing import Any
 
 import click
 
 
 @cache
-def help_data() -> dict[str, dict[str, list[str]]]:
+def help_data() -> dict[str, Any]:
     """Return the contents of ``help.toml``."""
     import tomllib  # noqa: PLC0415  # only needed for help and hints
 

@@ -63,11 +63,14 @@ class Commands(click.Group):
         name, *rest = args
         synonym = None if name in COMMANDS else help_data()["command-synonyms"].get(name)
         if synonym and name not in self.list_commands(ctx):
-            from seatrial.cli.names import expand_synonym  # noqa: PLC0415  # slow to import
+            from seatrial.cli.errors import with_known_options  # noqa: PLC0415  # slow to import
+            from seatrial.cli.names import expand_synonym  # noqa: PLC0415  # as above
 
             if name == "help" and rest and not rest[0].startswith("-"):
                 self.get_command(ctx, rest[0])  # raises for an unknown command
             words = expand_synonym(synonym, rest)
+            if words[0] in COMMANDS:
+                words = [words[0], *with_known_options(self.get_command(ctx, words[0]), words[1:])]
             raise WrongUsage(f"there is no command {name!r}; use seatrial {shlex.join(words)}")
         return super().resolve_command(ctx, args)
 
@@ -76,7 +79,9 @@ class Commands(click.Group):
         if cmd_name not in known and cmd_name in FORMER_COMMANDS:
             return hidden_copy(self.get_command(ctx, FORMER_COMMANDS[cmd_name]))
         if cmd_name not in known:
-            raise unknown_name("command", cmd_name, known, "seatrial --help")
+            error = unknown_name("command", cmd_name, known, "seatrial --help")
+            error.topic = cmd_name
+            raise error
         reference, _ = known[cmd_name]
         module, _, name = reference.partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
@@ -129,9 +134,9 @@ def main(arguments: Sequence[str] | None = None) -> None:
         print_error("interrupted")
         code = INTERRUPTED
     except WrongUsage as error:
-        from seatrial.cli.names import with_other_use  # noqa: PLC0415  # slow to import
+        from seatrial.cli.names import related_commands, with_other_use  # noqa: PLC0415  # slow to import
 
-        print_error(with_other_use(error))
+        print_error(with_other_use(error), related_commands(error.topic))
     except MemoryError:
         print_error("INCOMPLETE: out of memory; use smaller bounds")
         code = INCOMPLETE

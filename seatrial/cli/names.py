@@ -1,10 +1,12 @@
 """Find the command for a built-in name that the user has given where another kind of name is expected."""
 
 import os
+import re
 from collections.abc import Iterator
 from functools import cache
 
 from seatrial.checker.trace.library import is_shipped, is_trace_name
+from seatrial.cli.help import help_data
 from seatrial.core.errors import WrongUsage
 from seatrial.registry import catalogue
 
@@ -44,7 +46,6 @@ def expand_synonym(synonym: list[str], rest: list[str]) -> list[str]:
         is_unknown = not arguments and rest[0][:1].islower() and rest[0].replace("-", "").isalnum()
         if expected == "trace" and is_unknown and not os.path.lexists(rest[0]):
             return ["list", "--all"]
-    rest = [word.replace("--fuzz-time", "--time-limit") for word in rest]
     if "-o" in synonym and any(word.startswith(("-o", "--output")) for word in rest):
         synonym = synonym[: synonym.index("-o")]
     if not rest or rest[0].startswith("-"):  # no course is named
@@ -59,3 +60,18 @@ def with_other_use(error: WrongUsage) -> str:
         sentence = problem if problem.endswith("?") else f"{problem}."
         return f"{sentence} For the {kind} {error.unknown}, use seatrial {' '.join(arguments)}"
     return str(error)
+
+
+def related_commands(text: str) -> list[str]:
+    """Return the lines that suggest commands for the topics in an unknown name or question, if it has any."""
+    words = set(re.findall(r"\w+", text.casefold()))
+    lines = []
+    for topic in help_data()["topics"]:
+        if any(form in words for word in topic["words"] for form in _word_forms(word)):
+            lines += [f"  {topic['command']}", f"      {topic['purpose']}"]
+    return ["", "Related commands:", *lines] if lines else []
+
+
+def _word_forms(word: str) -> tuple[str, ...]:
+    stem = word.removesuffix("e")
+    return word, f"{word}s", f"{stem}ed", f"{stem}ing"

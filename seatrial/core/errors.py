@@ -30,6 +30,7 @@ class WrongUsage(SeatrialError):  # noqa: N818  # a released name
 
     unknown = ""
     without_samples = ""
+    topic = ""  # a name or question for which the command line suggests related commands
 
 
 class CheckFailed(SeatrialError, AssertionError):  # noqa: N818  # a failed test, not an error

@@ -243,7 +243,10 @@ def format_report(report: Report, language: str = ENGLISH, *, verbose: bool = Fa
     answer = answer_of(report)
     narrative = None
     if report.trace is not None:
-        step = say('to show or cite the trace, catch CheckFailed, and call error.report.trace.save("a.json")')
+        step = say(
+            "check is an assertion. To go on, catch CheckFailed as error: error.report.verdict is the "
+            'verdict, and error.report.trace.save("a.json") saves the trace'
+        )
         answer = evolve(answer, next_step=step)
         with suppress(WrongUsage):
             narrative = narrate(replay(report.trace))

@@ -6,6 +6,8 @@ import pytest
 from click import unstyle
 from console import assert_usage_error, run_in_process
 
+from seatrial.cli.help import help_data
+
 CHEAP = [
     ("", 2, "seatrial check raft"),
     ("help", 2, "use seatrial --help"),
@@ -30,7 +32,6 @@ CHEAP = [
     ("check etcd", 2, "mean raft-etcd?"),
     ("fuzz raft", 2, "use seatrial simulate raft"),
     ("fuzz raft --mutant vote-twice", 2, "use seatrial simulate raft --mutant vote-twice"),
-    ("fuzz kubernetes-stacked --fuzz-time 10s", 2, "use seatrial simulate kubernetes-stacked"),
     ("show ST-2PAWDJDPDQ", 0, "election-safety"),
     ("draw ST-2PAWDJDPDQ", 2, "use seatrial show ST-2PAWDJDPDQ -o trace.svg"),
     ("draw ST-2PAWDJDPDQ -o bug.png", 2, "use seatrial show ST-2PAWDJDPDQ -o bug.png\n"),
@@ -47,6 +48,20 @@ CHEAP = [
     ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
     ("check kubernetes-stacked --zones 1 --events 1", 0, "NOT CHECKED: losing the only zone"),
     ("audit", 2, "kubectl get"),
+    ("check kubernetes-single --events 1", 2, "seatrial check kubernetes-stacked --control-planes 1\n"),
+    ("check kubernetes-upgrade --events 1", 2, "seatrial audit --sample --rolling\n"),
+    ("check raft --events 1", 2, "use kubernetes-stacked or kubernetes-external"),
+    ("simulate kubernetes-stacked --events 1", 2, "seatrial check kubernetes-stacked --events 1"),
+    ("ask is draining safe while another node is down", 2, "--lose north-1 --drain north-2\n"),
+    ("upgrade", 2, "seatrial audit --sample --rolling\n"),
+    ("ask lost-quorum", 0, "Pods that are running keep answering"),
+    *(
+        (f"{command} 3 5", 2, f"run seatrial {command} alone")
+        for command in ("sizing", "topology", "election")
+    ),
+    ("fuzz raft --nodes=5 --partitions 1", 2, "use seatrial simulate raft --servers=5 --cuts 1\n"),
+    ("fuzz kubernetes-stacked --fuzz-time 10s", 2, "simulate kubernetes-stacked --time-limit 10s\n"),
+    ("fuzz nothing --partitions 1", 2, "use seatrial simulate nothing --partitions 1\n"),
     ("new my_raft --like raft", 2, "did you mean asyncio-raft?"),
 ]
 EXPENSIVE = [
@@ -104,6 +119,41 @@ def test_options_of_a_whole_cluster_select_it(run, options, name):
     assert f"the scenario is {name}" in result.err
     assert result.out.startswith(f"{name}: VIOLATED")
     assert "one failure, at worst" in result.out
+
+
+@pytest.mark.parametrize("topic", help_data()["topics"], ids=lambda topic: topic["command"])
+def test_the_command_of_a_topic_is_suggested_and_gives_an_answer(run, topic):
+    for word in topic["words"]:
+        assert f"  {topic['command']}\n" in run(f"check kubernetes-{word}").err
+    assert run(topic["command"].removeprefix("seatrial ")).code in {0, 12}
+
+
+@pytest.mark.parametrize("guess", ["check raft --mutant zone", "check drain.py", "ask hash", "check haft"])
+def test_other_names_have_no_topic(run, guess):
+    result = run(guess)
+    assert (2, False) == (result.code, "Related commands" in result.err)
+
+
+def test_the_figure_of_an_outage_has_its_phases(run, tmp_path):
+    result = run(f"check kubernetes-stacked {TINY} -o outage.svg")
+    figure = tmp_path / "outage.svg"
+    phases = figure.read_text(encoding="utf-8")
+    every_step = result.out.partition("For every step: seatrial ")[2]
+    assert 0 == run(every_step).code
+    assert phases != figure.read_text(encoding="utf-8")
+    assert 0 == run(f"{every_step} --summary").code
+    assert phases == figure.read_text(encoding="utf-8")
+
+
+def test_a_tall_figure_comes_with_the_command_for_a_slide(run, tmp_path):
+    result = run("zoo truncate-without-conflict -o tall.svg")
+    assert 0 == run(result.out.partition("fit a slide: seatrial ")[2]).code
+    assert "summary" in (tmp_path / "tall.svg").read_text(encoding="utf-8")
+
+
+def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
+    assert "check --events 1 finds those" in run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
+    assert "outage" not in run("simulate raft --runs 1").out
 
 
 def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):

@@ -80,7 +80,7 @@ def _offer(query: str, language: str) -> Iterator[str]:
     if names := nearest(query, question_entries, 3):
         yield from offered(say("Nearest questions:"), "ask", names, questions)
     if names := nearest(query, claim_entries, 2):
-        yield from offered(say("Related statements of the article, which may be false:"), "claims", names, claims)
+        yield from offered(say("Related beliefs, which may be false:"), "claims", names, claims)
 
 
 def _entry(name: str, text: str, keywords: str, details: Iterable[str | None]) -> Entry:

@@ -16,6 +16,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel, Incident, Merging
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState
+from seatrial.registry.catalogue import scenarios
 
 Rebuild = Callable[[Mapping[str, Any]], Case]
 """Returns a case with some other parameters."""
@@ -320,7 +321,10 @@ def needs_settling(prop: Property) -> bool:
 def failure_model_of(case: Case) -> type[FailureModel]:
     """Return a case's failure model. Raises WrongUsage if it has none."""
     model = case.scenario.failure_model()
-    if model is None or case.is_outdated:
+    if model is None:
+        clusters = " or ".join(scenario.name for scenario in scenarios() if scenario.failure_model())
+        raise WrongUsage(f"--events needs a whole cluster; use {clusters}, or check {case.name} without it")
+    if case.is_outdated:
         raise WrongUsage(f"--events needs the current model of a whole cluster; check {case.name} without it")
     return model
 

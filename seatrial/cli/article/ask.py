@@ -13,6 +13,7 @@ from seatrial.article.render.page import on_screen
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
 from seatrial.checker.trace.recent import remember
 from seatrial.cli.exit_codes import WRONG_USAGE
+from seatrial.cli.names import related_commands
 from seatrial.cli.options import language_option, report_options
 from seatrial.cli.output import publish
 from seatrial.cli.screen import format_search_progress, task_progress
@@ -89,7 +90,7 @@ def _ask_question(
     try:
         questions = (find_question(words, formatter.language),) if words else QUESTIONS
     except WrongUsage as error:
-        print_error(str(error), getattr(error, "__notes__", ()))
+        print_error(str(error), [*related_commands(" ".join(words)), *getattr(error, "__notes__", ())])
         return WRONG_USAGE
     if words and not (query := " ".join(words).casefold()).isdecimal() and query != questions[0].id:
         chosen = questions[0]  # it may not be the one that was meant, and a figure does not quote it

@@ -81,6 +81,7 @@ def fairness_of(system: System) -> Fairness:
     classes = {type(process) for process in system.participants.values()}
     if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
+    description += "; a @may action need never be taken"
     prefix = "messages arrive, and "
     if system.fair_loss:
         prefix = (

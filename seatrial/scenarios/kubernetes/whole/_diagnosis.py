@@ -62,7 +62,7 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
     return Diagnosis(
         cause,
         say(
-            "To keep a quorum, use {}.",
+            "To keep a quorum after these failures, use {}.",
             _design(values, needed, spreads=len({host.zone for host in view.hosts}) == 2),
         ),
     )
