@@ -26,6 +26,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.lists import read_names
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.parameter import RoomParameter
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import rules_of
@@ -64,6 +65,7 @@ class Case:
         secondary: Properties that get a verdict of their own, such as availability beside safety.
         start: The run after which `system` begins, if the user gave one.
         warnings: Findings beside the verdict. They are the first `remarks`.
+        fixed: The capacities that the user has set to their defaults, which `parameters` therefore omits.
     """
 
     scenario: Scenario
@@ -79,6 +81,7 @@ class Case:
     secondary: tuple[Property, ...] = ()
     start: Start | None = None
     warnings: tuple[str, ...] = ()
+    fixed: tuple[str, ...] = ()
 
     @property
     def whole_system(self) -> System:
@@ -144,7 +147,8 @@ class Case:
             captions += (Caption(length, say("After {}", story)),)
         parameters = self.scenario.to_stored(self.parameters)
         trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
-        return evolve(trace, captions=captions, property_source=prop.source if prop else None)
+        source = prop.source if prop else None
+        return evolve(trace, captions=captions, property_source=source, fixed=self.fixed)
 
     def without_secondary(self) -> "Case":
         """Return a copy in which violations of `secondary` properties do not stop the search."""
@@ -199,7 +203,7 @@ def make_case(
     run = recorded_run(start_from)
     if run.scenario.name != found.name:
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
-    values = {**found.from_stored(run.trace.parameters), **given}
+    values = {**_recorded_values(found, run.trace), **given}
     inherited = inherited_properties(start_from, run.trace)
     is_checked = isinstance(start_from, ReplayedStory) and start_from.is_checked
 
@@ -223,8 +227,17 @@ def make_case(
 
 def recorded_case(trace: Trace) -> Case:
     """Build the case in which a trace was recorded."""
-    parameters = find_scenario(scenario_name(trace.scenario)).from_stored(trace.parameters)
+    parameters = _recorded_values(find_scenario(scenario_name(trace.scenario)), trace)
     return make_case(trace.scenario, parameters, trace.mutant)
+
+
+def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
+    """Return the parameters of a trace, with those that it has fixed at their defaults."""
+    values = scenario.from_stored(trace.parameters)
+    if not trace.fixed:
+        return values
+    fixed = {name: value for name, value in scenario.with_defaults(values).items() if name in trace.fixed}
+    return {**values, **fixed}
 
 
 @contextmanager
@@ -335,6 +348,8 @@ def case_of(
     secondary = tuple(
         prop for prop in checked if prop.name in scenario.independent_properties and property is None
     )
+    rooms = (item.name for item in scenario.parameters if isinstance(item, RoomParameter))
+    fixed = tuple(room for room in rooms if room in given and room not in parameters)
     return Case(
         scenario,
         name,
@@ -347,6 +362,7 @@ def case_of(
         rule_monitor,
         coverage,
         secondary,
+        fixed=fixed,
     )
 
 

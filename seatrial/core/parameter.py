@@ -147,7 +147,7 @@ class OptionalParameter(Parameter):
 class RoomParameter(OptionalParameter):
     """A capacity that ``check --events`` raises for its trials, unless the user has set it.
 
-    If a story sets it to its default, the trace lists it as `fixed`.
+    If the user sets it to its default, the case and its traces list it as `fixed`.
     """
 
 

@@ -94,7 +94,8 @@ def given_parameters(case: Case) -> dict[str, Any]:
         with suppress(WrongUsage):
             if case.scenario.complete(rest) == case.parameters:
                 given = rest
-    return given
+    values = case.scenario.with_defaults(case.parameters)
+    return given | {name: values[name] for name in case.fixed}
 
 
 def _keywords(case: Case) -> dict[str, Any]:

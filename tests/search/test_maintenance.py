@@ -7,7 +7,9 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
+from seatrial.checker.case import recorded_case
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
+from seatrial.teaching.story import story_header
 
 STACKED = "kubernetes-stacked"
 
@@ -134,6 +136,19 @@ def test_a_saved_story_keeps_the_capacity_that_it_was_given(capacity, version, t
         survival = report_of(start_from=start, categories=["host"]).survival
         assert "violated" == survival.goals["new-pod-runs"]
         assert not any("This assumes --capacity" in line for line in survival.summary)
+
+
+@pytest.mark.parametrize(("given", "fixed"), [({"capacity": 2}, ("capacity",)), ({}, ())])
+@pytest.mark.parametrize("replicas", [1, 2])
+def test_every_trace_of_a_search_records_a_given_capacity(given, fixed, replicas):
+    size = {"control_planes": 1, "workers": 2, "replicas": replicas, **given}
+    cluster = Cluster(STACKED, **size)
+    cluster.settle()
+    for options in (size, {"start_from": cluster.trace}):
+        report = report_of(categories=["host"], **options)
+        traces = [report.trace, *(row.trace for row in report.survival.table)]
+        assert {fixed} == {trace.fixed for trace in traces}
+    assert bool(fixed) == ("capacity=2" in story_header(recorded_case(cluster.trace)))
 
 
 def test_a_story_about_a_full_cluster_stays_full():

@@ -23,7 +23,6 @@ from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
 from seatrial.checker.trace.replay import NotPossible, Replay
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
-from seatrial.core.parameter import RoomParameter
 from seatrial.core.process import Message
 from seatrial.core.system import Action
 from seatrial.core.view import InFlight, Items, Label, name_of
@@ -313,9 +312,7 @@ class Cluster:
         case, actions, is_unbounded = self._run.recorded()
         violation = self._run.violation or Violation(SCRIPTED, "", ())
         trace = case.trace_of(evolve(violation, actions=actions))
-        omitted = self.given_parameters - trace.parameters.keys()
-        rooms = (item.name for item in case.scenario.parameters if isinstance(item, RoomParameter))
-        fixed = tuple(name for name in rooms if name in omitted)
+        fixed = self._run.given.fixed
         trace = evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded, fixed=fixed)
         return Replay(trace, case.scenario, case.system, actions, trace.finding, len(actions))
 

@@ -143,7 +143,7 @@ def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str])
         return {}
     values = case.scenario.with_defaults(case.parameters)
     end = states_of(story.replayed.system, story.replayed.run)[-1]
-    chosen = {*given, *story.replayed.trace.fixed}
+    chosen = {*given, *case.fixed}
     return dict(_hook(failure_model_of(case), "room_after")(values, chosen, end.locals))
 
 

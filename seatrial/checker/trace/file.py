@@ -87,7 +87,7 @@ class Trace:
         unbounded: Whether the steps may exceed the scenario's bounds, as those of a script may.
         abridged: Whether the changes in `steps` omit the unchanged items of long values.
         settled: Whether the property applies only to the last state, in which the system has settled.
-        fixed: The parameters that a story set to their defaults, and that a search from it must not raise.
+        fixed: The capacities that the user set to their defaults, and that a search from here must not raise.
     """
 
     id: str
