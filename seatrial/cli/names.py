@@ -73,5 +73,7 @@ def related_commands(text: str) -> list[str]:
 
 
 def _word_forms(word: str) -> tuple[str, ...]:
+    if len(word) <= 2:  # "has" is not the plural of "ha"
+        return (word,)
     stem = word.removesuffix("e")
     return word, f"{word}s", f"{stem}ed", f"{stem}ing"

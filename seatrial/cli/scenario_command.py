@@ -76,7 +76,7 @@ def _named_scenario(reference: str, real: str | None, version: str | None) -> Sc
     except WrongUsage as error:
         if (meant := help_data()["scenario-synonyms"].get(reference)) and not isfile(f"{reference}.py"):  # noqa: PTH113  # never raises
             raise WrongUsage(f"there is no scenario {reference!r}; did you mean {meant[0]}?") from error
-        if error.unknown == reference:
+        if error.unknown == reference and ("-" not in reference or reference.startswith(("kube", "k8s"))):
             error.topic = reference
         if real or version or not _may_be_dump(reference):
             raise

@@ -128,7 +128,9 @@ def test_the_command_of_a_topic_is_suggested_and_gives_an_answer(run, topic):
     assert run(topic["command"].removeprefix("seatrial ")).code in {0, 12}
 
 
-@pytest.mark.parametrize("guess", ["check raft --mutant zone", "check drain.py", "ask hash", "check haft"])
+@pytest.mark.parametrize(
+    "guess", ["check raft --mutant zone", "check drain.py", "ask it has a virus", "check single-paxos"]
+)
 def test_other_names_have_no_topic(run, guess):
     result = run(guess)
     assert (2, False) == (result.code, "Related commands" in result.err)
@@ -152,7 +154,7 @@ def test_a_tall_figure_comes_with_the_command_for_a_slide(run, tmp_path):
 
 
 def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
-    assert "check --events 1 finds those" in run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
+    assert "check --events N finds those" in run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
     assert "outage" not in run("simulate raft --runs 1").out
 
 

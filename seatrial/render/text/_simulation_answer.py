@@ -68,7 +68,8 @@ def _caveats(report: SimulationReport) -> Iterator[Caveat]:
         _, omissions = scope_of(report.case)
         yield from omissions
     if report.case.scenario.failure_model() is not None:
-        yield Caveat(CaveatKind.SCOPE, say("outages that end with the repair; check --events 1 finds those"))
+        outages = say("outages that end with the repair; check --events N finds those of up to N failures")
+        yield Caveat(CaveatKind.SCOPE, outages)
     if off := faults_never_taken(report.case, report.plan.weights):
         yield Caveat(CaveatKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
     if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses

@@ -6,7 +6,7 @@ from shlex import quote
 
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
-from seatrial.render.language import localize
+from seatrial.render.language import ENGLISH, localize
 from seatrial.support.text import say
 
 MAX_SLIDE_STEPS = 10
@@ -29,6 +29,8 @@ def describe_saved(path: Path, trace: Trace | None, language: str, form: str | N
 def describe_other_figure(path: Path, trace: Trace, language: str) -> Iterator[str]:
     """Yield the command for every step if a report's figure has phases, or for a summary if it is tall."""
     options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+    if language != ENGLISH:
+        options += f" --lang {language}"
     command = f"seatrial show {trace.id}{options} -o {quote(path.as_posix())}"
     if trace.captions:
         yield localize(say("It shows the phases. For every step: {}", "{}"), language).format(command)
