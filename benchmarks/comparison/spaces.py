@@ -50,6 +50,8 @@ class Model:
     """Whether to measure scaling. The short search must then have roughly a tenth of the states."""
     is_always_counted: bool = False
     """Whether the targets relative to TLC apply even if TLC is quick, as they do to every port."""
+    is_held_out: bool = False
+    """Whether seatrial was never tuned on it."""
 
     @property
     def small(self) -> Space:
@@ -132,6 +134,7 @@ PYTHON_MODELS = (
             has_equal_transitions=False,
         ),
         {"ballots": 2},
+        is_held_out=True,
     ),
     Model(
         "port",
@@ -142,8 +145,14 @@ PYTHON_MODELS = (
             has_equal_transitions=False,
         ),
         {"instances": 1},
+        is_held_out=True,
     ),
-    Model("port", Space("benchmarks/ports/spanning_tree.py", {"n": 6, "far": 8}, *WHEEL_TREE), {"n": 4}),
+    Model(
+        "port",
+        Space("benchmarks/ports/spanning_tree.py", {"n": 6, "far": 8}, *WHEEL_TREE),
+        {"n": 4},
+        is_held_out=True,
+    ),
     Model(
         "draft",
         Space(

@@ -35,13 +35,17 @@ def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
 
 def python_models(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
     """Yield the lines of the table that compares CPU times with TLC's."""
-    yield "| Model | kind | states | seatrial CPU s | TLC CPU s | ratio | counted | seatrial MiB | TLC MiB |"
-    yield "|---|---|--:|--:|--:|--:|---|--:|--:|"
+    yield (
+        "| Model | kind | tuned on | states | seatrial CPU s | TLC CPU s | ratio | counted "
+        "| seatrial MiB | TLC MiB |"
+    )
+    yield "|---|---|---|--:|--:|--:|--:|---|--:|--:|"
     for model in models:
         own, tlc = runs[str(model.space)]["seatrial"], runs[str(model.space)].get("TLC")
         cells = [
             f"`{model.space}`",
             model.kind,
+            "no" if model.is_held_out else "yes",
             f"{own[0].states:,}",
             f"{targets.cpu_seconds(own):.2f}",
             f"{targets.cpu_seconds(tlc):.2f}" if tlc else "",
