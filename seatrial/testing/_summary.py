@@ -18,12 +18,6 @@ MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
 
 
-OUTAGES = (
-    "an outage is no failure if it ends with the repair. To find what stops this cluster, call "
-    "seatrial.check with events=1."
-)
-
-
 class Row(TypedDict):
     """A test's row. pytest-xdist sends only built-in types.
 
@@ -51,8 +45,6 @@ def row_of(stats: Mapping[str, Any]) -> Row:
     notes = [*_describe_recoveries([stats]), *filter(None, [stats.get("mutated rule")])]
     if stats.get("inconclusive"):
         notes.append(f"recovery checks: {stats['recoveries']:,} ({stats['inconclusive']:,} inconclusive)")
-    if stats.get("allows outages") and not stats.get("violated"):
-        notes.append(OUTAGES)
     unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
     return Row(
         runs=sum(item["runs"] for item in series),
@@ -178,6 +170,8 @@ def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
         yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
     if violated := names("violated_beyond_bounds"):
         yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
+    if group[0].get("allows outages") and not failed:
+        yield "outages that end with the repair are accepted. To find them, call check with events=1."
 
 
 def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:

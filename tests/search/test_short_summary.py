@@ -108,8 +108,9 @@ def test_a_pass_of_a_whole_cluster_does_not_promise_availability(scenario, is_cl
     brief = settings(max_examples=1, stateful_step_count=5, database=None, derandomize=True)
     machine = type("Machine", (Fuzz,), {"scenario": scenario, "settings": brief})
     machine().test_keeps_its_properties()
-    text = " ".join(summary_of(report_of(machine.fuzzed)))
-    assert is_cluster == ("an outage is no failure" in text)
+    for options in ({}, {"verbosity": 1}, {"is_terminal": False}):
+        text = " ".join(summary_of(report_of(machine.fuzzed), **options))
+        assert is_cluster == ("outages that end with the repair are accepted" in text)
 
 
 def test_events_in_a_fuzz_test_lead_to_check():
