@@ -18,6 +18,7 @@ from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 
 MIN_SIMILARITY = 0.7
+MAX_COMMANDS = 2
 
 TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
 """The packages that call a model. An exception that they raise themselves is a bug in seatrial."""
@@ -45,14 +46,8 @@ def format_click_error(error: click.ClickException) -> str:
             suggestions = _synonyms(option, context) or suggestions
         if scenario and (hint := scenario.parameter_hint(option.removeprefix("--"))):
             return f"{scenario.name} has no option {option}; {hint}"
-        accepting = [
-            candidate.name
-            for candidate in scenarios()
-            if any(option in {parameter.option, f"--{parameter.name}"} for parameter in candidate.parameters)
-        ]
-        if accepting and not scenario:
-            named = accepting[0] if len(accepting) == 1 else "SCENARIO"
-            return f"{path} has no option {option}; use seatrial check {named} {option}"
+        if context and not scenario and (elsewhere := _other_commands(option, context, suggestions)):
+            return f"{path} has no option {option}; {elsewhere}"
         remedy = f"did you mean {suggestions[0]}?" if suggestions else f"see {path} --help"
         return f"no such option '{option}'; {remedy}"
     message = error.format_message().rstrip(".")
@@ -60,6 +55,28 @@ def format_click_error(error: click.ClickException) -> str:
     if context and type(error) is click.UsageError and _takes_only_options(context):
         remedy = f"this command takes only options, so run {path} alone, or {remedy}"
     return f"{message[0].lower()}{message[1:]}; {remedy}"
+
+
+def _other_commands(option: str, context: click.Context, suggestions: Sequence[str]) -> str | None:
+    """Return a remedy for an option that belongs to a scenario or, failing any suggestion, to ``show``."""
+    accepting = [
+        candidate.name
+        for candidate in scenarios()
+        if any(option in {parameter.option, f"--{parameter.name}"} for parameter in candidate.parameters)
+    ]
+    if accepting:
+        starters = [name for names in help_data()["starters"].values() for name in names if name in accepting]
+        commands = [f"seatrial check {name} {option}" for name in (starters or accepting)[:MAX_COMMANDS]]
+        remedy = f"use {' or '.join(commands)}"
+        if _takes_only_options(context):
+            return f"run {context.command_path} alone, or {remedy}"
+        return remedy
+    if context.command.name in {"replay", "cite"} and not suggestions:
+        from seatrial.cli.replay import show  # noqa: PLC0415  # slow to import
+
+        if usages := _synonyms(option, click.Context(show)):
+            return f"use seatrial show TRACE {usages[0]}"
+    return None
 
 
 def _takes_only_options(context: click.Context) -> bool:
@@ -103,7 +120,9 @@ def _synonyms(option: str, context: click.Context) -> list[str]:
     formats = choice.choices if isinstance(choice, click.Choice) else ()
     if any(form not in formats for form in help_data()["required-formats"].get(option, ())):
         return []
-    return [usage for usage in help_data()["option-synonyms"].get(option, ()) if usage.split()[0] in known]
+    usages = [usage for usage in help_data()["option-synonyms"].get(option, ()) if usage.split()[0] in known]
+    name = option.removeprefix("--")
+    return [*usages, f"--format {name}"] if name in formats else usages
 
 
 def describe_user_error(error: BaseException) -> str | None:

@@ -62,12 +62,13 @@ def with_other_use(error: WrongUsage) -> str:
     return str(error)
 
 
-def related_commands(text: str) -> list[str]:
-    """Return the lines that suggest commands for the topics in an unknown name or question, if it has any."""
+def related_commands(text: str, running: str = "") -> list[str]:
+    """Return the lines that suggest commands, except the `running` one, for the topics that a text has."""
     words = set(re.findall(r"\w+", text.casefold()))
     lines = []
     for topic in help_data()["topics"]:
-        if any(form in words for word in topic["words"] for form in _word_forms(word)):
+        is_mentioned = any(form in words for word in topic["words"] for form in _word_forms(word))
+        if is_mentioned and topic["command"] != running:
             lines += [f"  {topic['command']}", f"      {topic['purpose']}"]
     return ["", "Related commands:", *lines] if lines else []
 

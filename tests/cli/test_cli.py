@@ -666,7 +666,7 @@ def test_output_of_any_command(run: Run, tmp_path: Path, args: str) -> None:
         ("raft --server 3", "no such option '--server'; did you mean --servers"),
         ("raft --qqqqqq", "no such option '--qqqqqq'; see seatrial check raft --help"),
         ("ongaro --down 1", "no such option '--down'; see seatrial check ongaro --help"),
-        ("--servers 3", "seatrial check has no option --servers; use seatrial check SCENARIO --servers"),
+        ("--servers 3", "seatrial check has no option --servers; use seatrial check raft --servers"),
         ("raft --servers", "option '--servers' requires an argument; see seatrial "),
         ("raft raft", "got unexpected extra argument (raft); see seatrial check raft --help"),
         ("raft --format yaml", "invalid value for '--format': 'yaml' is not one of 'text', 'json'"),

@@ -6,6 +6,7 @@ import pytest
 from click import unstyle
 from console import assert_usage_error, run_in_process
 
+from seatrial import ModelWarning, check
 from seatrial.cli.help import help_data
 
 CHEAP = [
@@ -53,6 +54,19 @@ CHEAP = [
     ("check raft --events 1", 2, "use kubernetes-stacked or kubernetes-external"),
     ("simulate kubernetes-stacked --events 1", 2, "seatrial check kubernetes-stacked --events 1"),
     ("ask is draining safe while another node is down", 2, "--lose north-1 --drain north-2\n"),
+    ("sizing --members 3 5 7", 2, "run seatrial sizing alone, or use"),
+    (
+        "topology --zones 2",
+        2,
+        "check kubernetes-stacked --zones or seatrial check kubernetes-external --zones",
+    ),
+    ("audit --sample --etcd-members 3", 2, "etcdctl member list"),
+    ("replay ST-2PAWDJDPDQ --svg bug.svg", 2, "use seatrial show TRACE -o trace.svg"),
+    ("cite ST-2PAWDJDPDQ --markdown", 2, "use seatrial show TRACE --format markdown"),
+    ("cite ST-2PAWDJDPDQ --bibtex", 2, "mean --format bibtex?"),
+    ("show ST-2PAWDJDPDQ --mermaid", 2, "mean --format mermaid?"),
+    ("audit --sample --json", 2, "mean --format json?"),
+    ("site course", 2, "use seatrial gallery site --live"),
     ("upgrade", 2, "seatrial audit --sample --rolling\n"),
     ("ask lost-quorum", 0, "Pods that are running keep answering"),
     *(
@@ -124,7 +138,7 @@ def test_options_of_a_whole_cluster_select_it(run, options, name):
 @pytest.mark.parametrize("topic", help_data()["topics"], ids=lambda topic: topic["command"])
 def test_the_command_of_a_topic_is_suggested_and_gives_an_answer(run, topic):
     for word in topic["words"]:
-        assert f"  {topic['command']}\n" in run(f"check kubernetes-{word}").err
+        assert f"  {topic['command']}\n" in run(f"check kubernetes-{word}-cluster").err
     assert run(topic["command"].removeprefix("seatrial ")).code in {0, 12}
 
 
@@ -134,6 +148,17 @@ def test_the_command_of_a_topic_is_suggested_and_gives_an_answer(run, topic):
 def test_other_names_have_no_topic(run, guess):
     result = run(guess)
     assert (2, False) == (result.code, "Related commands" in result.err)
+
+
+def test_a_question_that_was_chosen_by_a_keyword_names_the_other_answer(run):
+    result = run("ask scheduler")
+    assert "answering two-component-leaders" in result.err
+    assert "  seatrial ask components\n" in result.err
+
+
+def test_a_test_of_one_zone_warns_that_it_does_not_lose_it():
+    with pytest.warns(ModelWarning, match="its loss is not checked"):
+        check("kubernetes-stacked", zones=1, workers=2, events=1, categories=["host"])
 
 
 def test_the_figure_of_an_outage_has_its_phases(run, tmp_path):
@@ -203,7 +228,7 @@ def test_workers_are_not_taken_for_worker_nodes(run):
     )
 
 
-@pytest.mark.parametrize("guess", ["list --html", "list --svg", "cite --pdf", "replay --png"])
+@pytest.mark.parametrize("guess", ["list --html", "list --svg", "table --pdf", "status --png"])
 def test_no_format_is_suggested_that_the_command_lacks(run, guess):
     result = run(guess)
     assert_usage_error(result, "no such option")

@@ -174,9 +174,9 @@ def test_output_file(
 def test_misplaced_scenario_option_suggests_check(capsys: pytest.CaptureFixture[str]) -> None:
     assert_usage_error(
         run_in_process(capsys, "topology", "--dead", "cp1"),
-        "seatrial topology has no option --dead; use seatrial check SCENARIO --dead",
+        "seatrial topology has no option --dead; run seatrial topology alone, or use seatrial check raft-",
     )
     assert_usage_error(
         run_in_process(capsys, "prove", "--servers", 3),
-        "seatrial prove has no option --servers; use seatrial check SCENARIO --servers",
+        "seatrial prove has no option --servers; use seatrial check raft --servers",
     )

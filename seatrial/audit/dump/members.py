@@ -26,7 +26,11 @@ class Member:
 
 def read_members(source: Source) -> tuple[Member, ...]:
     """Read a member list. Raises WrongUsage if it is anything else."""
-    text, file = read_source(source).strip(), name_of(source)
+    file = name_of(source)
+    try:
+        text = read_source(source).strip()
+    except WrongUsage as error:
+        raise WrongUsage(f"{error}; {_REMEDY}") from error
     members = tuple((_from_json if text.startswith(("{", "[")) else _from_text)(text, file))
     if all(member.is_learner for member in members):
         raise WrongUsage(f"{file} lists no voting etcd members; {_REMEDY}")

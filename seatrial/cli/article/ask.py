@@ -94,9 +94,9 @@ def _ask_question(
         return WRONG_USAGE
     if words and not (query := " ".join(words).casefold()).isdecimal() and query != questions[0].id:
         chosen = questions[0]  # it may not be the one that was meant, and a figure does not quote it
-        print_error(
-            formatter("answering {}, the only question with these words: {}", chosen.id, chosen.question)
-        )
+        notice = formatter("answering {}, the only question with these words: {}", chosen.id, chosen.question)
+        related = related_commands(query, running=f"seatrial ask {chosen.id}")
+        print_error(notice, [*related, ""] if related else ())
     evaluator = ClaimEvaluator(None if mutant is None else find_protocol(mutant))
     if mutant is not None and not any(
         evaluator.mutant_applies_to(question.evidence) for question in questions
