@@ -112,7 +112,7 @@ def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
     text = page.read_text(encoding="utf-8")
     assert text.startswith(built_in)
     assert f"The geometric mean of the {len(MODELS) - 1} counted ratios is 2.00." in text
-    assert "| `paxos --servers 3 --clients 2` | classic | 10,000 | 1.00 | 3.00 | 0.33 | no |" in text
+    assert "| `paxos --servers 3 --clients 2` | classic | yes | 10,000 | 1.00 | 3.00 | 0.33 | no |" in text
     assert "| Target |" not in text
 
 

@@ -312,8 +312,7 @@ class Cluster:
         case, actions, is_unbounded = self._run.recorded()
         violation = self._run.violation or Violation(SCRIPTED, "", ())
         trace = case.trace_of(evolve(violation, actions=actions))
-        fixed = self._run.given.fixed
-        trace = evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded, fixed=fixed)
+        trace = evolve(trace, captions=tuple(self._captions), unbounded=is_unbounded)
         return Replay(trace, case.scenario, case.system, actions, trace.finding, len(actions))
 
     def _as_story(self) -> ReplayedStory:

@@ -4,6 +4,8 @@ from collections.abc import Callable, Sequence
 from copy import copy
 from typing import Any, Self
 
+from attrs import evolve
+
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
@@ -49,7 +51,9 @@ class Run(ScriptedExecution):
         self._raise_if_violated()
 
     def _case_for(self, values: Values) -> Case:
-        return self.given if values == self.given.parameters else self._build(values)
+        if values == self.given.parameters:
+            return self.given
+        return evolve(self._build(values), fixed=self.given.fixed)
 
     def _open(self, values: Values) -> None:
         """Build the system for some budgets, and repeat the steps so far on it."""
@@ -113,7 +117,7 @@ class Run(ScriptedExecution):
                 shown = self.case.scenario.display_values(self.parameters)
                 setting = f"{name.replace('-', '_')}={shown[name]}"
                 raise self.impossible(what, f"{setting} rules it out; omit that parameter")
-            self.given = self._build({**self.given.parameters, name: value})
+            self.given = self._case_for({**self.given.parameters, name: value})
             self._open({**self.case.parameters, name: value})
 
     def with_possible_steps(self, error: Impossible) -> NotPossible:
