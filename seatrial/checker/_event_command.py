@@ -59,6 +59,6 @@ def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str
         if leads_to_trace(given, events):
             for name in reversed(list(given)):
                 fewer = {other: value for other, value in given.items() if other != name}
-                if leads_to_trace(fewer, events):
+                if name not in trace.fixed and leads_to_trace(fewer, events):
                     given = fewer
             yield given, events

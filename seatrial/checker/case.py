@@ -3,7 +3,7 @@
 import re
 import sys
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 from itertools import repeat
@@ -87,6 +87,11 @@ class Case:
     def whole_system(self) -> System:
         """The system on which traces run: from the scenario's own initial state."""
         return self.system if self.start is None else self.start.system
+
+    @property
+    def chosen_parameters(self) -> Mapping[str, int | None]:
+        """The values from which to build this case again: its `parameters`, and those that are `fixed`."""
+        return _with_fixed(self.scenario, self.parameters, self.fixed)
 
     @property
     def added(self) -> list[str]:
@@ -233,11 +238,14 @@ def recorded_case(trace: Trace) -> Case:
 
 def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
     """Return the parameters of a trace, with those that it has fixed at their defaults."""
-    values = scenario.from_stored(trace.parameters)
-    if not trace.fixed:
+    return _with_fixed(scenario, scenario.from_stored(trace.parameters), trace.fixed)
+
+
+def _with_fixed(scenario: Scenario, values: Mapping[str, Any], fixed: Collection[str]) -> Mapping[str, Any]:
+    if not fixed:
         return values
-    fixed = {name: value for name, value in scenario.with_defaults(values).items() if name in trace.fixed}
-    return {**values, **fixed}
+    defaults = scenario.with_defaults(values)
+    return {**values, **{name: value for name, value in defaults.items() if name in fixed}}
 
 
 @contextmanager

@@ -310,7 +310,7 @@ def _attach_violation(report: Report, violation: Violation, earlier: Case) -> Re
     """Attach a violation found by a random run to the report of an incomplete search."""
     case, violated = report.case, (violation.property,)
     if not case.checked:  # time ran out before the model was built; the random run built a larger one
-        case = case_of(earlier.scenario, case.name, case.parameters, case.mutant)
+        case = case_of(earlier.scenario, case.name, case.chosen_parameters, case.mutant)
         case = evolve(case, scenario=earlier.scenario, checked=earlier.checked)  # with any added properties
     result = evolve(report.result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
     trace = case.trace_of(violation)

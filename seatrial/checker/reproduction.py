@@ -155,7 +155,7 @@ def _as_link(trace: Trace, scenario: Scenario) -> str | None:
     from numpy import base_repr  # noqa: PLC0415  # slow to import
 
     link = "#0/" + ".".join(base_repr(index, 36).lower() for index in indices)
-    options = [*options_of(scenario, case.parameters, trace.mutant)]
+    options = [*options_of(scenario, case.parameters, trace.mutant, always=case.fixed)]
     if not options and trace.mutant is None:  # `play` would then use its own defaults
         options = [*options_of(scenario, case.parameters, always=scenario.play_parameters)]
     return command_line(

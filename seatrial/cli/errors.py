@@ -59,14 +59,16 @@ def format_click_error(error: click.ClickException) -> str:
 
 def _other_commands(option: str, context: click.Context, suggestions: Sequence[str]) -> str | None:
     """Return a remedy for an option that belongs to a scenario or, failing any suggestion, to ``show``."""
-    accepting = [
-        candidate.name
+    accepting = {
+        candidate.name: parameter.metavar
         for candidate in scenarios()
-        if any(option in {parameter.option, f"--{parameter.name}"} for parameter in candidate.parameters)
-    ]
+        for parameter in candidate.parameters
+        if option in {parameter.option, f"--{parameter.name}"}
+    }
     if accepting:
         starters = [name for names in help_data()["starters"].values() for name in names if name in accepting]
-        commands = [f"seatrial check {name} {option}" for name in (starters or accepting)[:MAX_COMMANDS]]
+        names = (starters or list(accepting))[:MAX_COMMANDS]
+        commands = [f"seatrial check {name} {option} {accepting[name]}" for name in names]
         remedy = f"use {' or '.join(commands)}"
         if _takes_only_options(context):
             return f"run {context.command_path} alone, or {remedy}"
@@ -98,6 +100,8 @@ def with_known_options(command: click.Command, arguments: list[str]) -> list[str
         synonyms = [] if option in known else _synonyms(option, context)
         if synonyms and synonyms[0] in known:
             replaced.append(f"{synonyms[0]}{equals}{value}")
+        elif synonyms and not equals and argument == arguments[-1]:  # no value of the user's follows
+            replaced += synonyms[0].split()
         else:
             replaced.append(argument)
     return replaced

@@ -16,7 +16,7 @@ from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import recorded_run
-from seatrial.checker.trace.file import Trace, make_trace, serialize
+from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.link import FIELDS, decode_link, encode_link, is_link
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import trust_options
@@ -156,7 +156,7 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
         return 0
     case = recorded_case(replayed.trace)
     if replayed.is_earlier_model:
-        case = case_of(replayed.scenario, case.name, case.parameters, case.mutant)
+        case = case_of(replayed.scenario, case.name, case.chosen_parameters, case.mutant)
     steps = f"#0/{encode_run(replayed)}"
     if is_raft:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
@@ -283,7 +283,7 @@ def trace_from_link(link: str, case: Case) -> Trace:
         raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")
     model, indices = match.groups()  # each step is a base-36 index among the enabled actions
     if model == "1":  # a mutant's page has the correct protocol as its second model
-        case = make_case(case.name, case.parameters)
+        case = make_case(case.name, case.chosen_parameters)
     state = before = case.system.initial()
     actions = []
     for number, index in enumerate(filter(None, indices.split(".")), start=1):
@@ -305,6 +305,4 @@ def trace_from_link(link: str, case: Case) -> Trace:
         raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
     reported = max(results, key=lambda result: result.is_violation)
     violation = Violation(reported.prop.name, reported.message, tuple(actions))
-    return make_trace(
-        case.name, case.scenario.to_stored(case.parameters), case.mutant, case.system, violation
-    )
+    return case.trace_of(violation)

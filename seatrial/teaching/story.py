@@ -94,8 +94,7 @@ def given_parameters(case: Case) -> dict[str, Any]:
         with suppress(WrongUsage):
             if case.scenario.complete(rest) == case.parameters:
                 given = rest
-    values = case.scenario.with_defaults(case.parameters)
-    return given | {name: values[name] for name in case.fixed}
+    return given | {name: case.chosen_parameters[name] for name in case.fixed}
 
 
 def _keywords(case: Case) -> dict[str, Any]:

@@ -151,7 +151,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         cause = cause_of(case.scenario, case.system, violation) if violation else None
         raise CheckFailed(_failure_message(report), report) from cause
     if target is None:
-        _warn_of_gaps(report, extent)
+        _warn_of_gaps(report, extent, parameters)
     elif not _is_violated(report, target):
         raise CheckFailed(
             f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
@@ -193,7 +193,7 @@ def _is_violated(report: Report, target: str) -> bool:
     return any(statuses.get(name) == "violated" for name in names)
 
 
-def _warn_of_gaps(report: Report, extent: Extent) -> None:
+def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any]) -> None:
     """Warn the caller of `check` if a pass covers less than it seems to."""
     if not report.case.scenario.has_property:
         warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
@@ -201,6 +201,8 @@ def _warn_of_gaps(report: Report, extent: Extent) -> None:
         warn_without_raising(
             f"{report.case.name}: deepen=True found nothing to deepen; set other parameters yourself", 4
         )
+    if report.survival and parameters.get("zones") == 1:
+        warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
     if report.samples and report.samples.finding:
         warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):

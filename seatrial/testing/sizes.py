@@ -5,6 +5,7 @@ from functools import cached_property
 from math import inf
 from typing import Any
 
+from attrs import evolve
 from hypothesis import HealthCheck, Phase, Verbosity, given, seed, settings
 from hypothesis import strategies as st
 
@@ -91,7 +92,7 @@ class Sizes:
         """Like `case`, with the `wide_values`."""
         case = self.case(size)
         values = case.scenario.with_defaults(case.parameters) | self.wide_values(size, case)
-        return self.build(values, self._origin)
+        return evolve(self.build(values, self._origin), fixed=case.fixed)  # the user did not set every value
 
     def case(self, size: Size = ()) -> Case:
         """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""

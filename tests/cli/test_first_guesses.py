@@ -58,7 +58,7 @@ CHEAP = [
     (
         "topology --zones 2",
         2,
-        "check kubernetes-stacked --zones or seatrial check kubernetes-external --zones",
+        "check kubernetes-stacked --zones N or seatrial check kubernetes-external --zones N",
     ),
     ("audit --sample --etcd-members 3", 2, "etcdctl member list"),
     ("replay ST-2PAWDJDPDQ --svg bug.svg", 2, "use seatrial show TRACE -o trace.svg"),
@@ -66,6 +66,8 @@ CHEAP = [
     ("cite ST-2PAWDJDPDQ --bibtex", 2, "mean --format bibtex?"),
     ("show ST-2PAWDJDPDQ --mermaid", 2, "mean --format mermaid?"),
     ("audit --sample --json", 2, "mean --format json?"),
+    ("export ST-2PAWDJDPDQ --json", 2, "use seatrial show ST-2PAWDJDPDQ --format json\n"),
+    ("view ST-2PAWDJDPDQ --svg", 2, "use seatrial show ST-2PAWDJDPDQ -o trace.svg\n"),
     ("site course", 2, "use seatrial gallery site --live"),
     ("upgrade", 2, "seatrial audit --sample --rolling\n"),
     ("ask lost-quorum", 0, "Pods that are running keep answering"),

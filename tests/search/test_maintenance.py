@@ -8,8 +8,10 @@ from console import assert_usage_error, run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
 from seatrial.checker.case import recorded_case
+from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.teaching.story import story_header
+from seatrial.testing.sizes import Sizes
 
 STACKED = "kubernetes-stacked"
 
@@ -149,6 +151,35 @@ def test_every_trace_of_a_search_records_a_given_capacity(given, fixed, replicas
         traces = [report.trace, *(row.trace for row in report.survival.table)]
         assert {fixed} == {trace.fixed for trace in traces}
     assert bool(fixed) == ("capacity=2" in story_header(recorded_case(cluster.trace)))
+
+
+class NoReadyEndpoints(WholeCluster):
+    """It fails only in a recovery, whose case is built again with larger bounds."""
+
+    def is_ready_endpoint(self, *_arguments, **_options):
+        return False
+
+
+@pytest.mark.parametrize(("option", "fixed"), [("--capacity 2", ["capacity"]), ("", [])])
+def test_a_failed_recovery_records_a_given_capacity(option, fixed, capsys):
+    size = f"--control-planes 1 --worker-nodes 2 {option} --runs 20 --format json"
+    mutant = f"{__name__}:NoReadyEndpoints"
+    result = run_in_process(capsys, "simulate", STACKED, "--mutant", mutant, *size.split())
+    assert fixed == result.json["trace"].get("fixed", [])
+
+
+@pytest.mark.parametrize(("given", "fixed"), [({"capacity": 2}, ("capacity",)), ({}, ())])
+def test_wide_runs_fix_only_a_given_capacity(given, fixed):
+    assert fixed == Sizes(STACKED, given, None).wide_case(()).fixed
+
+
+@pytest.mark.parametrize("option", ["--capacity 2", ""])
+def test_a_citation_keeps_a_given_capacity(option, capsys, tmp_path):
+    size = f"--control-planes 1 --worker-nodes 2 --replicas 1 {option}"
+    run_in_process(capsys, "check", STACKED, *size.split(), "--events", 1, "-o", tmp_path / "outage.json")
+    result = run_in_process(capsys, "cite", tmp_path / "outage.json")
+    assert "--events 1" in result.out
+    assert (bool(option), "") == ("--capacity 2" in result.out, result.err)
 
 
 def test_a_story_about_a_full_cluster_stays_full():

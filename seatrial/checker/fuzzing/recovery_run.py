@@ -145,7 +145,8 @@ def _with_parameters(case: Case, parameters: Mapping[str, int | None]) -> Case:
     built_in = tuple(prop for prop in case.scenario.properties if prop.source is None)
     added = [find_function(prop.source) for prop in case.scenario.properties if prop.source is not None]
     scenario = evolve(case.scenario, properties=built_in)
-    larger = case_of(scenario, case.name, {**case.parameters, **parameters}, case.mutant, properties=added)
+    values = {**case.chosen_parameters, **parameters}
+    larger = case_of(scenario, case.name, values, case.mutant, properties=added)
     if case.start is None:
         return larger
     start = evolve(case.start, system=larger.system)

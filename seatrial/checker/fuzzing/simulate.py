@@ -293,11 +293,8 @@ def simulate(
     @cache
     def run_wide() -> WideRuns | None:
         values = wide_values(case, {*given, *given_parameters(start_from)}) if plan.runs else {}
-        return (
-            _walk_wide(partial(build, {**case.parameters, **values}), plan, on_progress, budget, never)
-            if values
-            else None
-        )
+        build_wide = partial(build, {**case.chosen_parameters, **values})
+        return _walk_wide(build_wide, plan, on_progress, budget, never) if values else None
 
     with (
         deadline,

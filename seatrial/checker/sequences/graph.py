@@ -342,7 +342,7 @@ def graph_of(
     """
     model = failure_model_of(case)
     changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
-    case = case_of(case.scenario, case.name, {**case.parameters, **changed}, case.mutant)
+    case = case_of(case.scenario, case.name, {**case.chosen_parameters, **changed}, case.mutant)
     graph = Graph(case, tuple(model.goals), Merging.DETAILED, categories, branches=False)
     graph.start()
     for index, state in enumerate(graph.states):  # the list grows

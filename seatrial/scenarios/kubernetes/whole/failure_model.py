@@ -8,7 +8,6 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Diagnosis, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
-from seatrial.core.view import warn_without_raising
 from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
@@ -95,8 +94,6 @@ class ClusterFailures(StagedVerbs):
             raise WrongUsage("--containers has no effect on sequences of events; remove it, or use simulate")
         if not any(values[name] for name in ("deaths", "cuts", "stops", *KINDS)):
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
-        if "zones" in given and not layout_of(values).zones:
-            warn_without_raising("with one zone, its loss is not checked; it would stop everything", 2)
         may_have_scaled = values["operations"]
         most_replicas = values["pods"] if may_have_scaled else values["replicas"]
         changed = {
