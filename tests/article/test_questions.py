@@ -115,7 +115,7 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
     "three-to-five-members": (2, {"dead": "none"}),
     "second-member": (0, {"starts": 1}),
     "dead-member": (0, {"dead": "n4"}),
-    "lost-quorum": (2, {"dead": "n2"}),
+    "lost-quorum": (3, {"dead": "n2"}),
     "wiped-disk": (0, {"crashes": 0}),
     "returning-member": (0, {"cuts": 0}),
     "restored-snapshot": (0, "restore-keeps-later-writes"),
@@ -150,6 +150,13 @@ def test_mutant_or_parameters_change_the_answer(question: Question, court: Claim
         )
     (result,) = answer(evolve(question, short=(statement,), more=()), court).short
     assert (result.holds, result.text) == (False, say(statement.no, *statement.arguments()))
+
+
+def test_a_mutant_stops_the_pods_that_outlive_the_quorum() -> None:
+    question = BY_ID["lost-quorum"]
+    court = ClaimEvaluator(find_protocol("stop-when-cut-off"))
+    (result,) = answer(evolve(question, short=(question.short[1],)), court).short
+    assert (False, "Running pods do not always keep answering.") == (result.holds, result.text)
 
 
 def test_numbers_are_computed(monkeypatch: pytest.MonkeyPatch, answered: dict[str, AnsweredQuestion]) -> None:
@@ -248,7 +255,7 @@ def test_question_lookup(run: Run) -> None:
     assert find_question(["no leader"]) is find_question(["lost quorum"]) is BY_ID["lost-quorum"]
     assert find_question(["第四個成員"], "zh-TW") is BY_ID["two-failures"]
     assert_usage_error(run("ask", "deposed-leeder"), "did you mean deposed-leader")
-    for keywords in ("upgrade", "what is the"):
+    for keywords in ("banana", "what is the"):
         result = run("ask", keywords)
         assert_usage_error(result, f"no question matches '{keywords}': `seatrial ask` lists all")
         assert "did you mean" not in result.err

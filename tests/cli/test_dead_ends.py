@@ -55,6 +55,7 @@ NOT_RUN = {
     "a browser": r"play|replay .*--play$",
     "another program": r"driver |replay .*--real",
     "the user's files": r".*(bugs:|my_module:|members\.json)|status|new my_model --like asyncio-",
+    "a whole cluster in place of the name": r"check raft --events",
     "many seconds": r"gallery|sizing|election|simulate|claims( --|$)|zoo( --|$)|prove( raft|$)|"
     r"check (kubernetes|raft$|raft --(servers|property))|audit cluster.json|ask \w|claims \w|table topology"
     r"|topology|ask --|audit --sample|replay .*--play|check raft --mutant vote-twice$",
