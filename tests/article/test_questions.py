@@ -23,6 +23,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.library import QUESTION_EVIDENCE
 from seatrial.checker.trace.replay import replay
 from seatrial.locale.zh_tw import CHINESE
+from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.registry.catalogue import find_protocol
 from seatrial.support.text import say
 
@@ -152,9 +153,14 @@ def test_mutant_or_parameters_change_the_answer(question: Question, court: Claim
     assert (result.holds, result.text) == (False, say(statement.no, *statement.arguments()))
 
 
+class RunsNothing(Kubernetes):
+    def should_run(self, pod, node):
+        return False
+
+
 def test_a_mutant_stops_the_pods_that_outlive_the_quorum() -> None:
     question = BY_ID["lost-quorum"]
-    court = ClaimEvaluator(find_protocol("stop-when-cut-off"))
+    court = ClaimEvaluator(RunsNothing)
     (result,) = answer(evolve(question, short=(question.short[1],)), court).short
     assert (False, "Running pods do not always keep answering.") == (result.holds, result.text)
 
