@@ -142,8 +142,8 @@ except CheckFailed as failure:
 def test_the_cited_command_replays_a_property_of_a_script(tmp_path):
     script = """
 from seatrial import CheckFailed, check
-def nobody_leads(server):
-    assert not server.is_leader
+def nobody_leads(cluster):
+    assert cluster.leader is None
 if __name__ == "__main__":
     try:
         check("raft", properties=[nobody_leads])

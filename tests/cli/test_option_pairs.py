@@ -45,6 +45,7 @@ NOT_TRIED = {"--cluster"}
 
 VALUES = {
     "--events": ["1"],
+    "--categories": ["host"],
     "--time-limit": ["10h"],
     "--max-memory": ["64G"],
     "--max-delays": ["0"],
@@ -280,6 +281,7 @@ def test_each_option_with_each_other(verb, scenario, sweep):
     sweep.cover(sweep.random.sample(pairs, min(len(pairs), 30 if scenario.failure_model() else 200)))
     assert sweep.texts
     if scenario.failure_model():
+        sweep.cover([("--events", "--categories", True)])  # the sample may have no search of events
         assert any("one failure, at worst" in text for text in sweep.texts)
 
 
