@@ -1,6 +1,7 @@
 """Lemmas that are plain functions of integers, compared with brute force in plain Python."""
 
 import functools
+import gc
 import itertools
 import json
 import random
@@ -190,6 +191,26 @@ def test_a_claim_without_full_coverage_is_only_tested(load, name):
     proof = prove(load(case))
     assert ("tested", False) == (proof.outcome.value, proof.as_expected)
     assert reason in proof.reason
+
+
+def test_no_garbage_is_collected_within_the_time_of_a_call():
+    """In a large process, one collection takes longer than a call may."""
+    collections = []
+
+    @lemma()
+    def claim(n):
+        before = gc.get_stats()
+        cells = [[] for _ in range(100)]
+        collections.append(before != gc.get_stats())
+        return n < n + len(cells)
+
+    thresholds = gc.get_threshold()
+    gc.set_threshold(1)
+    try:
+        assert _function.IntegerFunction(claim, 60).holds((0,))
+    finally:
+        gc.set_threshold(*thresholds)
+    assert ([False], True) == (collections, gc.isenabled())
 
 
 @pytest.mark.parametrize("name", quick_cases(REFUTED, "far", "isinstance"))

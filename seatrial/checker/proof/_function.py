@@ -1,5 +1,6 @@
 """Call a lemma's function of integers, and choose plain values on which to test it."""
 
+import gc
 import inspect
 import sys
 from collections.abc import Iterator, Sequence
@@ -184,10 +185,14 @@ def _watched(seconds: float, raised: set[type]) -> Iterator[None]:
         return check
 
     previous = sys.gettrace()
+    was_collecting = gc.isenabled()
+    gc.disable()  # a collection would use up the time, and run unrelated finalizers under `check`
     sys.settrace(check)
     try:
         yield
     finally:
         sys.settrace(previous)
+        if was_collecting:
+            gc.enable()
     if thread_time() > deadline:
         raise TooCostly
