@@ -73,10 +73,10 @@ def _other_commands(option: str, context: click.Context, suggestions: Sequence[s
         if _takes_only_options(context):
             return f"run {context.command_path} alone, or {remedy}"
         return remedy
-    if context.command.name in {"replay", "cite"} and not suggestions:
-        from seatrial.cli.replay import show  # noqa: PLC0415  # slow to import
-
-        if usages := _synonyms(option, click.Context(show)):
+    group = context.find_root().command
+    if isinstance(group, click.Group) and context.command.name in {"replay", "cite"} and not suggestions:
+        show = group.get_command(context, "show")
+        if show and (usages := _synonyms(option, click.Context(show))):
             return f"use seatrial show TRACE {usages[0]}"
     return None
 
