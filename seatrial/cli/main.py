@@ -63,7 +63,7 @@ class Commands(click.Group):
         name, *rest = args
         synonym = None if name in COMMANDS else help_data()["command-synonyms"].get(name)
         if synonym and name not in self.list_commands(ctx):
-            from seatrial.cli.errors import with_known_options  # noqa: PLC0415  # slow to import
+            from seatrial.cli._unknown_options import with_known_options  # noqa: PLC0415  # slow to import
             from seatrial.cli.names import expand_synonym  # noqa: PLC0415  # as above
 
             if name == "help" and rest and not rest[0].startswith("-"):
