@@ -48,7 +48,7 @@ FORMAT_VERSION = 6
 
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
 SINCE_VERSION_5 = ("abridged", "settled")
-SINCE_VERSION_6 = ("fixed",)
+OPTIONAL_FIELDS = {4: SINCE_VERSION_4, 5: SINCE_VERSION_5, 6: ("fixed",)}
 """A trace is written as the oldest version from 3 on that has its fields, so that more readers accept it."""
 
 MAX_UNABRIDGED_STEPS = 200
@@ -144,9 +144,9 @@ class Trace:
 
     def as_json(self) -> Json:
         """Return the content of a trace file. The loop fields are included only for a lasso."""
-        unused = [name for name in SINCE_VERSION_4 if not getattr(self, name)]
-        version = 3 if len(unused) == len(SINCE_VERSION_4) else 4
-        for since, names in ((5, SINCE_VERSION_5), (6, SINCE_VERSION_6)):
+        version = 3
+        unused = []
+        for since, names in OPTIONAL_FIELDS.items():
             for name in names:
                 if getattr(self, name):
                     version = since
