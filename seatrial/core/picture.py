@@ -96,10 +96,17 @@ class Zone:
 
 @frozen
 class Fact:
-    """A line below the hosts, which is emphasized if it `is_alarming`."""
+    """A line below the hosts.
+
+    Args:
+        text: The line.
+        is_alarming: Whether to emphasize it.
+        is_lost_quorum: Whether it reports a lost quorum. A figure then shows each running ``store``.
+    """
 
     text: str
     is_alarming: bool = False
+    is_lost_quorum: bool = False
 
 
 @frozen

@@ -142,6 +142,17 @@ def test_a_reduced_picture_keeps_changes_failures_and_requests():
     assert (fact,) == only_changes(after, evolve(before, facts=(fact, Fact("no longer true")))).facts
 
 
+@pytest.mark.parametrize(("is_lost_quorum", "kept"), [(False, ["a"]), (True, ["a", "b"])])
+def test_a_reduced_picture_keeps_the_surviving_members_only_without_a_quorum(is_lost_quorum, kept):
+    member = Part("etcd", kind="store")
+    failed = Host("a", (evolve(member, is_down=True),))
+    before = Picture(((Host("a", (member,)), Host("b", (member,))),))
+    fact = Fact("a member is down", is_alarming=True, is_lost_quorum=is_lost_quorum)
+    after = Picture(((failed, Host("b", (member,))),), (fact,))
+    (row,) = only_changes(after, before).rows
+    assert kept == [host.name for host in row if host.parts]
+
+
 def test_only_a_figure_that_would_be_too_small_omits_anything():
     assert "omit what" not in figure("three-members")
     svg = figure("kubectl-apply")

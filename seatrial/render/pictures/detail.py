@@ -27,15 +27,19 @@ def essentials(picture: Picture, *, is_brief: bool = False) -> Picture:
 
 
 def only_changes(picture: Picture, previous: Picture) -> Picture:
-    """Omit what `previous` already shows, except for workloads, stores, failures and requests' stops."""
+    """Omit what `previous` already shows, except for workloads, failures and the stops of requests.
+
+    A store without a quorum keeps its surviving members, so that the reader can count them.
+    """
     before = {host.name: host for row in previous.rows for host in row}
     stops = {stop for route in picture.routes for stop in (route.actor, *route.stops)}
     hosts = [host for row in picture.rows for host in row]
     if before.keys() != {host.name for host in hosts}:
         return picture
+    lacks_quorum = any(fact.is_lost_quorum for fact in picture.facts)
 
     def matters(host: Host, part: Part) -> bool:
-        if part.kind == "store":  # the members that are left decide the quorum
+        if lacks_quorum and part.kind == "store" and not part.is_down:
             return True
         if part.shape != "program" or part.is_alarming or part.is_down != host.is_down or stops & {*part.ids}:
             return True

@@ -339,6 +339,6 @@ def _etcd(etcd: EtcdView) -> Fact:
     count = clauses(say("{} of {} up", up, len(etcd.members)), say("quorum {}", etcd.quorum))
     health = count if up == len(etcd.connected) else etcd.health
     if not etcd.has_quorum:
-        return Fact(say("etcd has no quorum: {}", health), is_alarming=True)
+        return Fact(say("etcd has no quorum: {}", health), is_alarming=True, is_lost_quorum=True)
     leader = say("leader {}", etcd.leader.name) if etcd.leader else say("no leader")
     return Fact(say("etcd: {}", clauses(health, leader)))
