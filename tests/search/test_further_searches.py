@@ -181,12 +181,11 @@ def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
 
 # Built-in mutants, as a user would write them: without bounds of their own
 
-NEED_MORE_SERVERS = {"duplicate-votes-counted", "overwrite-without-truncate", "stale-term-ack-counted"}
 NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
 SURVIVORS = {
     "raft": set(),
-    "raft-faults": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
-    "raft-partition": {*NEED_MORE_SERVERS, "commit-old-term-by-count"},
+    "raft-faults": {"stale-term-ack-counted", "commit-old-term-by-count"},
+    "raft-partition": {"stale-term-ack-counted", "commit-old-term-by-count"},
 }
 """The mutants that a plain check misses, by scenario."""
 
