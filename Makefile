@@ -112,8 +112,14 @@ deep:
 	@failed=; for job in $(DEEP_JOBS); do $(MAKE) deep-$$job || failed="$$failed deep-$$job"; done; \
 		test -z "$$failed" || { echo "These jobs failed:$$failed" >&2; exit 1; }
 
+# One run of a whole cluster takes about ten seconds, and reaches the rarest witness about half the time.
+# These tests therefore get their own budget, of about three minutes each.
+FUZZ_TESTS := tests/fuzz tests/search/test_fuzz.py
+WHOLE_CLUSTERS := StackedCluster or ExternalCluster
+
 deep-fuzz: $(READY)
-	$(PYTEST) --fuzz-time 10m tests/fuzz tests/search/test_fuzz.py $(ARGS)
+	$(PYTEST) --fuzz-time 8m $(FUZZ_TESTS) -k "not ($(WHOLE_CLUSTERS))" $(ARGS)
+	$(PYTEST) --fuzz-time 18m $(FUZZ_TESTS) -k "$(WHOLE_CLUSTERS)" $(ARGS)
 
 deep-random: $(READY)
 	$(DEEP_PYTEST) -m "not deep" --hypothesis-profile=deep tests/search -k "any_system or agrees_with_brute_force" $(ARGS)
