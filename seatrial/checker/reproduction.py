@@ -105,7 +105,7 @@ def _as_search(trace: Trace, scenario: Scenario) -> str | None:
             return f"seatrial zoo {trace.mutant}"
     elif not _is_found_by_search(trace, parameters):
         return None
-    command = search_command(scenario, trace.scenario, parameters, trace.mutant, trace.property)
+    command = search_command(scenario, trace.scenario, parameters, trace.mutant, trace.property, trace.fixed)
     return command if trace.fair else f"{command} --no-fairness"
 
 
@@ -164,11 +164,19 @@ def _as_link(trace: Trace, scenario: Scenario) -> str | None:
 
 
 def search_command(
-    scenario: Scenario, name: str, parameters: Mapping[str, Any], mutant: str | None, prop: str
+    scenario: Scenario,
+    name: str,
+    parameters: Mapping[str, Any],
+    mutant: str | None,
+    prop: str,
+    always: Container[str] = (),
 ) -> str:
-    """Return the ``seatrial check`` command for one property of the scenario called `name`."""
+    """Return the ``seatrial check`` command for one property of the scenario called `name`.
+
+    The parameters in `always` get an option even if they have their defaults.
+    """
     selection = ["--deadlock"] if prop == DEADLOCK else ["--property", prop]
-    return command_line("check", name, mutant, *selection, *options_of(scenario, parameters, mutant))
+    return command_line("check", name, mutant, *selection, *options_of(scenario, parameters, mutant, always))
 
 
 def command_line(verb: str, scenario: str, mutant: str | None, *options: str) -> str:

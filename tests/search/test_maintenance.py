@@ -182,6 +182,48 @@ def test_a_citation_keeps_a_given_capacity(option, capsys, tmp_path):
     assert (bool(option), "") == ("--capacity 2" in result.out, result.err)
 
 
+@pytest.mark.parametrize("option", ["--capacity 2", ""])
+def test_the_citation_of_a_witness_keeps_a_given_capacity(option, capsys, tmp_path):
+    search = f"--control-planes 1 --worker-nodes 1 {option} --property host-died --max-states 5000"
+    run_in_process(capsys, "check", STACKED, *search.split(), "-o", tmp_path / "witness.json")
+    result = run_in_process(capsys, "cite", tmp_path / "witness.json")
+    assert f"seatrial check {STACKED} --property host-died" in result.out
+    assert bool(option) == ("--capacity 2" in result.out)
+
+
+@pytest.mark.parametrize(
+    ("printed", "in_directory", "is_kept"),
+    [
+        (["given", "plain"], None, True),
+        (["plain", "given"], None, True),
+        (["given"], "plain", True),
+        (["plain"], "given", True),
+        (["plain"], None, False),
+    ],
+)
+def test_a_start_from_an_id_keeps_a_given_capacity(
+    printed, in_directory, is_kept, capsys, tmp_path, monkeypatch
+):
+    """The stories with and without the option share their id."""
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(tmp_path / "cache"))
+    for name, given in {"given": {"capacity": 2}, "plain": {}}.items():
+        cluster = Cluster(STACKED, workers=2, **given)
+        cluster.settle()
+        identifier = cluster.save(f"{name}.json").id
+        if name == in_directory:
+            cluster.save(f"{identifier}.json")
+    for name in printed:
+        run_in_process(capsys, "replay", f"{name}.json")
+
+    command = ("check", STACKED, "--categories", "host", "--events", 1, "--start-from")
+    by_id = run_in_process(capsys, *command, identifier)
+    assert (12 if is_kept else 0) == by_id.code
+    if printed[-1] == "plain" and in_directory is None:
+        assert is_kept == ("both with and without a given capacity" in by_id.err)
+        assert 0 == run_in_process(capsys, *command, "plain.json").code
+
+
 def test_a_story_about_a_full_cluster_stays_full():
     cluster = Cluster(STACKED, control_planes=1, workers=1)
     cluster.scale("web", 3)

@@ -61,6 +61,14 @@ def find_trace(identifier: str) -> Json:
     )
 
 
+def find_fixed_trace(identifier: str) -> Json:
+    """Return the JSON of a trace with an id and the field ``fixed``, or None if there is none."""
+    for content in _candidates(identifier):
+        if isinstance(content, dict) and content.get("id") == identifier and content.get("fixed"):
+            return content
+    return None
+
+
 def is_shipped(identifier: str) -> bool:
     """Return whether a trace is built in, so that its id opens anywhere."""
     return identifier in _shipped_files()
@@ -100,3 +108,4 @@ def _candidates(identifier: str) -> Iterator[Json]:
         with suppress(OSError, ValueError, RecursionError):
             yield json.loads(read_text(file))
     yield recall(identifier)
+    yield recall(identifier, is_fixed=True)

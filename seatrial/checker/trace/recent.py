@@ -14,15 +14,20 @@ MAX_BYTES = 50 * 2**20
 """The size of the traces that are kept. The oldest are deleted first, and the newest never."""
 
 
-def recent_file(identifier: str) -> Path:
-    """Return the file in which a trace is kept, if it is."""
-    return cache() / "traces" / f"{identifier}.json"
+def recent_file(identifier: str, *, is_fixed: bool = False) -> Path:
+    """Return the file in which a trace is kept, if it is.
+
+    The field ``fixed`` is not part of the id. A trace that has it is also kept in a second file, which a
+    trace without it cannot replace.
+    """
+    suffix = ".fixed.json" if is_fixed else ".json"
+    return cache() / "traces" / f"{identifier}{suffix}"
 
 
-def recall(identifier: str) -> Json:
+def recall(identifier: str, *, is_fixed: bool = False) -> Json:
     """Return the JSON of a trace that is kept, or None if it is missing or damaged."""
     try:
-        content = json.loads(recent_file(identifier).read_bytes())
+        content = json.loads(recent_file(identifier, is_fixed=is_fixed).read_bytes())
     except (OSError, ValueError, RecursionError):
         return None
     return content if _is_whole(content) else None
@@ -31,13 +36,16 @@ def recall(identifier: str) -> Json:
 def remember(report: Json) -> None:
     """Keep each whole trace in the JSON of a report. Without a writable cache, do nothing."""
     with suppress(OSError):
-        files = []
-        for identifier, trace in dict(_traces_in(report)).items():
-            files.append(recent_file(identifier))
-            files[-1].parent.mkdir(parents=True, exist_ok=True)
-            write_atomically(files[-1], json.dumps(trace).encode())
-        if files:
-            _prune(files)
+        traces = {}
+        for identifier, trace in _traces_in(report):
+            traces[recent_file(identifier)] = trace
+            if trace.get("fixed"):
+                traces[recent_file(identifier, is_fixed=True)] = trace
+        for file, trace in traces.items():
+            file.parent.mkdir(parents=True, exist_ok=True)
+            write_atomically(file, json.dumps(trace).encode())
+        if traces:
+            _prune([*traces])
 
 
 def _is_whole(content: Json) -> bool:
