@@ -20,7 +20,7 @@ from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import ReplayedStory, Start, inherited_properties, recorded_run, start_of
-from seatrial.checker.trace.file import Caption, Trace, make_trace
+from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -208,6 +208,7 @@ def make_case(
     run = recorded_run(start_from)
     if run.scenario.name != found.name:
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
+    remember_if_fixed(run.trace)  # the report names it by its id
     values = {**_recorded_values(found, run.trace), **given}
     inherited = inherited_properties(start_from, run.trace)
     is_checked = isinstance(start_from, ReplayedStory) and start_from.is_checked

@@ -105,7 +105,9 @@ def _as_search(trace: Trace, scenario: Scenario) -> str | None:
             return f"seatrial zoo {trace.mutant}"
     elif not _is_found_by_search(trace, parameters):
         return None
-    command = search_command(scenario, trace.scenario, parameters, trace.mutant, trace.property, trace.fixed)
+    command = search_command(
+        scenario, trace.scenario, parameters, trace.mutant, trace.property, always=trace.fixed
+    )
     return command if trace.fair else f"{command} --no-fairness"
 
 
@@ -169,6 +171,7 @@ def search_command(
     parameters: Mapping[str, Any],
     mutant: str | None,
     prop: str,
+    *,
     always: Container[str] = (),
 ) -> str:
     """Return the ``seatrial check`` command for one property of the scenario called `name`.

@@ -16,15 +16,13 @@ from seatrial.checker.added import AddedProperty, recorded_property
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.trace.file import Trace, load, read
-from seatrial.checker.trace.library import find_fixed_trace, is_trace_id
+from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
-from seatrial.core.view import warn_without_raising
 
 
 @frozen
@@ -117,28 +115,10 @@ def recorded_run(value: Any) -> Replay:
         return value.replayed
     trace = value if isinstance(value, Trace) else getattr(value, "trace", value)
     if isinstance(trace, str | Path):
-        trace = _load_start(Path(trace))
+        trace = load(Path(trace))
     if not isinstance(trace, Trace):
         raise WrongUsage(f"cannot start from {value!r}; pass a Cluster, a trace, or its file or id")
     return replay(trace)
-
-
-def _load_start(path: Path) -> Trace:
-    """Load a trace. Two stories that differ only in `Trace.fixed` share an id, so keep the user's limit."""
-    trace = load(path)
-    if trace.fixed or not is_trace_id(str(path)) or path.is_file():
-        return trace
-    content = find_fixed_trace(trace.id)
-    if content is None:
-        return trace
-    fixed = read(content, trace.id).fixed
-    names = " and ".join(fixed)
-    message = (
-        f"{trace.id} was recorded both with and without a given {names}, and this keeps the given value; "
-        "to start from the other story, give the path of its file"
-    )
-    warn_without_raising(message, 2)
-    return evolve(trace, fixed=fixed)
 
 
 def warn_if_outdated(scenario: Scenario, start: Trace | None) -> None:

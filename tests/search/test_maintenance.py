@@ -1,6 +1,7 @@
 """Searches over stopped programs, over some categories of failures, and after the steps of a procedure."""
 
 import runpy
+import shutil
 from pathlib import Path
 
 import pytest
@@ -8,6 +9,8 @@ from console import assert_usage_error, run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
 from seatrial.checker.case import recorded_case
+from seatrial.checker.trace.file import load, serialize
+from seatrial.checker.trace.library import TRACES
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.teaching.story import story_header
@@ -191,37 +194,51 @@ def test_the_citation_of_a_witness_keeps_a_given_capacity(option, capsys, tmp_pa
     assert bool(option) == ("--capacity 2" in result.out)
 
 
-@pytest.mark.parametrize(
-    ("printed", "in_directory", "is_kept"),
-    [
-        (["given", "plain"], None, True),
-        (["plain", "given"], None, True),
-        (["given"], "plain", True),
-        (["plain"], "given", True),
-        (["plain"], None, False),
-    ],
-)
-def test_a_start_from_an_id_keeps_a_given_capacity(
-    printed, in_directory, is_kept, capsys, tmp_path, monkeypatch
-):
-    """The stories with and without the option share their id."""
+@pytest.fixture
+def shared_id(tmp_path, monkeypatch):
+    """Write one story with and without its default capacity, and return their id. The cache is empty."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(tmp_path / "cache"))
+    identifiers = set()
     for name, given in {"given": {"capacity": 2}, "plain": {}}.items():
         cluster = Cluster(STACKED, workers=2, **given)
         cluster.settle()
-        identifier = cluster.save(f"{name}.json").id
-        if name == in_directory:
-            cluster.save(f"{identifier}.json")
-    for name in printed:
-        run_in_process(capsys, "replay", f"{name}.json")
+        (tmp_path / f"{name}.json").write_text(serialize(cluster.trace), encoding="utf-8")
+        identifiers.add(cluster.trace.id)
+    (identifier,) = identifiers
+    return identifier
 
+
+def test_a_start_from_an_id_keeps_a_given_capacity(shared_id, capsys):
     command = ("check", STACKED, "--categories", "host", "--events", 1, "--start-from")
-    by_id = run_in_process(capsys, *command, identifier)
-    assert (12 if is_kept else 0) == by_id.code
-    if printed[-1] == "plain" and in_directory is None:
-        assert is_kept == ("both with and without a given capacity" in by_id.err)
-        assert 0 == run_in_process(capsys, *command, "plain.json").code
+    run_in_process(capsys, "replay", "plain.json")
+    plain = run_in_process(capsys, *command, shared_id)
+    assert (0, "") == (plain.code, plain.err)
+
+    assert 12 == run_in_process(capsys, *command, "given.json").code
+    run_in_process(capsys, "replay", "plain.json")
+    given = run_in_process(capsys, *command, shared_id)
+    assert (12, 1) == (given.code, given.err.count("two traces have the id"))
+    assert 0 == run_in_process(capsys, *command, "plain.json").code
+
+
+@pytest.mark.parametrize("seen_by", ["replay", "save", "file"])
+@pytest.mark.parametrize("is_plain_a_file", [False, True])
+def test_an_export_by_id_keeps_a_given_capacity(seen_by, is_plain_a_file, shared_id, capsys, tmp_path):
+    if seen_by == "replay":
+        run_in_process(capsys, "replay", "given.json")
+    elif seen_by == "save":
+        load(tmp_path / "given.json").save("saved.json")
+    else:
+        (tmp_path / TRACES).mkdir()
+        shutil.copy("given.json", tmp_path / TRACES / f"{shared_id}.json")
+    if is_plain_a_file:
+        shutil.copy("plain.json", f"{shared_id}.json")
+    run_in_process(capsys, "replay", "plain.json")
+
+    run_in_process(capsys, "show", shared_id, "-o", "copy.json")
+
+    assert ("capacity",) == load(tmp_path / "copy.json").fixed
 
 
 def test_a_story_about_a_full_cluster_stays_full():

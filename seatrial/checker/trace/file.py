@@ -26,8 +26,9 @@ from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace._embedded import parse_trace_file
 from seatrial.checker.trace.display import figure_of
-from seatrial.checker.trace.library import find_trace, is_trace_id, is_trace_name, named_traces
+from seatrial.checker.trace.library import find_cited_trace, is_trace_id, is_trace_name, named_traces
 from seatrial.checker.trace.link import decode_link, is_link, linked_trace
+from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.encoding import Json, encode
@@ -128,6 +129,7 @@ class Trace:
             write_file(file, serialize(self).encode())
         except OSError as error:
             raise WrongUsage(f"{file} cannot be written: {error.strerror}; choose another path") from None
+        remember_if_fixed(self)
 
     def cite(self, path: str | PathLike[str] | None = None, *, url: str | None = None) -> str:
         """Return the text of ``seatrial cite`` for this trace.
@@ -228,6 +230,12 @@ def load(path: Path, drivers: Collection[str] = ()) -> Trace:
     return read(load_json(path), str(path), drivers)
 
 
+def remember_if_fixed(trace: Trace) -> None:
+    """Cache a trace that has `Trace.fixed`, so that its id does not open the same run without that field."""
+    if trace.fixed:
+        remember(trace.as_json())
+
+
 def is_asyncio_failure(content: Json) -> bool:
     """Return whether a file is the failure of a `FuzzAsyncio` test, rather than the trace of a model."""
     return isinstance(content, dict) and content.get("format") == ASYNCIO_FORMAT
@@ -242,7 +250,7 @@ def load_json(path: Path) -> Json:
         return linked_trace(fields["trace"])
     try:
         is_cited = (is_trace_id(str(path)) or is_trace_name(str(path))) and not path.is_file()
-        content = find_trace(str(path)) if is_cited else parse_trace_file(read_text(path), str(path))
+        content = find_cited_trace(str(path)) if is_cited else parse_trace_file(read_text(path), str(path))
     except UnicodeDecodeError as error:
         raise WrongUsage(
             f"{path} is not a trace file: it is not JSON (unknown encoding; save it as UTF-8)"

@@ -11,6 +11,7 @@ from seatrial._compat.stored_names import current_property
 from seatrial.checker.trace.recent import recall
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
+from seatrial.core.view import warn_without_raising
 from seatrial.support.files import read_text
 
 TRACES = "seatrial-traces"
@@ -61,12 +62,25 @@ def find_trace(identifier: str) -> Json:
     )
 
 
-def find_fixed_trace(identifier: str) -> Json:
-    """Return the JSON of a trace with an id and the field ``fixed``, or None if there is none."""
-    for content in _candidates(identifier):
-        if isinstance(content, dict) and content.get("id") == identifier and content.get("fixed"):
-            return content
-    return None
+def find_cited_trace(identifier: str) -> Json:
+    """Return the JSON of the trace that a user names, as `find_trace` does.
+
+    Two traces that differ only in the field ``fixed`` share an id. If both are known, this warns and
+    returns the one that has the field, since a check of the other assumes a larger limit.
+    """
+    found = find_trace(identifier)
+    if is_trace_name(identifier) or found.get("fixed"):
+        return found
+    for content in _candidates(found["id"]):
+        match content:
+            case {"id": other, "fixed": [str(name), *_]} if other == found["id"]:
+                message = (
+                    f"two traces have the id {other}, and this opens the one that was recorded with an "
+                    f"explicit {name}; to open the other, give the path of its file"
+                )
+                warn_without_raising(message, 2)
+                return content
+    return found
 
 
 def is_shipped(identifier: str) -> bool:
