@@ -113,7 +113,7 @@ deep:
 		test -z "$$failed" || { echo "These jobs failed:$$failed" >&2; exit 1; }
 
 # One run of a whole cluster takes about ten seconds, and reaches the rarest witness about half the time.
-# These tests therefore get their own budget, of about three minutes each.
+# These tests therefore get their own budget, of at least three minutes each.
 FUZZ_TESTS := tests/fuzz tests/search/test_fuzz.py
 WHOLE_CLUSTERS := StackedCluster or ExternalCluster
 
