@@ -153,3 +153,9 @@ def test_scripted_evidence_is_replayed(run):
 @pytest.mark.usefixtures("brief_shortening")
 def test_every_built_in_trace(run, identifier):
     reproduce(run, identifier)
+
+
+def test_a_built_in_trace_under_an_old_property_name_needs_no_file(run):
+    """Its file has ``no-static-pod-runs``, which is now called ``static-pod-runs``."""
+    assert "Readers need" not in run("cite", "ST-WS7XTD34MW").out
+    reproduce(run, "ST-WS7XTD34MW")

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from pkgutil import resolve_name
 from urllib.parse import quote, unquote
 
+from seatrial._compat.stored_names import current_property
 from seatrial.checker.trace.library import find_trace, is_shipped, is_trace_id
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.encoding import Json
@@ -134,7 +135,9 @@ def is_built_in(content: Mapping[str, Json]) -> bool:
     if not is_shipped(content["id"]):
         return False
     shipped = find_trace(content["id"])
-    return all(shipped.get(key) == content.get(key) for key in ("property", "title", "loop"))
+    if current_property(shipped["property"]) != current_property(str(content.get("property"))):
+        return False
+    return all(shipped.get(key) == content.get(key) for key in ("title", "loop"))
 
 
 def linked_trace(field: str) -> Json:
