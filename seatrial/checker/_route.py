@@ -19,6 +19,8 @@ from seatrial.checker.search.budget import Budget, time_limit
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Verdict, ignore_progress
+from seatrial.checker.trace._readings import open_readings, warn_of_reading
+from seatrial.core.errors import WrongUsage
 
 PASSES = frozenset({Verdict.HOLDS, Verdict.VACUOUS})
 
@@ -212,6 +214,8 @@ class _Searches:
         self._count += 1
         self._options.on_search_start(self._count, self._total if self._count <= self._total else None)
         report = self._parallel.search(run)
+        if self._options.events is not None:
+            _compare_readings(self._options, run, report)
         self._options.on_search_end(run, report)
         if run.is_first and self._options.limits.seconds and report.result.verdict in PASSES:
             self._sample(report, EARLY_SHARE)  # the further searches may use up the time
@@ -219,6 +223,23 @@ class _Searches:
                 report = self.with_samples(report)
         self._first = self._first or (run, report)
         return report
+
+
+def _compare_readings(options: CheckOptions, run: Run, report: Report) -> None:
+    """Warn if a story of an earlier release has another verdict with a setting that its file leaves open."""
+    case = report.case
+    if case.start is None or report.result.verdict is Verdict.INCOMPLETE:
+        return
+    for name, value in open_readings(case.start.trace, case.scenario, run.given).items():
+        if value != case.scenario.with_defaults(case.parameters)[name]:
+            try:
+                other = _search(options, evolve(run, given={**run.given, name: value}))
+            except WrongUsage:  # the story's steps rule that setting out
+                continue
+            if other.property_statuses() != report.property_statuses():
+                verdict = " ".join([other.verdict.upper(), *other.result.violated])
+                consequence = f"With that setting, the verdict is {verdict}"
+                warn_of_reading(case.start.trace, case.scenario, name, value, consequence)
 
 
 def _search(options: CheckOptions, run: Run, **replaced: Any) -> Report:

@@ -20,6 +20,7 @@ from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import ReplayedStory, Start, inherited_properties, recorded_run, start_of
+from seatrial.checker.trace._readings import open_readings, warn_of_reading
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
@@ -153,7 +154,8 @@ class Case:
         parameters = self.scenario.to_stored(self.parameters)
         trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
         source = prop.source if prop else None
-        return evolve(trace, captions=captions, property_source=source, fixed=self.fixed)
+        defaults = tuple(name for name in self.scenario.former_readings(parameters) if name not in self.fixed)
+        return evolve(trace, captions=captions, property_source=source, fixed=self.fixed, defaults=defaults)
 
     def without_secondary(self) -> "Case":
         """Return a copy in which violations of `secondary` properties do not stop the search."""
@@ -210,6 +212,10 @@ def make_case(
         raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
     remember_if_fixed(run.trace)  # the report names it by its id
     values = {**_recorded_values(found, run.trace), **given}
+    if not isinstance(start_from, ReplayedStory):  # a search over events compares the verdicts instead
+        for parameter, value in open_readings(run.trace, found, given).items():
+            if value != found.with_defaults(values)[parameter]:
+                warn_of_reading(run.trace, found, parameter, value, "These runs do not have that setting")
     inherited = inherited_properties(start_from, run.trace)
     is_checked = isinstance(start_from, ReplayedStory) and start_from.is_checked
 

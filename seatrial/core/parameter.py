@@ -140,7 +140,19 @@ class OptionalParameter(Parameter):
 
     Trace ids and checkpoints depend on all values, so this is how a released scenario gains a parameter.
     `Scenario.with_defaults` puts the value back.
+
+    Attributes:
+        stored_default: The value that stored data means if it omits the parameter, or None while that is
+            also the `default` of a new run. To change a released default, move the old one here.
     """
+
+    stored_default: int | Callable[[Values], int] | None = field(default=None, kw_only=True)
+
+    def omitted_value(self, before: Values) -> Any:
+        """Return the value that stored data means if it omits the parameter."""
+        if self.stored_default is None:
+            return self.default_value(before)
+        return self.stored_default(before) if callable(self.stored_default) else self.stored_default
 
 
 @frozen

@@ -469,12 +469,28 @@ class Scenario:
         return None
 
     def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return parameter values as a trace or a checkpoint records them."""
-        return values
+        """Return parameter values as a trace records them; see `OptionalParameter.stored_default`."""
+        stored = dict(values)
+        for parameter in self._with_changed_defaults():
+            full = self.with_defaults(values)
+            stored[parameter.name] = full[parameter.name]
+            if stored[parameter.name] == parameter.omitted_value(full):
+                del stored[parameter.name]
+        return stored
 
     def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return the values that recorded ones stand for. An absent parameter may differ from its default."""
+        for parameter in self._with_changed_defaults():
+            values = {parameter.name: parameter.omitted_value(self.with_defaults(values)), **values}
         return values
+
+    def _with_changed_defaults(self) -> list[OptionalParameter]:
+        optional = (parameter for parameter in self.parameters if isinstance(parameter, OptionalParameter))
+        return [parameter for parameter in optional if parameter.stored_default is not None]
+
+    def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
+        """Return the values that an earlier release may have meant by omitting them from a trace."""
+        return {}
 
     def is_outdated(self, values: Mapping[str, Any]) -> bool:
         """Return whether parameter values select the model of an earlier release."""

@@ -44,12 +44,12 @@ from seatrial.support.text import plural
 if TYPE_CHECKING:
     from cattrs import Converter
 
-FORMAT_VERSION = 6
+FORMAT_VERSION = 7
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
 SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
 SINCE_VERSION_5 = ("abridged", "settled")
-OPTIONAL_FIELDS = {4: SINCE_VERSION_4, 5: SINCE_VERSION_5, 6: ("fixed",)}
+OPTIONAL_FIELDS = {4: SINCE_VERSION_4, 5: SINCE_VERSION_5, 6: ("fixed",), 7: ("defaults",)}
 """A trace is written as the oldest version from 3 on that has its fields, so that more readers accept it."""
 
 MAX_UNABRIDGED_STEPS = 200
@@ -89,6 +89,8 @@ class Trace:
         abridged: Whether the changes in `steps` omit the unchanged items of long values.
         settled: Whether the property applies only to the last state, in which the system has settled.
         fixed: The capacities that the user set to their defaults, and that a search from here must not raise.
+        defaults: The omitted parameters that were left at their defaults, if the omission alone could also
+            have the meaning that an earlier release gave it.
     """
 
     id: str
@@ -109,6 +111,7 @@ class Trace:
     abridged: bool = False
     settled: bool = False
     fixed: tuple[str, ...] = ()
+    defaults: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return str(resolve_name(COMPONENTS["trace"])(self))
@@ -351,7 +354,8 @@ def _with_numeric_parameters(content: Json) -> Json:
         return content
     if not any(isinstance(value, str) for value in parameters.values()):
         return content
-    numbers = recorded_scenario(scenario).complete(parameters)
+    model = recorded_scenario(scenario)
+    numbers = model.with_defaults(model.complete(parameters))
     return {**content, "parameters": {name: numbers[name] for name in parameters}}
 
 

@@ -33,8 +33,10 @@ from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_re
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
+    HEALTH_CHECKS,
     Placement,
     parameters,
+    uses_readyz,
     validate,
 )
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS, recovery_of
@@ -99,11 +101,21 @@ class WholeClusterScenario(ClusterScenario):
 
     def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         if not self.is_outdated(values):
-            return values
+            return super().to_stored(values)
         return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
 
     def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
-        return {"revision": 1, **values}
+        values = {"revision": 1, **values}
+        return values if self.is_outdated(values) else super().from_stored(values)
+
+    def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
+        """Up to release 0.6, an omitted capacity was never raised, and every health check asked readyz."""
+        values = self.with_defaults(self.from_stored(stored))
+        readings = {"capacity": values["capacity"]}
+        if not uses_readyz(values):
+            readings["health-check"] = HEALTH_CHECKS.index("readyz")
+        omitted = {name: value for name, value in readings.items() if name not in stored}
+        return {} if self.is_outdated(values) else omitted
 
     def former_description(self, action: Action) -> str | None:
         return step_words.former_description(action)

@@ -1,0 +1,31 @@
+"""Warn about a stored run whose meaning depends on the release that saved it.
+
+A trace omits an optional parameter that has its default. Release 0.7 changed the meaning of two omissions, so
+an older file does not say which meaning it has. Newer files say so in `Trace.defaults`.
+"""
+
+from collections.abc import Collection
+
+from seatrial.checker.trace.file import Trace
+from seatrial.core.scenario import Scenario
+from seatrial.core.view import warn_without_raising
+
+
+def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> dict[str, int]:
+    """Return the other value that each parameter may have had, unless the trace or the user settles it."""
+    if trace.fixed:  # no release before 0.7 wrote that field
+        return {}
+    readings = scenario.former_readings(trace.parameters)
+    return {name: value for name, value in readings.items() if name not in {*trace.defaults, *given}}
+
+
+def warn_of_reading(trace: Trace, scenario: Scenario, name: str, value: int, consequence: str) -> None:
+    """Warn that a trace may have been saved with another value of a parameter, and say how to give it."""
+    shown = scenario.display_values({name: value})[name]
+    keyword = name.replace("-", "_")
+    warn_without_raising(
+        f"{trace.id} was saved by an earlier release, and does not say whether it had {keyword}={shown!r}. "
+        f"{consequence}. If it had, add --{name} {shown}, or {keyword}={shown!r} in Python. "
+        "A story that you save again is unambiguous",
+        2,
+    )

@@ -1,0 +1,152 @@
+"""A parameter that a stored trace omits keeps its meaning, or else the user is told which setting is open."""
+
+import gzip
+import json
+import warnings
+from contextlib import suppress
+from pathlib import Path
+
+import pytest
+from attrs import evolve
+from console import run_in_process
+from released_defaults import RECORDING
+from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
+from seatrial.core.parameter import OptionalParameter
+from seatrial.registry import catalogue
+from seatrial.registry.catalogue import find_scenario
+
+STACKED = "kubernetes-stacked"
+RELEASED = json.loads(RECORDING.read_text(encoding="utf-8"))
+PER_NODE = {"api_endpoint": "per-node"}
+
+
+def changes(scenario):
+    """Yield a line for each released default that has changed without a migration."""
+    recorded = RELEASED[scenario.name]
+    required = {
+        parameter.name for parameter in scenario.parameters if not isinstance(parameter, OptionalParameter)
+    }
+    migrated = {
+        item.name for item in scenario.parameters if getattr(item, "stored_default", None) is not None
+    }
+    for setting, changed in recorded.items():
+        name, _, value = setting.partition("=")
+        given = {name: int(value)} if setting else {}
+        released = {**recorded[""], **changed, **given}
+        in_a_file = {name: released[name] for name in released if name in required or name in given}
+        stored = scenario.with_defaults(scenario.from_stored(in_a_file))
+        new = scenario.with_defaults(given)
+        for name, expected in released.items():
+            if stored[name] != expected:
+                yield f"{setting}: an omitted {name} meant {expected}, and means {stored[name]}"
+            if new[name] != expected and name not in migrated:
+                yield f"{setting}: the default of {name} was {expected}, and is {new[name]}"
+
+
+def with_parameter(scenario, name, **changed):
+    parameters = (evolve(item, **changed) if item.name == name else item for item in scenario.parameters)
+    return evolve(scenario, parameters=tuple(parameters))
+
+
+@pytest.mark.quick
+def test_no_released_default_has_changed_without_a_migration():
+    """To change the default of an optional parameter, keep the old one as its ``stored_default``."""
+    assert [] == [(name, line) for name in RELEASED for line in changes(find_scenario(name))]
+
+
+@pytest.mark.parametrize(
+    ("name", "changed", "complaint"),
+    [
+        ("replicas", {"default": 3}, ": an omitted replicas meant 2, and means 3"),
+        ("replicas", {"stored_default": 3}, ": an omitted replicas meant 2, and means 3"),
+        ("health-check", {"default": 0}, "api-endpoint=4: an omitted health-check meant 1, and means 0"),
+        ("terms", {"default": 13}, ": the default of terms was 12, and is 13"),
+    ],
+)
+def test_a_changed_default_is_noticed(name, changed, complaint):
+    assert complaint in changes(with_parameter(find_scenario(STACKED), name, **changed))
+
+
+def test_a_stored_story_keeps_its_meaning_and_its_id_after_a_new_default(monkeypatch):
+    def story(**parameters):
+        cluster = Cluster(STACKED, control_planes=1, **parameters)
+        cluster.crash("w1")
+        return cluster.trace
+
+    before = story()
+    migrated = with_parameter(find_scenario(STACKED), "workers", default=2, stored_default=3)
+    assert [] == list(changes(migrated))
+    monkeypatch.setattr(catalogue, "find_listed", lambda *_: {STACKED: migrated})
+    assert 3 == migrated.with_defaults(replay(before).parameters)["workers"]
+    assert before.id == story(workers=3).id
+    assert 2 == story().parameters["workers"]
+
+
+def old_story(name, directory):
+    """Return the file of a story that release 0.6 saved."""
+    file = directory / f"{name}.json"
+    file.write_bytes(
+        gzip.decompress((Path(__file__).with_name("open-readings") / f"{name}.json.gz").read_bytes())
+    )
+    return file
+
+
+def outcome(start, **parameters):
+    """Return the verdict of single failures after a story, and the warnings."""
+    with warnings.catch_warnings(record=True) as caught:
+        warnings.simplefilter("always", ModelWarning)
+        verdict = "violated"
+        with suppress(CheckFailed):
+            verdict = check(STACKED, start_from=start, events=1, **parameters).verdict
+    return verdict, [str(warning.message) for warning in caught]
+
+
+@pytest.mark.parametrize(
+    ("story", "category", "setting", "verdicts"),
+    [
+        pytest.param("full_nodes", "host", {"capacity": 2}, ("holds", "violated"), marks=pytest.mark.quick),
+        ("proxy_asks_readyz", "partition", {"health_check": "readyz"}, ("violated", "holds")),
+    ],
+)
+def test_an_open_setting_that_decides_the_verdict_is_named(story, category, setting, verdicts, tmp_path):
+    file = old_story(story, tmp_path)
+    today, earlier = verdicts
+    [(name, value)] = setting.items()
+    verdict, [warning] = outcome(file, categories=[category])
+    assert today == verdict
+    assert f"{name}={value!r} in Python" in warning
+    assert f"the verdict is {earlier.upper()}" in warning
+    assert (earlier, []) == outcome(file, categories=[category], **setting)
+
+
+def test_an_open_setting_that_decides_nothing_is_not_mentioned(tmp_path):
+    assert ("holds", []) == outcome(old_story("three_workers", tmp_path), categories=["host"])
+
+
+def test_a_copy_of_an_old_story_is_still_ambiguous(tmp_path):
+    replay(old_story("full_nodes", tmp_path)).trace.save(tmp_path / "copy.json")
+    _, [warning] = outcome(tmp_path / "copy.json", categories=["host"])
+    assert "--capacity 2" in warning
+
+
+def test_random_runs_name_an_open_setting(tmp_path, capsys):
+    command = ("simulate", STACKED, "--start-from", old_story("proxy_asks_readyz", tmp_path), "--runs", 1)
+    options = ("--steps", 5, "--recovery-steps", 0)
+    assert 1 == run_in_process(capsys, *command, *options).err.count("add --health-check readyz")
+    assert "" == run_in_process(capsys, *command, *options, "--health-check", "tcp").err
+
+
+@pytest.mark.parametrize(
+    ("parameters", "category", "verdict"),
+    [
+        ({"workers": 2}, "host", "holds"),
+        ({"workers": 2, "capacity": 2}, "host", "violated"),
+        (PER_NODE, "partition", "violated"),
+        ({**PER_NODE, "health_check": "readyz"}, "partition", "holds"),
+    ],
+)
+def test_a_new_story_is_unambiguous(parameters, category, verdict, tmp_path):
+    cluster = Cluster(STACKED, **parameters)
+    cluster.settle()
+    cluster.save(tmp_path / "story.json")
+    assert (verdict, []) == outcome(tmp_path / "story.json", categories=[category])
