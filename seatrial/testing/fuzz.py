@@ -50,6 +50,7 @@ from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
 from seatrial.testing._default_runs import is_chosen, mark_default
+from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import warn_of_stray_checks
 from seatrial.testing.counterexample import explain
@@ -376,7 +377,7 @@ class _Runner:
         self._planned = settings.max_examples if self._seconds == inf else None
         strategy = models.sizes.strategy
         members: dict[str, object] = {
-            # Hypothesis derives the key of stored examples from the machine's name and signature.
+            # Hypothesis derives a derandomized seed, and the keys of releases up to 0.7, from this.
             "__signature__": Signature(return_annotation=None),
             "sizes": st.none() if strategy is None else strategy,
             "select": staticmethod(models.draw),
@@ -393,6 +394,7 @@ class _Runner:
             members["efforts"] = st.integers(1, MAX_STATES)
             members["propose_runs"] = staticmethod(partial(_steered_runs, models, Guide(models.sizes.build)))
         machine = type(name, (base,), members)
+        settings = with_fixed_keys(settings, [series_key(name)])
         with self._explaining(models):
             try:
                 with suppress(OutOfTime, NoValidSize):

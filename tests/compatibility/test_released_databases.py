@@ -39,7 +39,7 @@ def replayed_failures(directory, release):
 def assert_replayed(expected, failures):
     if hypothesis.__version__ == RECORDED_WITH:
         assert expected.keys() == failures.keys()
-    else:  # the key of a state machine depends on Hypothesis's own source
+    else:  # up to release 0.7, the keys of `Fuzz` depended on Hypothesis's own source
         expected = ASYNCIO
     for name, message in expected.items():
         assert message in failures[name]
