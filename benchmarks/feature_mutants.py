@@ -25,8 +25,8 @@ from hypothesis import seed, settings
 from mutation_operators import variants_of
 
 from seatrial import CheckFailed, Fuzz, WrongUsage, check
-from seatrial.checker._sampling import sampled_checks
 from seatrial.checker.case import make_case, resolve_scenario
+from seatrial.checker.fuzzing._sampling import sampled_checks
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.core.rule import rules_of

@@ -16,14 +16,17 @@ Three other changes are omitted because they are safe:
 # ruff: noqa: ARG002, RUF021  # the bugs ignore arguments and omit parentheses
 
 import sys
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterator
 from time import perf_counter, process_time
 
 from attrs import evolve
 
+from seatrial.checker._phases.deepened import DEFAULT_SECONDS, deepen
+from seatrial.checker._phases.question import Listener, Question
+from seatrial.checker._phases.searches import Searches
+from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
-from seatrial.checker.deepen import DEFAULT_SECONDS, deepen
-from seatrial.checker.report import Report
+from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
@@ -304,22 +307,18 @@ class RestartsAsCandidate(Raft):
 
 def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
     """Search for one bug and return its table row."""
-    reports: list[Report] = []
-
-    def search(parameters: Mapping[str, object], limits: Limits) -> Report:
-        report = check(RAFT, parameters, mutant=mutant, limits=limits)
-        reports.append(report)
-        return report
-
+    searches = Searches(Question(settings=CaseSettings(RAFT, {}, mutant)), Listener())
     wall_start, cpu_start = perf_counter(), process_time()
-    report = deepen(search, {}, Limits(seconds=seconds))
+    with time_limit(seconds):
+        first = check(RAFT, mutant=mutant)
+        report = first if first.trace else deepen(searches, first, Limits())
     times = f"{perf_counter() - wall_start:.0f}", f"{process_time() - cpu_start:.0f}"
     rule = RAFT.describe_mutant(mutant, mutant.__name__).rule
-    defaults, final = reports[0].case.parameters, report.case.parameters
+    defaults, final = first.case.parameters, report.case.parameters
     wider = ", ".join(f"{name} {value}" for name, value in final.items() if value != defaults[name])
     if report.trace is None:
         return mutant.__name__, rule, "no", "no", "", "", "", *times
-    found_by_default = reports[0].trace is not None
+    found_by_default = first.trace is not None
     steps = str(len(report.trace.actions))
     return (
         mutant.__name__,

@@ -21,7 +21,7 @@ import mistakes
 from comparison.tools import ROOT, extract, run
 
 from seatrial import CheckFailed, check
-from seatrial.checker import further
+from seatrial.checker._phases import further
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.raft.view import RaftView
 

@@ -31,8 +31,8 @@ class Bug:
 
 BUGS = {
     "interrupted-search-holds": Bug(
-        "checker/further.py",
-        "return _interrupted(_with_unstarted(first, result.stopped_by, job, jobs), result)",
+        "checker/_phases/further.py",
+        "return stopped(_with_unstarted(first, result.stop, job, jobs), result.stop)",
         "return first",
         "search/test_search_order.py",
     ),
@@ -55,19 +55,19 @@ BUGS = {
         "aio/test_loopback.py",
     ),
     "term-search-ignores-deadlock": Bug(
-        "checker/reduced.py",
+        "checker/_phases/reduced.py",
         "if limits.deadlock or ",
         "if ",
         "search/test_term_search.py",
     ),
     "fuzz-skips-wide-series": Bug(
         "testing/fuzz.py",
-        "if not is_timed:",
+        "if not is_wide_last:",
         "if False:",
         "search/test_fuzz_series.py",
     ),
     "further-violation-is-dropped": Bug(
-        "checker/further.py",
+        "checker/_phases/further.py",
         "if result.violated:",
         "if False:",
         "search/test_search_order.py",

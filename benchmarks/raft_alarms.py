@@ -11,8 +11,8 @@ import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from math import ceil
 
-from seatrial.checker._sampling import can_sample, sampled_checks
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._sampling import can_sample, sampled_checks
 from seatrial.registry.catalogue import scenarios
 from seatrial.support.collector import collecting_rarely
 

@@ -15,8 +15,8 @@ from itertools import product
 from comparison import tools
 from comparison.spaces import ONGARO, Space
 
+from seatrial.checker._phases.run import options_for
 from seatrial.checker.check import check
-from seatrial.checker.further import options_for
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
 DEFAULT_SECONDS = 300

@@ -159,7 +159,7 @@ def fuzz(bug: Bug, number: int) -> tuple[str, int] | None:
         except Violated as failure:
             return failure.violation.property, len(failure.violation.actions)
         except NotRecovered as failure:
-            return failure.unmet.property, len(failure.unmet.actions) - failure.unmet.fair_steps
+            return failure.unmet.property, len(failure.violation.actions) - failure.unmet.recovery_steps
     return None
 
 

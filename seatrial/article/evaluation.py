@@ -12,7 +12,7 @@ from attrs import Factory, define, evolve, frozen
 from seatrial.article.claim import Claim, Count, Evidence, Search, Trials
 from seatrial.article.studies.study import StudyResult, run_study
 from seatrial.article.subject import Subject
-from seatrial.checker.case import Case, case_of
+from seatrial.checker.case import Case, make_case
 from seatrial.checker.check import search_case
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome, prove
 from seatrial.checker.search.engines import Engine
@@ -228,8 +228,8 @@ class ClaimEvaluator:
         parameters = scenario.complete(search.parameters)
         key = (scenario.name, tuple(parameters.items()), search.prop.name, protocol)
         if key not in self._cache:
-            case = case_of(
-                scenario, scenario.name, parameters, _mutant_name(protocol, scenario), search.prop.name
+            case = make_case(
+                scenario, parameters, _mutant_name(protocol, scenario), search.prop.name, name=scenario.name
             )
             result = search_case(case, self.limits, Engine(), on_progress)
             violation, trace = result.violation, None

@@ -1,14 +1,20 @@
 """The checker: exhaustive search, fuzzing and proof for any model. It knows no protocol.
 
-A check has four stages. `case` resolves a scenario, its parameters and a mutant into a system with
-properties. An engine looks for a violation: `search` visits every state, and `fuzzing` takes random runs. The
-actions that lead to a violation become a `trace`, and the outcome a `report`. `narration` replays a trace and
-explains it, for the renderers above this package. `proof` stands apart: it asks Z3 about every size at once.
+A check passes through these modules and packages, in this order:
+
+1. `case` builds a system with properties from the user's scenario, parameters and mutant.
+2. `_phases` decides which searches run, and in which order.
+3. An engine looks for a violation: `search` visits every state, `sequences` every sequence of a cluster's
+   failures, and `fuzzing` takes random runs. `check` runs one such search, and judges its result.
+4. The actions that lead to a violation become a `trace`, and the outcome a `report`.
+5. `narration` replays a trace and explains it, for the renderers above this package.
+
+`proof` stands apart: it asks Z3 about every size at once.
 
 Read these three files first:
 
-1. ``search/reference.py`` is the plain breadth-first search, with which the faster engines must agree.
-2. ``check.py`` runs the stages in order.
+1. ``_phases/__init__.py`` lists the phases of a check.
+2. ``search/reference.py`` is the plain breadth-first search, with which the faster engines must agree.
 3. ``fuzzing/state_machine.py`` lets Hypothesis choose a sequence of failures.
 
 A false pass is the worst possible bug, which gives these invariants:

@@ -5,12 +5,11 @@ import sys
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
-from functools import partial
 from itertools import repeat
 from operator import is_
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
 from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
@@ -27,7 +26,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.lists import read_names
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import RoomParameter
+from seatrial.core.parameter import Parameter, RoomParameter
+from seatrial.core.process import ProcessId
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import rules_of
@@ -50,6 +50,35 @@ from seatrial.support.text import as_typed, say
 OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
 
 
+@frozen
+class CaseSettings:
+    """The user's settings that decide which model is checked. `build_case` turns them into a `Case`.
+
+    Attributes:
+        scenario: A scenario or its name.
+        given: Parameter values that override the defaults. With a mutant, the defaults are those of its
+            mutation test.
+        mutant: A mutant class or name, to check instead of the correct protocol.
+        property: The name of the only property to check, or several names with commas between them.
+        properties: Properties to add to the scenario's.
+        start_from: A `Cluster` or a trace, at whose end the case begins. Its parameters and its mutant are
+            the defaults, and its added properties are checked too.
+        coverage: Whether to count the distinct arguments of each protocol rule, which slows a search.
+        is_random: Whether to take the scenario's defaults for random runs.
+        name: The name by which traces find the scenario, if it is known already.
+    """
+
+    scenario: Scenario | str
+    given: Mapping[str, object]
+    mutant: type | str | None = None
+    property: str | None = None
+    properties: Sequence[AddedProperty] = field(default=(), converter=allow_properties)
+    start_from: Any = None
+    coverage: bool = False
+    is_random: bool = False
+    name: str | None = None
+
+
 @former_fields(watch="rule_monitor", apart="secondary")
 @frozen(repr=False)
 class Case:
@@ -67,6 +96,7 @@ class Case:
         start: The run after which `system` begins, if the user gave one.
         warnings: Findings beside the verdict. They are the first `remarks`.
         fixed: The capacities that the user has set to their defaults, which `parameters` therefore omits.
+        origin: The settings from which it was built, with their names resolved.
     """
 
     scenario: Scenario
@@ -83,6 +113,16 @@ class Case:
     start: Start | None = None
     warnings: tuple[str, ...] = ()
     fixed: tuple[str, ...] = ()
+    origin: CaseSettings | None = field(default=None, kw_only=True, eq=False)
+
+    def rebuilt(self, values: Mapping[str, object], **changes: Any) -> "Case":
+        """Return this case with other parameter values, and any `changes` to its other settings.
+
+        The values are seatrial's choice rather than the user's, so they add nothing to `fixed`.
+        """
+        assert self.origin is not None
+        given = {**self.scenario.with_defaults(self.parameters), **values}
+        return evolve(build_case(evolve(self.origin, given=given, **changes)), fixed=self.fixed)
 
     @property
     def whole_system(self) -> System:
@@ -174,67 +214,70 @@ class Case:
         return None if self.rule_monitor is None else self.rule_monitor.rule_calls()
 
 
-def make_case(
-    scenario: Scenario | str,
-    given: Mapping[str, object],
-    mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # matches --property
-    *,
-    count_calls: bool = False,
-    properties: Iterable[AddedProperty] = (),
-    start_from: Any = None,
-    is_random: bool = False,
-) -> Case:
-    """Build a case from a scenario or its name.
+def make_case(*settings: Any, **more: Any) -> Case:
+    """Build a case from the arguments of `CaseSettings`."""
+    return build_case(CaseSettings(*settings, **more))
 
-    `given` overrides the default parameters. With a mutant, the defaults are those of its mutation test.
-    `count_calls` counts the calls of each rule, which slows the search. `properties` are added to the
-    scenario's. With `start_from`, a `Cluster` or a trace, the case begins where that run ends; its parameters
-    and its mutant are the defaults, and its added properties are checked too. `is_random` selects the
-    defaults for random runs.
 
-    Raises WrongUsage for unknown names and out-of-range parameters.
-    """
+def build_case(settings: CaseSettings) -> Case:
+    """Build the model and select its properties. Raises WrongUsage for an unknown name or invalid value."""
+    scenario = settings.scenario
     if isinstance(scenario, str):
         name = scenario_name(scenario)
         found = find_scenario(name)
     else:
         found = resolve_scenario(scenario)
-        name = _importable_name(scenario, find_listed(found.name), found.name)
-    properties = allow_properties(properties)
-    if is_random and start_from is None and not found.is_outdated(given):
-        given = {**found.random_parameters, **given}
-    build = partial(case_of, property=property, count_calls=count_calls, properties=properties)
-    if start_from is None:
-        return build(found, name, given, mutant)
-    run = recorded_run(start_from)
-    if run.scenario.name != found.name:
-        raise WrongUsage(f"cannot start {name} from {run.trace.id}; that is a run of {run.trace.scenario}")
-    remember_if_fixed(run.trace)  # the report names it by its id
-    values = {**_recorded_values(found, run.trace), **given}
-    if not isinstance(start_from, ReplayedStory):  # a search over events compares the verdicts instead
-        for parameter, value in open_readings(run.trace, found, given).items():
-            if value != found.with_defaults(values)[parameter]:
-                warn_of_reading(run.trace, found, parameter, value, "These runs do not have that setting")
-    inherited = inherited_properties(start_from, run.trace)
-    is_checked = isinstance(start_from, ReplayedStory) and start_from.is_checked
+        name = settings.name or _importable_name(scenario, find_listed(found.name), found.name)
+    if settings.start_from is not None:
+        return _continue_story(settings, found, name)
+    if settings.is_random and not found.is_outdated(settings.given):
+        settings = evolve(settings, given={**found.random_parameters, **settings.given})
+    return _assemble(settings, found, name)
+
+
+def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Case:
+    """Build a case that begins where the run in ``start_from`` ends."""
+    story = settings.start_from
+    is_new = not isinstance(story, ReplayedStory)
+    run = recorded_run(story)
+    trace = run.trace
+    if run.scenario.name != scenario.name:
+        raise WrongUsage(f"cannot start {name} from {trace.id}; that is a run of {trace.scenario}")
+    remember_if_fixed(trace)  # the report names it by its id
+    values = {**_recorded_values(scenario, trace), **settings.given}
+    if is_new:  # a search over events has replayed the story already, and compares the verdicts instead
+        story = ReplayedStory(run, inherited_properties(story, trace))
+        for parameter, value in open_readings(trace, scenario, settings.given).items():
+            if value != scenario.with_defaults(values)[parameter]:
+                warn_of_reading(trace, scenario, parameter, value, "These runs do not have that setting")
+    settings = evolve(settings, given=values, mutant=settings.mutant or trace.mutant, start_from=story)
 
     def continued_on(model: Scenario) -> Case:
-        case = build(model, name, values, mutant or run.trace.mutant, inherited=inherited)
-        unchecked = [prop for prop in case.without_secondary().checked if prop.source or not is_checked]
+        case = _assemble(settings, model, name, story.added_properties)
+        unchecked = [prop for prop in case.without_secondary().checked if prop.source or not story.is_checked]
         start = start_of(run, case.system, unchecked)
         liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
         return evolve(case, system=start.rest(), liveness=liveness, start=start)
 
     try:
-        return continued_on(found)
+        return continued_on(scenario)
     except WrongUsage:
-        earlier = found.earlier_model() if run.is_earlier_model else None
+        earlier = scenario.earlier_model() if run.is_earlier_model else None
         if earlier is None:
             raise
     case = continued_on(earlier)
-    warn_without_raising(f"{run.trace.id} continues on an older model with known errors; record it again", 2)
+    warn_without_raising(f"{trace.id} continues on an older model with known errors; record it again", 4)
     return case
+
+
+def unbuilt_case(settings: CaseSettings) -> Case:
+    """Return a placeholder for a report, if a limit has interrupted building the model. Never search it."""
+    name = settings.scenario if isinstance(settings.scenario, str) else settings.scenario.name
+    mutant = settings.mutant.__qualname__ if isinstance(settings.mutant, type) else settings.mutant
+    given: Mapping[str, Any] = settings.given
+    system = System((ProcessId(name),), (None,), lambda *_: None, ())
+    parameters = tuple(Parameter(key, key, None) for key in given)
+    return Case(Scenario(name, name, parameters, lambda *_: system, ()), name, given, mutant, (), system)
 
 
 def recorded_case(trace: Trace) -> Case:
@@ -307,18 +350,14 @@ def build_by_name(
     return case.system, case.checked
 
 
-def case_of(
-    scenario: Scenario,
-    name: str,
-    given: Mapping[str, object],
-    mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # matches --property
-    *,
-    count_calls: bool = False,
-    properties: Iterable[AddedProperty] = (),
-    inherited: Iterable[AddedProperty] = (),
+def _assemble(
+    settings: CaseSettings, scenario: Scenario, name: str, inherited: Iterable[AddedProperty] = ()
 ) -> Case:
-    """Like `make_case`, for a scenario that is already resolved."""
+    """Build a case from its initial state. The `inherited` properties are those of a starting run."""
+    mutant = settings.mutant
+    given = settings.given
+    properties = settings.properties
+    selection = settings.property
     unchecked_mutant: object = mutant
     if not isinstance(unchecked_mutant, type | str | None):
         kind = type(mutant).__name__
@@ -328,22 +367,24 @@ def case_of(
         mutant = _importable_name(mutant, known, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
+    origin = evolve(settings, scenario=scenario, name=name, mutant=mutant)
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)
-    properties = allow_properties(properties)
     prepare_scenario(scenario, [*properties, *inherited])
     rule_monitor, coverage = None, None
     if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
-        system, coverage = build_with_coverage(scenario, parameters, scenario.protocol, counts=count_calls)
+        system, coverage = build_with_coverage(
+            scenario, parameters, scenario.protocol, counts=settings.coverage
+        )
     else:
         system, rule_monitor = build_system(scenario, parameters, mutation)
     _validate_properties(scenario, name, system)
     if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
-    if property is not None:
-        selected = _select_properties(scenario, property)
+    if selection is not None:
+        selected = _select_properties(scenario, selection)
         only, has_added = selected[0], any(prop.source for prop in selected)
         added = [prop for prop in scenario.all_properties if prop.source and not has_added]
         liveness = tuple(prop for prop in liveness if prop in {*selected, *added})
@@ -361,7 +402,7 @@ def case_of(
                 no_failure,
             )
     secondary = tuple(
-        prop for prop in checked if prop.name in scenario.independent_properties and property is None
+        prop for prop in checked if prop.name in scenario.independent_properties and selection is None
     )
     rooms = (item.name for item in scenario.parameters if isinstance(item, RoomParameter))
     fixed = tuple(room for room in rooms if room in given and room not in parameters)
@@ -378,6 +419,7 @@ def case_of(
         coverage,
         secondary,
         fixed=fixed,
+        origin=origin,
     )
 
 
@@ -415,9 +457,9 @@ def _validate_properties(scenario: Scenario, name: str, system: System) -> None:
         "properties": (scenario.properties, Property),
         "liveness": (scenario.liveness, LivenessProperty),
     }
-    for field, (value, kind) in fields.items():
+    for key, (value, kind) in fields.items():
         if not isinstance(value, tuple | list) or not all(isinstance(prop, kind) for prop in value):
-            raise WrongUsage(f"{field} of {name} must be a tuple of {kind.__name__}, not {value!r}")
+            raise WrongUsage(f"{key} of {name} must be a tuple of {kind.__name__}, not {value!r}")
     for prop_name, count in Counter(prop.name for prop in scenario.all_properties).items():
         if count > 1:
             raise WrongUsage(f"{name} has {count} properties named {prop_name}; give each a unique name")

@@ -1,6 +1,6 @@
-"""Run an exhaustive check and build its report. Used by ``seatrial check`` and `seatrial.check`."""
+"""Run one exhaustive search and build its report. `_phases` decides which searches a check runs."""
 
-from collections.abc import Callable, Collection, Container, Iterable, Mapping
+from collections.abc import Callable, Collection, Container, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
 from typing import Any
@@ -8,9 +8,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial._compat.later_properties import implied_exemptions
-from seatrial.checker.added import AddedProperty
-from seatrial.checker.case import Case, build_by_name, make_case
-from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.case import Case, CaseSettings, build_by_name, build_case, unbuilt_case
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
@@ -49,50 +47,42 @@ def check(
     scenario: Scenario | str,
     given: Mapping[str, object] | None = None,
     *,
-    mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # matches --property
     limits: Limits = Limits(),
     engine: Engine = Engine(),
     fair: bool = True,
     on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
-    coverage: bool = False,
     open_checkpoint: CheckpointOpener | None = None,
-    properties: Iterable[AddedProperty] = (),
-    start_from: Any = None,
     search: Callable[[Case, Limits, ProgressCallback], Result] | None = None,
+    **more: Any,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
 
     Args:
         scenario: A scenario or its name.
         given: Parameter values that override the defaults.
-        mutant: A mutant class or name, to check instead of the correct protocol.
-        property: The name of the only property to check, or several names with commas between them.
         limits: When to stop early.
         engine: The search engine and its options.
         fair: Whether liveness properties keep their fairness assumptions.
         on_progress: Called periodically during the search.
         never: Witnesses, properties and action kinds that need not occur. Any other that never occurs makes
             the verdict "vacuous".
-        coverage: Whether to count the distinct arguments passed to each protocol rule.
         open_checkpoint: Opens the checkpoint directory, given the settings that identify this run.
-        properties: Properties to add to the scenario's.
-        start_from: A `Cluster` or a trace, at whose end the search begins.
         search: Searches the case instead of the engine.
+        **more: The other `CaseSettings`, such as ``mutant`` and ``property``.
 
     Raises:
         WrongUsage: A name is unknown, or a value is invalid.
     """
     deadline = time_limit(limits.seconds)
+    settings = CaseSettings(scenario, given or {}, **more)
+    selection = settings.property
     try:
         budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
-        build = partial(make_case, count_calls=coverage, properties=properties, start_from=start_from)
-        case = budget.call(partial(build, scenario, given or {}, mutant, property))
+        case = budget.call(partial(build_case, settings))
     except LimitReached as error:
-        result = not_started(while_building(error), engine.name)
-        return Report(unbuilt_case(scenario, given or {}, mutant), result, None)
-    if coverage and case.coverage is None:
+        return Report(unbuilt_case(settings), not_started(error.stop.while_building(), engine.name), None)
+    if settings.coverage and case.coverage is None:
         raise WrongUsage(
             f"--coverage counts calls of the correct protocol's rules, but {case.name} has no rules or is "
             "checked with a mutant; remove --coverage"
@@ -102,16 +92,16 @@ def check(
     if not fair:
         if not case.liveness:
             raise WrongUsage(
-                f"--no-fairness has no effect: {property or case.name} has no liveness property; remove it"
+                f"--no-fairness has no effect: {selection or case.name} has no liveness property; remove it"
             )
         case = evolve(case, liveness=tuple(map(without_fairness, case.liveness)))
     if engine.cluster is not None:
-        rebuild = partial(build_by_name, case.name, dict(case.parameters), case.mutant, property)
+        rebuild = partial(build_by_name, case.name, dict(case.parameters), case.mutant, selection)
         engine = evolve(engine, build_model=rebuild)
     identity: dict[str, Json] = {
         "scenario": case.name,
         "mutant": case.mutant,
-        "property": property,
+        "property": selection,
         "symmetry": engine.symmetric,
         "deadlock": limits.deadlock,
         **case.settings(),
@@ -134,7 +124,7 @@ def check(
     trace = None
     if result.violation is not None:
         trace = case.trace_of(result.violation, fair=fair or _is_fair(case, result.violation))
-        if mutant is not None:
+        if settings.mutant is not None:
             assert_replays(trace)
     return Report(
         case,
@@ -151,8 +141,8 @@ def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result
     """Let HOLDS stand only if a mutant's determinism was checked, and everything required has occurred."""
     if result.verdict is not Verdict.HOLDS:
         return result
-    if case.rule_monitor and (limit := case.rule_monitor.stopped_by):
-        return evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=limit, liveness={})
+    if case.rule_monitor and (limit := case.rule_monitor.stop):
+        return evolve(result, verdict=Verdict.INCOMPLETE, stop=limit, liveness={})
     if unexercised and case.witness is None:
         return evolve(result, verdict=Verdict.VACUOUS)
     return result
@@ -188,7 +178,7 @@ def _add_secondary_violations(
         return result
     with overtime():
         rerun = engine.search(case.system, violated, Limits(memory=memory), on_progress)
-    return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stopped_by=rerun.stopped_by)
+    return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stopped_by=None, stop=rerun.stop)
 
 
 def applicable_kinds(case: Case) -> list[str]:

@@ -3,11 +3,11 @@
 from collections.abc import Mapping
 from pkgutil import resolve_name
 
-from attrs import asdict, field, frozen
+from attrs import asdict, evolve, field, frozen
 
 from seatrial._compat.stored_names import stored_report
 from seatrial._compat.two_names import ByProperty
-from seatrial.checker._samples import Samples
+from seatrial.checker._finding import Samples
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
@@ -51,6 +51,17 @@ class SearchSummary:
     rule_calls: RuleCalls | None
     uncalled_rules: tuple[str, ...]
     omits_added: bool = field(default=False, kw_only=True)
+
+    @classmethod
+    def of(cls, report: "Report", purpose: str, *, is_first: bool = False) -> "SearchSummary":
+        """Summarize one of the searches of a check. Only the first search can be vacuous."""
+        case = report.case
+        result = report.result
+        if result.verdict is Verdict.VACUOUS and not is_first:
+            result = evolve(result, verdict=Verdict.HOLDS)
+        uncalled = () if case.coverage is None else case.coverage.never_called()
+        parameters = case.scenario.display_values(case.parameters)
+        return cls(purpose, parameters, result, report.rule_calls, uncalled)
 
     def as_json(self) -> Json:
         """Return an item of ``other_searches`` in the JSON report."""

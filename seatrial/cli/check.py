@@ -8,13 +8,14 @@ from typing import Any
 import click
 from attrs import evolve
 
-from seatrial.checker._route import CheckOptions, Extent, run_check
-from seatrial.checker.further import Run
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.question import Extent, Listener, Question
+from seatrial.checker.case import CaseSettings
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
-from seatrial.checker.search.verdict import INTERRUPTED, Limits
+from seatrial.checker.search.verdict import INTERRUPTED, Limits, Result
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.forecast import is_routine, quicker_commands, refuse_oversized, with_forecast
@@ -195,36 +196,31 @@ def check(  # noqa: PLR0917  # click passes every option by name
     ):
         forecast = with_forecast(show_progress, model, events, workers, advice)
 
-        def on_search_end(run: Run, report: Report) -> None:
-            result = report.result
-            forecast.end_search(result.seconds, will_restart=bool(result.stopped_by) and run.is_first)
+        def on_search_end(result: Result, is_first: bool) -> None:  # noqa: FBT001  # a callback
+            forecast.end_search(result.seconds, will_restart=result.stop is not None and is_first)
 
-        options = CheckOptions(
-            scenario=scenario,
-            given=given,
+        question = Question(
+            settings=CaseSettings(scenario, given, mutant, property_name, properties, start_from, coverage),
             extent=extent,
             limits=limits,
             first_limits=limits,
             engine=search_engine,
-            mutant=mutant,
-            property_name=property_name,
-            properties=properties,
             never=never,
-            start_from=start_from,
             events=events,
             categories=None if categories is None else read_names(categories),
             fair=not no_fairness,
-            coverage=coverage,
             open_checkpoint=open_checkpoint,
             may_reduce=not (_is_given("engine") or open_checkpoint or cluster or start_from),
             may_reduce_first=not deepens,
-            on_progress=show_progress if is_planned else forecast,
             processes=workers if _is_given("workers") else cpu_count(),
-            on_search_start=on_search_start,
-            on_notice=print_error,
-            on_search_end=on_search_end,
         )
-        report = run_check(options)
+        listener = Listener(
+            on_search_start=on_search_start,
+            on_progress=show_progress if is_planned else forecast,
+            on_search_end=on_search_end,
+            on_notice=print_error,
+        )
+        report = run_check(question, listener)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     _publish_report(
         report,

@@ -4,7 +4,6 @@ from functools import partial
 
 import click
 
-from seatrial.checker.construction import while_building
 from seatrial.checker.search.budget import MIB, Budget, LimitReached, time_limit
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.cli.help import GroupedCommand
@@ -33,7 +32,7 @@ class LimitedCommand(ScenarioCommand, GroupedCommand):
         try:
             rest = budget.call(partial(super().parse_args, ctx, args))
         except LimitReached as error:
-            reason = while_building(error)
+            reason = error.stop.while_building().text
             report = {"verdict": Verdict.INCOMPLETE.value, "stopped_by": reason, "trace": None}
             publish(report, lambda _: f"INCOMPLETE ({reason}).", early.get("form"), early.get("output"))
             ctx.exit(Verdict.INCOMPLETE.exit_code)

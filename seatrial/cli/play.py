@@ -11,7 +11,7 @@ from threading import Thread
 import click
 from attrs import evolve
 
-from seatrial.checker.case import Case, case_of, make_case, recorded_case
+from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
@@ -156,7 +156,7 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
         return 0
     case = recorded_case(replayed.trace)
     if replayed.is_earlier_model:
-        case = case_of(replayed.scenario, case.name, case.chosen_parameters, case.mutant)
+        case = make_case(replayed.scenario, case.chosen_parameters, case.mutant, name=case.name)
     steps = f"#0/{encode_run(replayed)}"
     if is_raft:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
@@ -283,7 +283,7 @@ def trace_from_link(link: str, case: Case) -> Trace:
         raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")
     model, indices = match.groups()  # each step is a base-36 index among the enabled actions
     if model == "1":  # a mutant's page has the correct protocol as its second model
-        case = make_case(case.name, case.chosen_parameters)
+        case = case.rebuilt({}, mutant=None)
     state = before = case.system.initial()
     actions = []
     for number, index in enumerate(filter(None, indices.split(".")), start=1):

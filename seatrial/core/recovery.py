@@ -6,7 +6,6 @@ from random import Random
 from attrs import Factory, define, field, frozen
 
 from seatrial.core.property import Property
-from seatrial.core.system import Action, GlobalState
 from seatrial.core.verbs import Script
 from seatrial.support.text import say
 
@@ -32,11 +31,10 @@ class Goal:
 
 @frozen
 class Stall:
-    """A goal that a recovery did not reach, why not, and the steps that it took."""
+    """The answer of a `Procedure` that did not reach a goal: which one, and why not."""
 
     goal: str
     message: str
-    actions: tuple[Action, ...]
     final_state: tuple[str, ...] = ()
     """A line about each process."""
     is_out_of_steps: bool = False
@@ -112,12 +110,10 @@ class Recovery:
 
     Attributes:
         goals: Their names.
-        run: Takes a state, a source of choices and a limit on steps. Returns None if every goal is reached.
+        procedure: The steps that it takes.
         interval: The check follows the first run, and then one in so many.
-        procedure: If set, `Fuzz` and ``simulate`` use it instead of `run`, whose steps they cannot see.
     """
 
     goals: tuple[str, ...]
-    run: Callable[[GlobalState, Random, int], Stall | None] | None
+    procedure: Procedure
     interval: int = 1
-    procedure: Procedure | None = field(default=None, kw_only=True)

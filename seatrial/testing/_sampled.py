@@ -2,12 +2,13 @@
 
 from pathlib import Path
 
-from seatrial.checker._sampling import sample
+from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.search._stop import CTRL_C
 from seatrial.core.view import warn_without_raising
-from seatrial.testing.counterexample import explain_finding, save_trace, unmet_of
+from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Models
 from seatrial.testing.sizes import weight
@@ -28,20 +29,22 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         recovers=fuzz.recovery_steps != 0,
     )
     finding = coverage.samples.finding if coverage.samples else None
-    if coverage.samples and coverage.samples.is_interrupted and not (finding and finding.is_verdict):
+    if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
         raise KeyboardInterrupt
     if finding is None:
         return
     kinds = {action.kind for action in finding.violation.actions}
-    is_unrecovered = finding.stall and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
+    is_unrecovered = (
+        not finding.is_unsafe and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
+    )
     if finding.is_verdict or is_unrecovered:
-        failure = NotRecovered(unmet_of(finding)) if is_unrecovered else Violated(finding.violation)
+        failure = NotRecovered(finding) if is_unrecovered else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))
         coverage.add_failure(failure)
         raise failure
     lines = [f"{model.case.name}: {finding.sentence}"]
-    if finding.trace is not None:
+    if finding.case and finding.trace:
         lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
-    if finding.stall and fuzz.recovery_steps is None:
+    if not finding.is_unsafe and fuzz.recovery_steps is None:
         lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
     warn_without_raising("\n".join(lines), 1)

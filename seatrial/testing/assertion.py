@@ -1,17 +1,17 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
 import warnings
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
 
 from attrs import evolve
 
 from seatrial._compat.reports import spelled_as_asked
-from seatrial.checker._route import CheckOptions, Extent, run_check
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.added import cause_of
-from seatrial.checker.case import parameter_values, resolve_scenario
-from seatrial.checker.construction import while_building
+from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
@@ -121,27 +121,20 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         parameters["deepen"] = deepen
         deepen = None if deepen else False
     events, categories = _pop_event_options(resolved, parameters)
-    if isinstance(properties, Iterator):  # every search needs them
-        properties = list(properties)
     extent = _extent(deepen=deepen, has_one_search=events is not None or start_from is not None)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
-            options = CheckOptions(
-                scenario=scenario,
-                given=values,
+            question = Question(
+                settings=CaseSettings(scenario, values, mutant, target, properties, start_from),
                 extent=extent,
                 limits=Limits(seconds=requested_seconds),
                 first_limits=Limits(seconds=seconds if events is None else requested_seconds),
                 engine=Engine(symmetric=symmetry),
-                mutant=mutant,
-                property_name=target,
-                properties=properties,
                 never=never,
-                start_from=start_from,
                 events=events,
                 categories=categories,
             )
-            report = run_check(options)
+            report = run_check(question)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if report.case.start is not None:
@@ -229,7 +222,7 @@ def _resolve(scenario: Any, seconds: float) -> Scenario:
     try:
         resolved: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
     except LimitReached as error:
-        raise CheckFailed(f"INCOMPLETE ({while_building(error)}).") from None
+        raise CheckFailed(f"INCOMPLETE ({error.stop.while_building().text}).") from None
     return resolved
 
 

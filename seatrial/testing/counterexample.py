@@ -10,14 +10,12 @@ from shlex import quote
 
 from attrs import evolve
 
-from seatrial.checker._samples import Finding
+from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
@@ -59,43 +57,39 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     failure.__notes__ = [*map(printable, notes)]
 
 
-def unmet_of(finding: Finding) -> Unmet:
-    violation = finding.violation
-    steps = len(finding.stall.actions) if finding.stall else 0
-    return Unmet(violation.property, violation.message, violation.actions, steps, finding.stall)
-
-
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:
     """Like `explain`, for the failure that a sampled search has found."""
     case = finding.case
+    assert case is not None
     bounds = format_bounds(labelled(case, case.scenario.display_values(case.parameters)))
     with fitting_failure():
-        if finding.trace is None:
-            run = render_unmet(unmet_of(finding))
-        else:
-            run = _attach_trace(case, failure, finding.violation, finding.trace, directory)
+        trace = finding.trace
+        run = render_unmet(finding) if trace is None else _attach_trace(case, failure, trace, directory)
     failure.__notes__ = [f"Found by a sampled search, with {bounds}", printable(run)]
 
 
 def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
     case = model.case
+    violation = failure.violation
     if isinstance(failure, Violated):
-        return _attach_trace(case, failure, failure.violation, case.trace_of(failure.violation), directory)
+        return _attach_trace(case, failure, case.trace_of(violation), directory)
     unmet = failure.unmet
-    if model.recovery and unmet.failure and (trace := model.recovery.trace_of(unmet.failure)):
-        return _attach_trace(
-            model.recovery.case_of(unmet.failure), failure, unmet.failure.violation, trace, directory
-        )
+    if (
+        model.recovery
+        and unmet.kind is not FindingKind.LIVENESS
+        and (trace := model.recovery.trace_of(unmet))
+    ):
+        return _attach_trace(model.recovery.case_of(unmet), failure, trace, directory)
     start = () if case.start is None else case.start.actions
-    return render_unmet(evolve(unmet, actions=(*start, *unmet.actions)))
+    return render_unmet(evolve(unmet, violation=evolve(violation, actions=(*start, *violation.actions))))
 
 
-def _attach_trace(case: Case, failure: Failure, violation: Violation, trace: Trace, directory: Path) -> str:
+def _attach_trace(case: Case, failure: Failure, trace: Trace, directory: Path) -> str:
     """Give a failure its trace and the user's exception. Return the trace as text, and how to replay it."""
     failure.trace = trace
-    failure.__cause__ = cause_of(case.scenario, case.system, violation)
+    failure.__cause__ = cause_of(case.scenario, case.system, failure.violation)
     hint = save_trace(case, trace, directory)
-    actions = (*(() if case.start is None else case.start.actions), *violation.actions)
+    actions = (*(() if case.start is None else case.start.actions), *failure.violation.actions)
     replayed = Replay(trace, case.scenario, case.whole_system, actions, trace.finding, len(actions))
     return f"\n{render_trace(trace, case.scenario, narrate(replayed))}\n\n{hint}"
 

@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 
-from seatrial.checker._samples import Samples
+from seatrial.checker._finding import Samples
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -17,7 +17,7 @@ from seatrial.registry.catalogue import property_name
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.support.text import listed, plural, without_templates
 from seatrial.testing.models import Model, Models
-from seatrial.testing.shrink_size import Failure, finding_of
+from seatrial.testing.shrink_size import Failure
 from seatrial.testing.sizes import Size, rank, weight
 
 MAX_SEARCHED_SIZES = 3
@@ -115,9 +115,8 @@ class Coverage:
 
     def add_failure(self, failure: Failure) -> None:
         """Count the reported run, whose steps may come from a recovery, a search or shrinking."""
-        finding = finding_of(failure)
-        self._violated.add(str(finding.property))
-        self._taken.update(action.kind for action in finding.actions)
+        self._violated.add(str(failure.violation.property))
+        self._taken.update(action.kind for action in failure.violation.actions)
 
     def assert_not_vacuous(self) -> None:
         """Fail if a required event cannot occur, or if searching for it finds a violation."""

@@ -245,6 +245,7 @@ class _Runner:
         self._failed: dict[BaseException, Model] = {}
         self._has_wide_values: dict[Size, bool] = {}
         self._sizes_with_messages: set[Size] = set()
+        self._no_example: Exception | None = None
 
     def run(self) -> None:
         """Run the test, and leave its statistics in the class."""
@@ -276,54 +277,42 @@ class _Runner:
         return self._settings.max_examples / self._models.sizes.scenario.fuzz_runs
 
     def _run_all_series(self, wide: Models) -> None:
-        __tracebackhide__ = True
-        settings = self._settings
-        count = settings.max_examples if self._seconds == inf else ceil(self._seconds * EXAMPLES_PER_SECOND)
-        replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
-        if not self._can_steer():
-            self._run_both_series(wide)
-        elif count >= MIN_STEERED and self._generates(settings):
-            self._run_deep_series_early(wide, count)
-        elif self._generates(settings):
-            # Hypothesis shows the statistics of the last series, so the one that may be empty comes first.
-            with suppress(SkipTest, Unsatisfiable):
-                self._run_series(wide, replaying, effort=MAX_STATES)
-            self._run_both_series(wide)
-        else:
-            try:
-                self._run_both_series(wide)
-            except (DidNotReproduce, SkipTest):
-                self._run_series(wide, replaying, effort=MAX_STATES)
-            else:
-                with suppress(SkipTest, Unsatisfiable):
-                    self._run_series(wide, replaying, effort=MAX_STATES)
+        """Run the series in their one order, and leave out those that do not apply.
 
-    def _run_deep_series_early(self, wide: Models, count: int) -> None:
-        """Begin the first series, and run it in full after the others, which find more bugs in less time."""
+        The wide and the steered examples find more bugs in less time than the default ones. A test that is
+        long enough to steer therefore runs them first, after a prelude that finds the shallow bugs.
+        """
         __tracebackhide__ = True
         settings = self._settings
-        self._max_runs = PRELUDE  # unless it is quiet, Hypothesis prints a seed when it is cut short
-        self._run_series(self._models, Settings(settings, verbosity=Verbosity.quiet))
-        self._max_runs = inf
-        is_timed = self._seconds < inf  # the wide series then takes all the time that is left
-        if not is_timed:
+        is_timed = self._seconds < inf
+        count = ceil(self._seconds * EXAMPLES_PER_SECOND) if is_timed else settings.max_examples
+        can_steer = self._can_steer()
+        steers = can_steer and count >= MIN_STEERED and self._generates(settings)
+        is_wide_last = is_timed or not steers  # with a time budget, it takes all the time that is left
+        if steers:
+            self._run_prelude()
+        if not is_wide_last:
             self._run_wide_series(wide)
-        steered = Settings(settings, max_examples=ceil(count * STEERED_SHARE))
-        self._run_series(wide, steered, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
-        self._coverage.first = Series()
+        if steers:
+            steered = Settings(settings, max_examples=ceil(count * STEERED_SHARE))
+            self._run_series(wide, steered, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
+        elif can_steer:  # a longer test may have stored a steered example
+            replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
+            with suppress(Unsatisfiable):
+                self._run_series(wide, replaying, effort=MAX_STATES)
         self._run_series(self._models, settings)
-        if is_timed:
+        if is_wide_last:
             self._run_wide_series(wide)
+        if self._no_example and (isinstance(self._no_example, DidNotReproduce) or not self._coverage.sizes):
+            raise self._no_example
 
-    def _run_both_series(self, wide: Models) -> None:
-        """Run both series. If only stored examples are to be replayed, one series may have none."""
+    def _run_prelude(self) -> None:
+        """Run the first few default examples. They are run again later, so they are not counted."""
         __tracebackhide__ = True
-        try:
-            self._run_series(self._models, self._settings)
-        except (DidNotReproduce, SkipTest):
-            if not self._can_widen():
-                raise
-        self._run_wide_series(wide)
+        self._max_runs = PRELUDE  # unless it is quiet, Hypothesis prints a seed when it is cut short
+        self._run_series(self._models, Settings(self._settings, verbosity=Verbosity.quiet))
+        self._max_runs = inf
+        self._coverage.first = Series()
 
     def _run_wide_series(self, wide: Models) -> None:
         __tracebackhide__ = True
@@ -333,9 +322,6 @@ class _Runner:
         count = max(ceil(count * WIDE_SHARE), min(count, MIN_WIDE_EXAMPLES))
         try:
             self._run_series(wide, Settings(self._settings, max_examples=count))
-        except SkipTest:
-            if not self._coverage.sizes:
-                raise
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
             if self._seconds < inf:  # Hypothesis takes `OutOfTime` for a failure of the first series
                 failure.add_note(
@@ -399,6 +385,10 @@ class _Runner:
             try:
                 with suppress(OutOfTime, NoValidSize):
                     self._run_examples(with_decorators(self._test, machine), settings, effort)
+            except (DidNotReproduce, SkipTest) as error:  # the stored example may be of another series
+                if self._generates(settings):
+                    raise
+                self._no_example = error
             except KeyboardInterrupt:  # after a failure, Hypothesis looks for others and then repeats it
                 found = [error for error in self._failed if isinstance(error, Violated | NotRecovered)]
                 if not found:

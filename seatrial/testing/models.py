@@ -38,8 +38,8 @@ class Model:
 
     @property
     def recovery(self) -> RecoveryCheck | None:
-        """The scenario's own recovery check, if it has a procedure."""
-        return self.target.recovery if isinstance(self.target.recovery, RecoveryCheck) else None
+        """The scenario's own recovery check, if it has one."""
+        return self.target.recovery
 
     def release(self) -> None:
         """Free the memoized steps."""

@@ -8,13 +8,13 @@ from collections.abc import Sequence
 from contextlib import suppress
 from random import Random
 
+from seatrial.checker._finding import FindingKind
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
-from seatrial.checker.fuzzing.recovery import Unmet, is_due
+from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.shrink import replayed, shrink
 from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered, failure_of
 from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.support.shrinking import begin_attempt, until_interrupted
@@ -34,15 +34,14 @@ RUNS = (*FAILURES, *["duel"] * DUELS)
 Failure = Violated | NotRecovered
 
 
-def finding_of(failure: Failure) -> Violation | Unmet:
-    """Return the property and the actions of a failure."""
-    return failure.violation if isinstance(failure, Violated) else failure.unmet
-
-
 def shrink_run(model: Model, failure: Failure) -> None:
     """Shrink the run of a safety violation or a failed recovery. A lasso is already shrunk."""
-    if isinstance(failure, NotRecovered) and model.recovery and failure.unmet.failure:
-        failure.unmet = Unmet.of(model.recovery.shrink(failure.unmet.failure))
+    if (
+        isinstance(failure, NotRecovered)
+        and model.recovery
+        and failure.unmet.kind is not FindingKind.LIVENESS
+    ):
+        failure.unmet = model.recovery.shrink(failure.unmet)
         failure.args = (failure.unmet,)
     if isinstance(failure, Violated) and failure.violation.loop is None:
         case = model.case
@@ -75,7 +74,7 @@ class _SizeShrinker:
             if size in self._visited or len(self._visited) >= MAX_SIZES:
                 continue
             self._visited.add(size)
-            begin_attempt(len(finding_of(self.failure).actions))
+            begin_attempt(len(self.failure.violation.actions))
             with suppress(WrongUsage):  # a size that cannot run must not hide the failure
                 model = self._models.build(size)
                 if failure := self._replay(model) or self._fuzz(model):

@@ -5,11 +5,10 @@ from functools import cached_property
 from math import inf
 from typing import Any
 
-from attrs import evolve
 from hypothesis import HealthCheck, Phase, Verbosity, given, seed, settings
 from hypothesis import strategies as st
 
-from seatrial.checker.added import AddedProperty, allow_properties
+from seatrial.checker.added import AddedProperty
 from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.checker.start import given_parameters, recorded_run, warn_if_outdated
@@ -45,7 +44,7 @@ class Sizes:
         start: Any = None,
     ) -> None:
         self._given, self._mutant, self._origin = scenario, mutant, start
-        self._properties = allow_properties(properties)
+        self._properties = properties
         self.start = None if start is None else recorded_run(start).trace
         self.scenario = resolve_scenario(scenario)
         warn_if_outdated(self.scenario, self.start)
@@ -85,14 +84,12 @@ class Sizes:
 
     def wide_values(self, size: Size, case: Case) -> dict[str, int | None]:
         """Return wide values for the bounds of a size's `case` that are neither fixed nor drawn."""
-        with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
-            return wide_values(case, {*values, *given_parameters(self._origin)})
+        return wide_values(case, {*self.given(size), *given_parameters(self._origin)})
 
     def wide_case(self, size: Size) -> Case:
         """Like `case`, with the `wide_values`."""
         case = self.case(size)
-        values = case.scenario.with_defaults(case.parameters) | self.wide_values(size, case)
-        return evolve(self.build(values, self._origin), fixed=case.fixed)  # the user did not set every value
+        return case.rebuilt(self.wide_values(size, case))
 
     def case(self, size: Size = ()) -> Case:
         """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""

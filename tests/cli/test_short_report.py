@@ -10,7 +10,7 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
-from seatrial.checker._route import run_check
+from seatrial.checker._phases import run_check
 from seatrial.checker.report import SearchSummary
 from seatrial.render.text.summary import summarize
 
@@ -33,9 +33,9 @@ def run(monkeypatch, capsys, reports):
     def run(command, *, is_terminal=True):
         search = re.sub(r" --lang \S+| --verbose", "", command)
 
-        def check_once(options):
+        def check_once(*arguments):
             if search not in reports:
-                reports[search] = run_check(options)
+                reports[search] = run_check(*arguments)
             return reports[search]
 
         monkeypatch.setattr("seatrial.cli.check.run_check", check_once)

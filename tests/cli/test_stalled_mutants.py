@@ -4,15 +4,18 @@ import json
 import shlex
 
 import pytest
+from attrs import evolve
 from console import run_in_process
 
 from seatrial import ModelWarning, check
-from seatrial.checker.check import check as search_once
-from seatrial.checker.progress import with_progress_warning
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.question import Question
+from seatrial.checker.case import CaseSettings
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
 from seatrial.render.text.summary import summarize
+from seatrial.scenarios.raft.scenarios import RAFT
 
 WARNING = "This mutant can stop making progress"
 ELECTION = ("check", "raft-election", "--no-deepen")
@@ -104,10 +107,17 @@ class SkipsTheLogCheck(Raft):
         return True
 
 
-@pytest.mark.parametrize(("has_own_bounds", "verdict"), [(False, "violated"), (True, "vacuous")])
-def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(has_own_bounds, verdict):
-    report = with_progress_warning(
-        search_once("raft", {"terms": 1}, mutant=SkipsTheLogCheck), {}, has_own_bounds=has_own_bounds
-    )
+# With a build function of its own, a scenario has no sampled searches.
+UNSAMPLED = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
+ONE_TERM = evolve(
+    UNSAMPLED,
+    parameters=tuple(evolve(item, default=1) if item.name == "terms" else item for item in RAFT.parameters),
+    further_searches=lambda _: (),
+)
+
+
+@pytest.mark.parametrize(("given", "verdict"), [({}, "violated"), ({"terms": 1}, "vacuous")])
+def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given, verdict):
+    report = run_check(Question(settings=CaseSettings(ONE_TERM, given, SkipsTheLogCheck), may_reduce=False))
     assert verdict == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]

@@ -9,11 +9,12 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 from console import run_in_process
-from released_defaults import RECORDING
 from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
 from seatrial.core.parameter import OptionalParameter
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_scenario
+
+from released_defaults import RECORDING
 
 STACKED = "kubernetes-stacked"
 RELEASED = json.loads(RECORDING.read_text(encoding="utf-8"))

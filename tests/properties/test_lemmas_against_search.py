@@ -9,12 +9,11 @@ import pytest
 import z3
 
 from seatrial import Cluster, NotPossible
-from seatrial.checker.case import case_of
+from seatrial.checker.case import make_case
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.search import check_sequences
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas import placement, replacement, topology
-from seatrial.registry.catalogue import find_scenario
 
 KINDS = ("stacked", "external")
 SIZES = range(1, 6)
@@ -111,7 +110,7 @@ def test_hosts(kind, control_planes, members):
 def test_splits(kind, members):
     """A side has a quorum if Raft ends up with a leader, since one without a quorum steps down."""
     name = f"kubernetes-{kind}"
-    case = case_of(find_scenario(name), name, {**hosts(kind, members, 2), "workers": 2, "replicas": 1})
+    case = make_case(name, {**hosts(kind, members, 2), "workers": 2, "replicas": 1})
     graph = graph_of(case, 1, categories=("partition",))
     names = {member.name for member in graph.states[0].run.view.etcd.members}
     has_leader = {}

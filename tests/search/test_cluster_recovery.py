@@ -242,7 +242,7 @@ def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
 def test_the_races_violate_safety_properties(bugs, bug):
     check = check_after(story("", mutant=bugs[bug], operations=1))
     failure = next(filter(None, (check.repeat((), number) for number in range(20))))
-    assert failure.stall is None
+    assert failure.is_unsafe
     assert replay(check.trace_of(failure)).finding
 
 

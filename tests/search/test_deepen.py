@@ -3,15 +3,17 @@
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from attrs import evolve, frozen
 from console import CliResult, run_in_process
 
+from seatrial.checker._phases import deepened
 from seatrial.checker.check import check
-from seatrial.checker.deepen import deepen
 from seatrial.checker.report import Report
+from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.checker.trace.replay import replay
@@ -95,6 +97,14 @@ def recording_search(
     return search
 
 
+def deepen(search, given, limits):
+    """Run a first search with a function, and then deepen with it."""
+    with time_limit(limits.seconds):
+        first = search(given, limits)
+        searches = SimpleNamespace(run_once=lambda run: search(run.given, run.limits))
+        return deepened.deepen(searches, first, limits)
+
+
 def test_finds_the_smallest_violating_bounds() -> None:
     """Each search raises one bound by one, no bounds repeat, and the first violation stops it."""
     calls: Calls = []
@@ -140,12 +150,10 @@ def test_starts_from_the_given_parameters() -> None:
 
 
 def test_reports_the_next_bounds_when_time_runs_out() -> None:
-    report = deepen(recording_search([], SAFE), {}, Limits(seconds=1e-9))
-    assert report.result.verdict is Verdict.INCOMPLETE, "the first search has the same limit"
-    calls: Calls = []
-    search = recording_search(calls, SAFE)
-    report = deepen(lambda parameters, _: search(parameters, Limits()), {}, Limits(seconds=1e-9))
-    assert ([{}], Verdict.HOLDS) == (calls, report.result.verdict)
+    first = recording_search([], SAFE)({}, Limits())
+    with time_limit(1e-9):
+        report = deepened.deepen(None, first, Limits())
+    assert Verdict.HOLDS is report.result.verdict
     assert report.deepened is not None
     assert {"cars": 1, "laps": 1, "stops": 1} == report.deepened.next
 

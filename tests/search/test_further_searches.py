@@ -8,12 +8,13 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, ModelWarning, check
-from seatrial.checker import _route
-from seatrial.checker.case import make_case
+from seatrial.checker import _phases
+from seatrial.checker._phases import run_check, searches
+from seatrial.checker._phases.further_plan import plan_jobs
+from seatrial.checker._phases.question import Question
+from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.check import check as search_once
-from seatrial.checker.further import run_searches, search_further
-from seatrial.checker.further_plan import plan_jobs
-from seatrial.checker.search._limit import Limit, Resource
+from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.budget import MIB, Budget
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.scenario import FurtherSearch
@@ -23,7 +24,6 @@ from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.scenarios.raft.further_searches import CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.clock import clock
-from seatrial.support.text import say
 
 
 class VotesForAll(Raft):
@@ -61,11 +61,17 @@ def test_a_search_that_contradicts_a_parameter_is_named_and_not_run(capsys):
     assert "rule out: a node that is" in run_in_process(capsys, "check", SMALL, "--tainted", "0").out
 
 
-@pytest.mark.parametrize(("is_interrupted", "exit_code"), [(False, 20), (True, 130)])
-def test_a_default_limit_in_a_further_search_is_no_pass(is_interrupted, exit_code):
+def with_further_search_stopped(monkeypatch, stop, limits=Limits()):
+    """Return the report of a check whose first search holds, and whose further search ends at a `stop`."""
     first = search_once(SMALL)
-    stopped = evolve(first.result, verdict=Verdict.INCOMPLETE, stopped_by="time", interrupted=is_interrupted)
-    report = search_further(first, lambda *_: evolve(first, result=stopped), {}, Limits())
+    stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stop=stop))
+    monkeypatch.setattr(searches, "_search", lambda _, run, **__: first if run.is_first else stopped)
+    return run_check(Question(settings=CaseSettings(SMALL, {}), limits=limits))
+
+
+@pytest.mark.parametrize(("stop", "exit_code"), [(Stop.at_limit(StopReason.SECONDS, 600), 20), (CTRL_C, 130)])
+def test_a_default_limit_in_a_further_search_is_no_pass(stop, exit_code, monkeypatch):
+    report = with_further_search_stopped(monkeypatch, stop)
     assert exit_code == report.exit_code
     assert "holds" not in report.property_statuses().values()
 
@@ -115,10 +121,10 @@ def test_a_given_bound_leaves_the_others_free():
 
 
 def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):
-    searches = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
+    others = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
     figure_8 = [
         (search["parameters"]["crashes"], search["verdict"])
-        for search in searches
+        for search in others
         if "Figure 8" in search["purpose"]
     ]
     assert [(2, "incomplete"), (0, "holds")] == figure_8
@@ -133,22 +139,22 @@ def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
 
 
 def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatch):
-    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker._phases.further.CITED_STATES", 1_000)
     bug = "seatrial.model.raft.mutants.votes:VoteTwice"
     assert "violated" == run_json(capsys, "raft", "--mutant", bug, "--servers", "5", "--deepen")["verdict"]
 
 
 def test_small_searches_run_before_a_large_first_one(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker.further.CITED_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker._phases.further.CITED_STATES", 1_000)
     report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
     first, *_ = report.other_searches
     assert "the limit of 1,000 states" == first.result.stopped_by
 
 
 def test_a_large_first_search_keeps_its_trace(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.further.LARGE_STATES", 2)
+    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 2)
     arguments = {"mutant": ForgetsItsVote, "violates": "one-vote-per-term", "crashes": 1}
     assert check("raft", **arguments, deepen=False).trace.id == check("raft", **arguments).trace.id
 
@@ -231,13 +237,12 @@ def test_further_searches_may_outlast_only_the_default_time_limit(arguments, exp
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def then_two_minutes(request, *callbacks):
-        report = run_searches(request, *callbacks)
+    def two_minutes(_, known):
         now[0] += 120
-        seconds_left.append(Budget(request.further_limits).seconds_left)
-        return report
+        seconds_left.append(Budget().seconds_left)
+        return known
 
-    monkeypatch.setattr(_route, "run_searches", then_two_minutes)
+    monkeypatch.setattr(_phases, "PHASES", (*_phases.PHASES, two_minutes))
     check("lease-lock", **arguments)
     assert [expected] == seconds_left
 
@@ -249,15 +254,14 @@ def slow_first_search(monkeypatch):
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    def with_an_hour(request, search, *callbacks):
-        def slow_search(run):
-            report = search(run)
-            now[0] += 3600 * run.is_first
-            return report
+    search = searches._search
 
-        return run_searches(request, slow_search, *callbacks)
+    def slow_search(question, run, **replaced):
+        report = search(question, run, **replaced)
+        now[0] += 3600 * run.is_first
+        return report
 
-    monkeypatch.setattr(_route, "run_searches", with_an_hour)
+    monkeypatch.setattr(searches, "_search", slow_search)
 
 
 @pytest.mark.quick
@@ -288,16 +292,15 @@ def test_searches_that_never_began_are_listed():
 
 
 @pytest.mark.parametrize(
-    ("reason", "exit_code"),
+    ("stop", "exit_code"),
     [
-        (say("{}, during liveness analysis", Limit(Resource.SECONDS, 9).reason), 0),
-        ("the limit of 2,048 MiB of memory", 0),
-        ("the limit of 900 MiB of memory", 20),
-        ("the limit of available memory", 20),
+        (Stop.at_limit(StopReason.SECONDS, 9).during_liveness_analysis(), 0),
+        (Stop.at_limit(StopReason.MEMORY, 2048 * MIB), 0),
+        (Stop.at_limit(StopReason.MEMORY, 900 * MIB), 20),
+        (OUT_OF_MEMORY, 20),
     ],
+    ids=str,
 )
-def test_a_limit_of_the_machine_is_not_the_users(reason, exit_code):
-    first = search_once(SMALL)
-    stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stopped_by=reason))
-    report = search_further(first, lambda *_: stopped, {}, Limits(seconds=9, memory=2048 * MIB))
+def test_a_limit_of_the_machine_is_not_the_users(stop, exit_code, monkeypatch):
+    report = with_further_search_stopped(monkeypatch, stop, Limits(seconds=9, memory=2048 * MIB))
     assert exit_code == report.exit_code

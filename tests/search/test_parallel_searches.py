@@ -9,7 +9,7 @@ import pytest
 import yaml
 from console import run_in_process
 
-from seatrial.checker import _parallel, deepen
+from seatrial.checker._phases import deepened, parallel
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.rules import Raft
@@ -68,7 +68,7 @@ def test_the_report_is_that_of_one_process(run, forks, options, form):
 
 
 def test_the_parent_takes_over_from_a_child_that_dies(run, forks, monkeypatch):
-    monkeypatch.setattr(_parallel.ParallelSearches, "_run_in_child", lambda *_: os._exit(1))
+    monkeypatch.setattr(parallel.ParallelSearches, "_run_in_child", lambda *_: os._exit(1))
     assert run(f"{SMALL} --workers 1") == run(SMALL)
     assert forks
 
@@ -89,7 +89,7 @@ def test_ctrl_c_is_no_pass(run, monkeypatch):
     def interrupt(_):
         raise KeyboardInterrupt
 
-    monkeypatch.setattr(_parallel, "sleep", interrupt)
+    monkeypatch.setattr(parallel, "sleep", interrupt)
     code, text = run(SMALL)
     assert 130 == code
     assert text.startswith("raft: INCOMPLETE")
@@ -97,7 +97,7 @@ def test_ctrl_c_is_no_pass(run, monkeypatch):
 
 @pytest.mark.usefixtures("forks")
 def test_a_time_limit_ends_the_wait_for_a_blocked_child(run, monkeypatch):
-    monkeypatch.setattr(_parallel.ParallelSearches, "_run_in_child", lambda *_: signal.pause())
+    monkeypatch.setattr(parallel.ParallelSearches, "_run_in_child", lambda *_: signal.pause())
     _, text = run(f"{SMALL} --time-limit 2")
     assert "UNFINISHED" in text
 
@@ -115,7 +115,7 @@ def test_progress_counts_the_searches(capsys, monkeypatch):
 
 
 def test_only_requested_deepening_goes_beyond_the_budget(capsys, monkeypatch):
-    monkeypatch.setattr(deepen, "REFINING_STATES", 10)
+    monkeypatch.setattr(deepened, "REFINING_STATES", 10)
     command = ["check", "raft", "--mutant", f"{__name__}:Unrecorded", "--format", "json"]
     default = run_in_process(capsys, *command).json
     assert ("violated", None) == (default["verdict"], default["deepened"])

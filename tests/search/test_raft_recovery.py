@@ -91,8 +91,8 @@ def test_each_goal_can_fail(scenario, mutant, goal, message):
     """These bugs need no earlier step, so the run shrinks to nothing. The recovery ends by itself."""
     unmet = unmet_of(scenario, mutant)
     assert goal == unmet.property
-    assert message in unmet.message
-    assert unmet.fair_steps == len(unmet.actions)
+    assert message in unmet.violation.message
+    assert unmet.recovery_steps == len(unmet.violation.actions)
     assert "more steps would not change the result" in render_unmet(unmet)
 
 

@@ -1,7 +1,5 @@
 """The steps of Raft's own recovery are checked for safety, and for the user's properties."""
 
-from random import Random
-
 import pytest
 from hypothesis import seed, settings
 
@@ -61,12 +59,6 @@ def test_the_users_properties_may_rely_on_a_bound(bound):
     report = simulate("raft", {bound: 0}, ONLY_A_RECOVERY, properties=[logs_are_empty])
     assert report.simulation.unmet is None
     assert "beyond the bounds: logs-are-empty" in render_simulation(report)
-
-
-def test_a_recovery_still_runs_from_a_state():
-    case = make_case("raft", {})
-    assert case.recovery().run(case.system.initial(), Random(0), 500) is None  # noqa: S311
-    assert case.recovery().run(case.system.initial(), Random(0), 1).is_out_of_steps  # noqa: S311
 
 
 def test_the_recovery_of_no_correct_scenario_is_unsafe():

@@ -11,12 +11,13 @@ from console import run_in_process
 from hypothesis import settings
 
 from seatrial import CheckFailed, Fuzz, ModelWarning, check, replay
-from seatrial.checker import deepen, further
-from seatrial.checker._sampling import sample, sampled_checks
+from seatrial.checker._phases import first, frontier
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._sampling import sample, sampled_checks
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import LimitReached
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Durable, Entry, Server
@@ -189,7 +190,9 @@ def test_the_report_keeps_samples_apart():
     assert [group["servers"] for group in report.as_json()["sampled"]["groups"]] == [3, 4, 5]
 
 
-@pytest.mark.parametrize(("error", "code"), [(LimitReached("a share"), 0), (KeyboardInterrupt(), 130)])
+@pytest.mark.parametrize(
+    ("error", "code"), [(LimitReached(Stop.at_limit(StopReason.SECONDS, 1)), 0), (KeyboardInterrupt(), 130)]
+)
 def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     def stop(*_, **__):
         raise error
@@ -202,7 +205,7 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
 
 
 def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
-    limits = [LimitReached("a share")]
+    limits = [LimitReached(Stop.at_limit(StopReason.SECONDS, 1))]
     original = RecoveryCheck.sample
 
     def stop_once(own, seed, **options):
@@ -217,16 +220,17 @@ def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
 
 def test_the_runs_do_not_depend_on_hashes():
     script = """
-from seatrial.checker._sampling import make_case, sample
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._sampling import sample
 print(sample(make_case("raft-etcd-server", {}), {}).searches)
 """
     environments = ({**os.environ, "PYTHONHASHSEED": seed} for seed in "12")
-    first, second = (subprocess.check_output([sys.executable, "-c", script], env=env) for env in environments)
-    assert first == second
+    one, other = (subprocess.check_output([sys.executable, "-c", script], env=env) for env in environments)
+    assert one == other
 
 
 def test_a_multiset_network_is_sampled():
-    assert finding_of("raft+no-op", CommitsOnAll, {"copies": 2}, is_restricted=True).stall
+    assert not finding_of("raft+no-op", CommitsOnAll, {"copies": 2}, is_restricted=True).is_unsafe
 
 
 def test_no_server_crashes_if_crashes_are_off():
@@ -236,9 +240,9 @@ def test_no_server_crashes_if_crashes_are_off():
 
 
 def test_the_warning_survives_deepening(capsys, monkeypatch):
-    smallest = deepen.Frontier.smallest
+    smallest = frontier.Frontier.smallest
     monkeypatch.setattr(
-        deepen.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
+        frontier.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
     )
     command = "check raft-election --terms 1 --in-flight 2 --deepen --time-limit 10m --format json --mutant"
     report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
@@ -251,7 +255,7 @@ def few_entries(cluster):
 
 
 def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
-    monkeypatch.setattr(further, "LARGE_STATES", 1_000)
+    monkeypatch.setattr(first, "LARGE_STATES", 1_000)
     with pytest.raises(CheckFailed, match="A sampled run found this") as caught:
         check("raft", servers=5, properties=[few_entries])
     assert caught.value.report.trace.property == "few-entries"

@@ -1,13 +1,17 @@
 """Which searches a check runs, and in which order. Their results are made up, so that none has to run."""
 
+from unittest.mock import patch
+
 import pytest
 from attrs import evolve
 
 from seatrial import WrongUsage
-from seatrial.checker.case import make_case
-from seatrial.checker.further import Request, Run, next_search, run_searches
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.question import Listener, Question
+from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.report import Report
-from seatrial.checker.search.verdict import Limits, Result, Verdict
+from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
+from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid
 
@@ -20,6 +24,15 @@ def holds(_run, _values):
 
 def is_up(cluster):
     return all(server.is_up for server in cluster.servers)
+
+
+def check_with(search, settings, on_notice=print):
+    """Run the phases of a check, with a function for its searches and without its random runs."""
+    with (
+        patch("seatrial.checker._phases.searches._search", lambda _, run, **__: search(run)),
+        patch("seatrial.checker.fuzzing._sampling.sample", return_value=None),
+    ):
+        return run_check(Question(settings=settings), Listener(on_notice=on_notice))
 
 
 def simulate(outcome=holds, name="raft", properties=(), **given):
@@ -40,12 +53,11 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
         result = evolve(result, **outcome(run, case.parameters))
         return Report(case, result, "a trace" if result.violated else None)
 
-    request = Request(find_scenario(name), None, given, Limits(), Limits())
-    return run_searches(request, search, notices.append), searches, notices
+    return check_with(search, CaseSettings(name, given), notices.append), searches, notices
 
 
 VIOLATED = {"verdict": Verdict.VIOLATED, "violated": ("log-matching",)}
-DOUBT = {"verdict": Verdict.INCOMPLETE, "stopped_by": "a doubt", "doubt": "a doubt"}
+DOUBT = {"verdict": Verdict.INCOMPLETE, "stop": Stop(StopReason.UNDECIDED, "a doubt"), "doubt": "a doubt"}
 
 
 def too_large(run):
@@ -53,7 +65,7 @@ def too_large(run):
     return {
         "verdict": Verdict.INCOMPLETE,
         "states": states or 10**9,
-        "stopped_by": run.limits.reached(10**9, 0) or "memory",
+        "stop": run.limits.reached(10**9, 0) or OUT_OF_MEMORY,
     }
 
 
@@ -136,20 +148,7 @@ def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search(
             None,
         )
 
-    assert (
-        "holds"
-        == run_searches(
-            Request(find_scenario("raft"), None, {"terms": 1}, Limits(), Limits()), search
-        ).verdict
-    )
-
-
-def test_the_next_search_depends_only_on_the_results():
-    request = Request(find_scenario("raft"), None, {}, Limits(), Limits())
-    first = next_search(request, [])
-    results = [(first, Report(make_case("raft", {}), Result(Verdict.HOLDS, "made-up", 1, 1, 1, 0.0), None))]
-    assert Run({}, Limits(), is_first=True) == first == next_search(request, [])
-    assert first != next_search(request, results) == next_search(request, results)
+    assert "holds" == check_with(search, CaseSettings("raft", {"terms": 1})).verdict
 
 
 def test_the_engine_is_the_fallback_after_a_doubt():
@@ -215,7 +214,7 @@ def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smalle
 
 @pytest.mark.quick
 def test_an_interruption_leaves_the_finished_searches_finished():
-    stopped = {"verdict": Verdict.INCOMPLETE, "stopped_by": "Ctrl-C", "interrupted": True}
+    stopped = {"verdict": Verdict.INCOMPLETE, "stop": CTRL_C}
     report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})
     assert 130 == report.exit_code
     assert "5 of 11 searches finished" in " ".join(str(report).split())

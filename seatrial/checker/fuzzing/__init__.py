@@ -8,6 +8,7 @@ nothing. The layers are, from the bottom:
 3. `scheduler` picks actions and delivers messages, and `explorer` combines those steps into failures.
 4. `state_machine` lets Hypothesis choose the failures and their seeds. `walks` chooses them for ``simulate``.
 
+`_runs` makes random runs of a case and shrinks their violation, and `_sampling` runs a scenario's stories.
 `recovery` checks that a run can recover, and `rare_states` follows the runs of a model without messages.
 
 Every step is an ordinary action of the model, so a failing run is an ordinary trace. Hypothesis could shrink

@@ -16,6 +16,7 @@ import numpy as np
 
 from seatrial.checker.fuzzing.plan import MacroStepResult
 from seatrial.checker.fuzzing.shrink import replayed
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import (
     STOPPED,
     Budget,
@@ -113,7 +114,7 @@ class _Search:
         abstraction: Callable[[Any], Hashable],
     ) -> None:
         if system.initial_messages or any(prop.shape is Shape.TRANSITION for prop in properties):
-            raise LimitReached(UNSUPPORTED.format("start-up messages or step properties of the whole system"))
+            raise _unsupported("start-up messages or step properties of the whole system")
         self.system, self.late, self.abstraction = system, late, abstraction
         self.inspector = Inspector(
             [prop for prop in properties if not prop.is_witness], raise_model_errors=True, has_messages=False
@@ -156,9 +157,10 @@ class _Search:
 
     def run(self, budget: Budget, on_progress: ProgressCallback) -> MacroStepResult:
         started, states = monotonic(), 1
-        violation, stopped_by, interrupted = None, None, False
+        violation = None
+        stop = None
         try:
-            while len(self.levels[-1]) and violation is None and stopped_by is None:
+            while len(self.levels[-1]) and violation is None and stop is None:
                 with defer_sigint():
                     violation = budget.call(self._expand_batch)
                 if not len(self.tasks) and self.cursor[0] == len(self.levels[-1]):
@@ -167,15 +169,17 @@ class _Search:
                     states += len(self.levels[-1])
                 found, seconds = states + int(self.successors.sizes[1]), monotonic() - started
                 on_progress(Progress(found, self.steps, len(self.levels), 0, seconds))
-                stopped_by = budget.reached(found, len(self.levels))
+                stop = budget.reached(found, len(self.levels))
         except STOPPED as error:
-            stopped_by = stop_reason(error)
+            stop = stop_reason(error)
         except KeyboardInterrupt:
-            stopped_by, interrupted = "the search was interrupted", True
+            stop = CTRL_C
         if violation is not None:
-            stopped_by = None
+            stop = None
         depth, seconds = len(self.levels) - 1, monotonic() - started
-        return MacroStepResult(self.late, states, depth, seconds, violation, stopped_by, interrupted)
+        return MacroStepResult(
+            self.late, states, depth, seconds, violation, stop.text if stop else None, stop == CTRL_C
+        )
 
     def _expand_batch(self) -> Violation | None:
         """Expand the last level until a buffer is full. Return a violation if one is found."""
@@ -201,7 +205,7 @@ class _Search:
         if len(missing):
             self.tables.fill(missing[:, [LOCAL, EVENT]])
             if self.tables.program.max_branches:
-                raise LimitReached(UNSUPPORTED.format("choose() or several initial states"))
+                raise _unsupported("choose() or several initial states")
         return self._run_checks()
 
     def _find_peers(self) -> Array:
@@ -268,3 +272,7 @@ class _Search:
             return inspector.of_pair(tables.projections[first], tables.projections[second])
         local_states = tuple(tables.locals[index] for index in row[-len(self.system.processes) :])
         return inspector.of_all(tables.views[first], local_states)
+
+
+def _unsupported(feature: str) -> LimitReached:
+    return LimitReached(Stop(StopReason.UNDECIDED, UNSUPPORTED.format(feature)))

@@ -6,9 +6,10 @@ from math import inf
 
 from attrs import Factory, field, frozen
 
+from seatrial.checker._finding import Finding
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing.recovery import Unmet
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
+from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.system import GlobalState, System
@@ -126,9 +127,9 @@ class Simulation:
         witnesses: The number of runs that reached each witness.
         evaluated: The names of the properties that were evaluated.
         failed_run: The zero-based index of the run that produced `violation` or `unmet`.
-        unmet: The liveness property that a recovery check left unmet, if any.
+        unmet: The failure of a recovery check, if any.
         inconclusive: The number of recovery checks that showed nothing.
-        recovery: The scenario's own recovery check, if it has a procedure.
+        recovery: The scenario's own recovery check, if it has one.
         odd_weights: The `default_weights`, which are computed within the time limit.
     """
 
@@ -140,9 +141,18 @@ class Simulation:
     evaluated: frozenset[str] = frozenset()
     violation: Violation | None = None
     failed_run: int | None = None
-    stopped_by: str | None = None
-    interrupted: bool = False
-    unmet: Unmet | None = None
+    stop: Stop | None = None
+    unmet: Finding | None = None
     inconclusive: int = 0
     recovery: RecoveryCheck | None = field(default=None, kw_only=True, eq=False, repr=False)
     odd_weights: Mapping[str, float] = field(factory=dict, kw_only=True, eq=False, repr=False)
+
+    @property
+    def stopped_by(self) -> str | None:
+        """The text for the limit or the Ctrl-C that ended the runs, unless one of them had failed."""
+        return self.stop.text if self.stop and self.failed_run is None else None
+
+    @property
+    def interrupted(self) -> bool:
+        """Whether Ctrl-C ended the runs, or the shrinking of a failure."""
+        return self.stop == CTRL_C

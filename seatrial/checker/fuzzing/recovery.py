@@ -4,18 +4,14 @@ A finite run cannot violate a liveness property, so an unmet goal is only bounde
 a schedule that returns to an earlier state: if that loop is fair, it is a real counterexample.
 """
 
-import builtins
 from collections.abc import Container, Hashable, Iterator, Sequence
-from functools import partial
 from random import Random
 from typing import NamedTuple
 
-from attrs import field, frozen
-
+from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
-from seatrial.checker.fuzzing.recovery_check import Failure, RecoveryCheck
-from seatrial.checker.fuzzing.stalls import find_stall, shrink_stall
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.table import Move, Node
 from seatrial.checker.search.inspection import goal_argument
 from seatrial.checker.search.liveness.validation import (
@@ -26,68 +22,15 @@ from seatrial.checker.search.liveness.validation import (
 )
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.liveness import Fairness, GoalResult, LivenessProperty, TemporalOperator
-from seatrial.core.recovery import Recovery, Stall
+from seatrial.core.recovery import Recovery
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
-from seatrial.support.text import Identifier, joined, say
-
-
-@frozen
-class Unmet:
-    """A liveness property whose goal did not hold at the end of a recovery. It may still hold later.
-
-    `actions` is the whole run, of which the last `fair_steps` were the recovery. `stall` is set if the goal
-    is one of the scenario's own recovery check, which ``check`` cannot decide.
-    """
-
-    property: str
-    message: str
-    actions: tuple[Action, ...]
-    fair_steps: int
-    stall: Stall | None = None
-    failure: Failure | None = field(default=None, kw_only=True, eq=False, repr=False)
-    """Set by a `RecoveryCheck`, which can shrink it."""
-
-    @classmethod
-    def of(cls, failure: Failure) -> "Unmet":
-        found = failure.violation
-        steps = failure.recovery_steps
-        return cls(found.property, found.message, found.actions, steps, failure.stall, failure=failure)
-
-    @builtins.property
-    def is_unsafe(self) -> bool:
-        """Whether a step of the recovery has violated a safety property."""
-        return self.failure is not None and self.stall is None
-
-    @builtins.property
-    def is_violation(self) -> bool:
-        """Whether this is more than bounded evidence."""
-        return self.failure is not None and (self.is_unsafe or self.failure.has_settled)
-
-    def __str__(self) -> str:
-        if self.is_unsafe:
-            return say("{}: {}", Identifier(self.property), self.message)
-        if self.failure is not None and self.is_violation:
-            phases = [text for _, text in self.failure.captions]
-            return say("{}: {}", Identifier(self.property), joined("; ", [*phases, self.message]))
-        if self.failure is not None and not self.failure.is_out_of_steps:
-            return say(
-                "{} is still unmet when the recovery gives up: {} (bounded evidence, not a proof)",
-                Identifier(self.property),
-                self.message,
-            )
-        return say(
-            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
-            Identifier(self.property),
-            say("{} fair step" if self.fair_steps == 1 else "{} fair steps", f"{self.fair_steps:,}"),
-            self.message,
-        )
 
 
 class Outcome(NamedTuple):
     """The result of a recovery check. It is inconclusive if it can neither confirm nor refute a goal."""
 
-    unmet: Unmet | None
+    unmet: Finding | None
     is_inconclusive: bool
 
 
@@ -108,7 +51,7 @@ def check_recovery(
     properties: Sequence[LivenessProperty],
     random: Random,
     max_steps: int,
-    own: Recovery | RecoveryCheck | None = None,
+    own: RecoveryCheck | None = None,
 ) -> Outcome:
     """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
 
@@ -118,7 +61,7 @@ def check_recovery(
         Violated: A step violates a safety property, or a fair loop violates a liveness property.
     """
     start, is_blocked = execution.snapshot(), execution.is_blocked
-    unmet: list[Unmet] = []
+    unmet: list[Finding] = []
     is_inconclusive = False
     for fairness in dict.fromkeys(prop.fairness for prop in properties):
         execution.restore(start)
@@ -128,15 +71,9 @@ def check_recovery(
         is_inconclusive |= recovery.is_inconclusive
     execution.restore(start)
     execution.is_blocked = is_blocked  # later runs must not depend on the check
-    if isinstance(own, RecoveryCheck) and not unmet:
-        failure, is_nothing_owed = own.check(execution, random)
-        return Outcome(None if failure is None else Unmet.of(failure), is_inconclusive or is_nothing_owed)
-    if isinstance(own, Recovery) and not unmet:
-        recover = partial(find_stall, own, random.getrandbits(64), max_steps)
-        if stall := recover(execution):
-            moves, stall = shrink_stall(execution, stall, recover)
-            actions = (*(move.action for move in moves), *stall.actions)
-            unmet.append(Unmet(stall.goal, stall.message, actions, len(stall.actions), stall))
+    if own is not None and not unmet:
+        finding, is_nothing_owed = own.check(execution, random)
+        return Outcome(finding, is_inconclusive or is_nothing_owed)
     return Outcome(next(iter(unmet), None), is_inconclusive)
 
 
@@ -186,7 +123,7 @@ class _Recovery:
         if execution.is_violated:
             raise Violated(execution.violation())
 
-    def judge(self, properties: Sequence[LivenessProperty]) -> list[Unmet]:
+    def judge(self, properties: Sequence[LivenessProperty]) -> list[Finding]:
         """Return the evidence against some properties. Raises Violated if it is conclusive."""
         moves = self._execution.moves()
         states = list(self._states(moves))
@@ -194,7 +131,7 @@ class _Recovery:
 
     def _evidence(
         self, prop: LivenessProperty, moves: Sequence[Move], states: Sequence[tuple[Node, ...]]
-    ) -> Unmet | None:
+    ) -> Finding | None:
         # Without a loop, the second half of the recovery stands for the rest of time.
         tail = (self._start + len(moves)) // 2 if self._loop is None else self._loop
         message = self._unmet_goal(prop, states, tail)
@@ -202,7 +139,9 @@ class _Recovery:
             return None
         actions = tuple(move.action for move in moves)
         if self._loop is None and not self._is_pruned:
-            return Unmet(prop.name, message, actions, len(moves) - self._start)
+            return Finding(
+                FindingKind.LIVENESS, Violation(prop.name, message, actions), len(moves) - self._start
+            )
         if self._loop is not None and (violation := _as_violation(self._system, prop, actions, self._loop)):
             raise Violated(_shrink_lasso(self._system, prop, violation))
         self.is_inconclusive = True  # a bound pruned a fair action, or the loop starves one

@@ -5,8 +5,9 @@ from contextlib import suppress
 from difflib import get_close_matches
 from random import Random
 
-from attrs import evolve, frozen
+from attrs import evolve
 
+from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case
 from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
@@ -14,7 +15,6 @@ from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun, smallest_case
 from seatrial.checker.fuzzing.script import without_bounds
 from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.fuzzing.stalls import MAX_ATTEMPTS
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
@@ -24,6 +24,9 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.recovery import Attempt, OutOfStepsError, Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
+
+MAX_ATTEMPTS = 600
+"""The number of shorter runs to try. Each costs a whole recovery."""
 
 MAX_SHRINK_STEPS = 150_000
 """The steps of all the shorter runs that are tried. It is not a time, so that every machine agrees."""
@@ -42,33 +45,6 @@ SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""
 
 
-@frozen
-class Failure:
-    """A failed recovery, and what is needed to repeat it.
-
-    Attributes:
-        story: The actions before the recovery, with any `SETTLE`.
-        violation: The property or goal, with all actions from the initial state.
-        recovery_steps: The number of those that belong to the recovery.
-        stall: Set if a goal was not reached, rather than a safety property violated.
-        has_settled: Whether the procedure waits until nothing changes, so that a stall is a violation.
-        troubles: Those that were provoked, if that took the place of a story and a recovery.
-    """
-
-    story: tuple[Action, ...]
-    seed: int
-    violation: Violation
-    recovery_steps: int
-    stall: Stall | None
-    captions: Sequence[tuple[int, str]]
-    has_settled: bool
-    troubles: tuple[str, ...] | None = None
-
-    @property
-    def is_out_of_steps(self) -> bool:
-        return self.stall is not None and self.stall.is_out_of_steps
-
-
 class RecoveryCheck:
     """The recoveries of one case. `judged` has the goals that any of them has checked."""
 
@@ -80,7 +56,6 @@ class RecoveryCheck:
         never: Collection[str],
         disabled: Collection[str],
     ) -> None:
-        assert recovery.procedure is not None
         self.procedure = recovery.procedure
         self.goals = tuple(goal for goal in recovery.goals if goal not in never)
         self.interval = recovery.interval
@@ -103,7 +78,7 @@ class RecoveryCheck:
         self.judged.update(statistics.get("met", ()))
         self.run.beyond_bounds.update(statistics.get("violated_beyond_bounds", ()))
 
-    def check(self, execution: Execution, random: Random) -> tuple[Failure | None, bool]:
+    def check(self, execution: Execution, random: Random) -> tuple[Finding | None, bool]:
         """Recover from the state of a run. Return the failure, if any, and whether no goal was owed."""
         # Drawing from `random` changes the later runs. The released seeds of a whole cluster lack that draw.
         seed = execution.steps if self.procedure.settle else random.getrandbits(64)
@@ -117,7 +92,7 @@ class RecoveryCheck:
         if failure is None and self.procedure.troubles:
             troubles = [name for name in self.procedure.troubles if attempt.random.random() < TROUBLE_RATE]
             failure = self.provoke(tuple(troubles), seed)
-        if failure is not None and failure.is_out_of_steps and failure.has_settled:
+        if failure is not None and failure.kind is FindingKind.OUT_OF_STEPS and failure.has_settled:
             raise WrongUsage(
                 f"{self.run.case.name} needs more than {self._max_steps:,} recovery steps to settle; "
                 "raise that limit, or remove it"
@@ -132,12 +107,12 @@ class RecoveryCheck:
     def incidents_in(self, story: Sequence[Action]) -> list[Action]:
         return [action for action in story if action.kind in self.procedure.incidents]
 
-    def repeat(self, story: Sequence[Action], seed: int) -> Failure | None:
+    def repeat(self, story: Sequence[Action], seed: int) -> Finding | None:
         """Take the possible actions of a story from the initial state, and then recover."""
         self.run.start_at(None)
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
-    def sample(self, seed: int, *, recovers: bool, probes: bool = False) -> Failure | None:
+    def sample(self, seed: int, *, recovers: bool, probes: bool = False) -> Finding | None:
         """Tell one of the procedure's stories, and perhaps recover from it, in full or in part."""
         assert self.procedure.story is not None
         run = self.run
@@ -147,7 +122,7 @@ class RecoveryCheck:
             with suppress(OutOfStepsError):
                 self.procedure.story(Attempt(run, Random(seed), self.goals))  # noqa: S311
         except Violated as error:
-            return Failure(tuple(run.actions), seed, error.violation, 0, None, (), has_settled=False)
+            return Finding(FindingKind.VIOLATION, error.violation, story=tuple(run.actions), seed=seed)
         story = tuple(run.actions)
         recover = self.procedure.recover if recovers else self.procedure.probe
         if recover is None or not (recovers or probes):
@@ -155,7 +130,7 @@ class RecoveryCheck:
         failure = self._recover(Attempt(run, Random(seed), self.goals), (), seed, recover=recover)  # noqa: S311
         return failure and evolve(failure, story=story)
 
-    def provoke(self, troubles: tuple[str, ...], seed: int) -> Failure | None:
+    def provoke(self, troubles: tuple[str, ...], seed: int) -> Finding | None:
         """Cause some of the procedure's troubles together, from the initial state."""
         self.run.start_at(None)
         attempt = Attempt(self.run, Random(seed), self.goals, self.judged)  # noqa: S311
@@ -168,11 +143,10 @@ class RecoveryCheck:
         seed: int,
         troubles: tuple[str, ...] | None = None,
         recover: Callable[[Attempt], Stall | None] | None = None,
-    ) -> Failure | None:
+    ) -> Finding | None:
         run = self.run
         taken: list[Action] = []
         start = None
-        stall = None
         try:
             for action in story:
                 taken.append(action)
@@ -189,15 +163,22 @@ class RecoveryCheck:
             if stall is None:
                 return None
             violation = Violation(stall.goal, stall.message, tuple(run.actions))
+            kind = FindingKind.OUT_OF_STEPS if stall.is_out_of_steps else FindingKind.STALL
+            found = Finding(kind, violation, final_state=stall.final_state)
         except Violated as error:
-            violation = error.violation
+            found = Finding(FindingKind.VIOLATION, error.violation)
         reword = run.case.scenario.description.reword
         captions = [(first, reword(text)) for first, text in attempt.captions if first < run.length]
-        if stall is None and self.procedure.statements:  # shrinking will remove the phases
+        if found.is_unsafe and self.procedure.statements:  # shrinking will remove the phases
             captions = []
-        steps = 0 if start is None else run.length - start
-        return Failure(
-            tuple(taken), seed, violation, steps, stall, captions, self.procedure.settle is not None, troubles
+        return evolve(
+            found,
+            recovery_steps=0 if start is None else run.length - start,
+            captions=captions,
+            has_settled=self.procedure.settle is not None,
+            story=tuple(taken),
+            seed=seed,
+            troubles=troubles,
         )
 
     def _take(self, attempt: Attempt, action: Action) -> bool:
@@ -209,59 +190,59 @@ class RecoveryCheck:
         attempt.begin(str(action) if action.kind in self.procedure.incidents else WORKING)
         return self.run.take_similar(action)
 
-    def shrink(self, failure: Failure) -> Failure:
+    def shrink(self, failure: Finding) -> Finding:
         """Return a shorter failure, or the best so far at a limit or Ctrl-C."""
-        self.run.numbered_kinds = ("request",) if failure.stall and self.procedure.statements else ()
+        self.run.numbered_kinds = ("request",) if self.procedure.statements and not failure.is_unsafe else ()
         shrinker = _StoryShrinker(self, failure)
         with suppress(LimitReached), until_interrupted():
             Budget().call(shrinker.run)
         failure = shrinker.best
-        if failure.stall is not None or self.procedure.settle or not self._is_offered(failure):
+        if not failure.is_unsafe or self.procedure.settle or not self._is_offered(failure):
             return failure
         case = self.case_of(failure)
-        prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
+        prop = next(prop for prop in case.checked if prop.name == failure.property)
         is_unbounded = _exceeds_bounds(case.system, failure.violation.actions)
         if is_unbounded and prop.source is not None:  # the shrinker would exceed further bounds
             return failure
         system = without_bounds(case.system) if is_unbounded else case.system
         return evolve(failure, violation=shrink(system, prop, failure.violation), recovery_steps=0)
 
-    def case_of(self, failure: Failure) -> Case:
+    def case_of(self, failure: Finding) -> Case:
         """Return the case of a failure's trace."""
         if not self.procedure.statements or not self._is_offered(failure):
             return self.run.case
         return smallest_case(self.case, self.procedure.parameters, failure.violation.actions)
 
-    def trace_of(self, failure: Failure, case: Case | None = None) -> Trace | None:
+    def trace_of(self, failure: Finding, case: Case | None = None) -> Trace | None:
         """Return the trace of a failure, or None if a replay could not show it."""
         case = case or self.case_of(failure)
         violation = failure.violation
         goals = [*self.procedure.statements, *(goal.name for goal in case.scenario.settled_goals())]
-        is_settled = violation.property in goals and not failure.is_out_of_steps
-        if not self._is_offered(failure) or (failure.stall is not None and not is_settled):
+        is_settled = violation.property in goals and failure.kind is FindingKind.STALL
+        if not self._is_offered(failure) or not (failure.is_unsafe or is_settled):
             return None
-        stated = self.procedure.statements.get(violation.property) if failure.stall else None
+        stated = self.procedure.statements.get(violation.property) if is_settled else None
         trace = case.trace_of(evolve(violation, message=stated.finding) if stated else violation)
         offset = len(trace.actions) - len(violation.actions)
         captions = [Caption(offset + start, str(text)) for start, text in failure.captions]
         return evolve(
             trace,
             captions=(*trace.captions, *captions),
-            settled=failure.stall is not None,
+            settled=is_settled,
             unbounded=stated is not None or _exceeds_bounds(case.system, violation.actions),
         )
 
-    def _is_offered(self, failure: Failure) -> bool:
+    def _is_offered(self, failure: Finding) -> bool:
         return all(map(self.run.offers, failure.violation.actions))
 
 
 def recovery_check(
     case: Case, max_steps: int, never: Collection[str], disabled: Collection[str] = ()
-) -> RecoveryCheck | Recovery | None:
+) -> RecoveryCheck | None:
     """Return a case's own check, if it has one and may take steps. The goals in `never` are left out."""
     recovery = case.recovery() if max_steps else None
-    if recovery is None or recovery.procedure is None:
-        return recovery
+    if recovery is None:
+        return None
     if case.liveness and recovery.procedure.settle:  # the limit was chosen for the user's liveness properties
         max_steps = max(max_steps, case.scenario.recovery_steps)
     return RecoveryCheck(case, recovery, max_steps, never, disabled)
@@ -291,7 +272,7 @@ def _exceeds_bounds(system: System, actions: Sequence[Action]) -> bool:
 class _StoryShrinker:
     """Replaces routine steps by settling if it can, and then removes whatever the failure does not need."""
 
-    def __init__(self, check: RecoveryCheck, failure: Failure) -> None:
+    def __init__(self, check: RecoveryCheck, failure: Finding) -> None:
         self._check = check
         self.best = failure
         self._attempts = 0
@@ -340,11 +321,9 @@ class _StoryShrinker:
         self._steps += self._check.run.length
         return self._accept(found)
 
-    def _accept(self, found: Failure | None) -> bool:
+    def _accept(self, found: Finding | None) -> bool:
         """Keep a failure if it is of the same kind as the best one."""
-        if found is None or found.is_out_of_steps != self.best.is_out_of_steps:
-            return False
-        if found.violation.property != self.best.violation.property:
+        if found is None or (found.kind, found.property) != (self.best.kind, self.best.property):
             return False
         self.best = found
         return True

@@ -5,8 +5,7 @@ from math import inf
 
 from attrs import evolve
 
-from seatrial.checker.added import find_function
-from seatrial.checker.case import Case, case_of
+from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
 from seatrial.checker.fuzzing.script import ScriptedExecution
 from seatrial.checker.fuzzing.shrink import similar_moves
@@ -39,7 +38,7 @@ class RecoveryRun(ScriptedExecution):
         self._bounded = case.system
         self._offered = {action for kind in case.system.kinds for action in kind.static}
         names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
-        larger = _with_parameters(case, parameters) if parameters else case
+        larger = case.rebuilt(parameters) if parameters else case
         super().__init__(evolve(larger, checked=tuple(prop for prop in larger.checked if prop.name in names)))
         self.max_length: Callable[[], float] = lambda: inf
         self.beyond_bounds: set[str] = set()
@@ -137,17 +136,4 @@ def smallest_case(case: Case, larger: Mapping[str, int | None], actions: Sequenc
     for name, highest in larger.items():
         lower = [own[name]] if highest is None else range(own[name], highest)
         raised[name] = next((value for value in lower if has_actions(raised | {name: value})), highest)
-    return _with_parameters(case, raised)
-
-
-def _with_parameters(case: Case, parameters: Mapping[str, int | None]) -> Case:
-    """Build a case again. The user's properties are compiled anew, since it may have further processes."""
-    built_in = tuple(prop for prop in case.scenario.properties if prop.source is None)
-    added = [find_function(prop.source) for prop in case.scenario.properties if prop.source is not None]
-    scenario = evolve(case.scenario, properties=built_in)
-    values = {**case.chosen_parameters, **parameters}
-    larger = case_of(scenario, case.name, values, case.mutant, properties=added)
-    if case.start is None:
-        return larger
-    start = evolve(case.start, system=larger.system)
-    return evolve(larger, system=start.rest(), start=start)
+    return case.rebuilt(raised)

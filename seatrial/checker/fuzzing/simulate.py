@@ -5,7 +5,7 @@ that there is none. On request, macro-step searches follow the runs. If these fi
 wide bounds; see `widening`.
 """
 
-from collections.abc import Callable, Collection, Iterable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from contextlib import closing, nullcontext
 from functools import cache, partial
 from math import ceil
@@ -15,10 +15,10 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.stored_names import stored_report
-from seatrial.checker.added import AddedProperty, allow_properties
-from seatrial.checker.case import Case, make_case, resolve_scenario
+from seatrial.checker._finding import FindingKind
+from seatrial.checker.case import Case, CaseSettings, build_case, resolve_scenario, unbuilt_case
 from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
-from seatrial.checker.construction import unbuilt_case, while_building
+from seatrial.checker.fuzzing._runs import shrunk, walk_case
 from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
     Plan,
@@ -27,12 +27,12 @@ from seatrial.checker.fuzzing.plan import (
     check_weights,
     disabled_kinds,
 )
-from seatrial.checker.fuzzing.recovery import Unmet, untriggered
-from seatrial.checker.fuzzing.recovery_check import check_exemptions, recovery_check
-from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.recovery import untriggered
+from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.fuzzing.widening import faults_off, most_deviating, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -212,9 +212,9 @@ class SimulationReport:
             if simulation.unmet is None
             else {
                 "property": simulation.unmet.property,
-                "message": simulation.unmet.message,
-                "fair_steps": simulation.unmet.fair_steps,
-                "steps": list(map(str, simulation.unmet.actions)),
+                "message": simulation.unmet.violation.message,
+                "fair_steps": simulation.unmet.recovery_steps,
+                "steps": list(map(str, simulation.unmet.violation.actions)),
             },
             "inconclusive_recoveries": simulation.inconclusive,
             "untriggered": self.untriggered,
@@ -237,15 +237,13 @@ def simulate(
     given: Mapping[str, object],
     plan: Plan,
     *,
-    mutant: str | None = None,
     property: str | None = None,  # noqa: A002  # matches --property
     on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
     open_checkpoint: CheckpointOpener | None = None,
     memory: int | None = None,
-    properties: Iterable[AddedProperty] = (),
-    start_from: Any = None,
     default_recovery: bool = False,
+    **more: Any,
 ) -> SimulationReport:
     """Run a scenario at random according to `plan`, and shrink any failing run.
 
@@ -255,20 +253,13 @@ def simulate(
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
     goals = {goal.name for goal in resolve_scenario(scenario).settled_goals()} if property else set()
     selected_goals, others = _split_selection(property, goals)
-    build = partial(
-        make_case,
-        scenario,
-        mutant=mutant,
-        property=(others or None) if selected_goals else property,
-        properties=allow_properties(properties),
-        start_from=start_from,
-        is_random=True,
-    )
+    selection = (others or None) if selected_goals else property
+    settings = CaseSettings(scenario, given, property=selection, is_random=True, **more)
     try:
-        case = budget.call(partial(build, given))
+        case = budget.call(partial(build_case, settings))
     except LimitReached as error:
-        simulation = Simulation(0, 0, 0.0, {}, {}, stopped_by=while_building(error))
-        return SimulationReport(unbuilt_case(scenario, given, mutant), plan, simulation, None, None)
+        simulation = Simulation(0, 0, 0.0, {}, {}, stop=error.stop.while_building())
+        return SimulationReport(unbuilt_case(settings), plan, simulation, None, None)
     if default_recovery or (selected_goals and not plan.recovery_steps):
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
@@ -292,9 +283,8 @@ def simulate(
 
     @cache
     def run_wide() -> WideRuns | None:
-        values = wide_values(case, {*given, *given_parameters(start_from)}) if plan.runs else {}
-        build_wide = partial(build, {**case.chosen_parameters, **values})
-        return _walk_wide(build_wide, plan, on_progress, budget, never) if values else None
+        values = wide_values(case, {*given, *given_parameters(settings.start_from)}) if plan.runs else {}
+        return _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
 
     with (
         deadline,
@@ -333,8 +323,8 @@ def simulate(
             is_violated = _is_violated(simulation, trace, demands_recovery=not default_recovery)
             checkpoint.record_verdict("violated" if is_violated else "incomplete")
     if shrinking.is_interrupted:
-        simulation = evolve(simulation, interrupted=True)
-    if trace is not None and mutant is not None:
+        simulation = evolve(simulation, stop=CTRL_C)
+    if trace is not None and settings.mutant is not None:
         assert_replays(trace)
     return SimulationReport(
         case,
@@ -405,11 +395,8 @@ def _walk_wide(
     seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
     plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds)
     # The length of a fair schedule suits the first bounds, so liveness properties are left out.
-    recovery = recovery_check(case, plan.recovery_steps, never, disabled_kinds(plan.weights))
     with case.checking_determinism():
-        return WideRuns(
-            case, walk(case.system, case.checked, plan, on_progress, memory=budget.memory, recovery=recovery)
-        )
+        return WideRuns(case, walk_case(case, plan, never, on_progress=on_progress, memory=budget.memory))
 
 
 def _explore(
@@ -443,16 +430,15 @@ def _explore(
             searches = _run_macro_searches(case, plan, budget, on_progress)
         return any(search.violation or search.interrupted for search in searches)
 
-    simulation = walk(
-        case.system,
-        case.without_secondary().checked,
+    simulation = walk_case(
+        case.without_secondary(),
         plan,
-        on_progress,
-        checkpoint,
+        never,
+        on_progress=on_progress,
+        checkpoint=checkpoint,
         memory=memory,
         after_batch=after_batch,
         liveness=case.liveness,
-        recovery=recovery_check(case, plan.recovery_steps, never, disabled_kinds(plan.weights)),
     )
     # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
     secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
@@ -519,9 +505,9 @@ def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
 
 def _has_stalled(simulation: Simulation) -> bool:
     """Return whether a recovery has given up on a goal that no state decides."""
-    stall = simulation.unmet.stall if simulation.unmet else None
+    unmet = simulation.unmet
     goals = simulation.recovery.procedure.statements if simulation.recovery else {}
-    return stall is not None and stall.goal in goals and not stall.is_out_of_steps
+    return unmet is not None and unmet.kind is FindingKind.STALL and unmet.property in goals
 
 
 def _is_violated(simulation: Simulation, trace: Trace | None, *, demands_recovery: bool) -> bool:
@@ -532,24 +518,26 @@ def _is_violated(simulation: Simulation, trace: Trace | None, *, demands_recover
 
 def _shorten_recovery(simulation: Simulation) -> tuple[Simulation, Trace | None]:
     """Shrink a failed recovery, if there is one. Also return its trace, if it can have one."""
-    if simulation.recovery is None or simulation.unmet is None or simulation.unmet.failure is None:
+    unmet = simulation.unmet
+    if simulation.recovery is None or unmet is None or unmet.kind is FindingKind.LIVENESS:
         return simulation, None
-    failure = simulation.recovery.shrink(simulation.unmet.failure)
-    return evolve(simulation, unmet=Unmet.of(failure)), simulation.recovery.trace_of(failure)
+    unmet = simulation.recovery.shrink(unmet)
+    return evolve(simulation, unmet=unmet), simulation.recovery.trace_of(unmet)
 
 
 def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, ShrinkResult]:
-    violated = next(prop for prop in case.checked if prop.name == violation.property)
-    shrunk = shrink(case.system, violated, violation)
-    lengths = len(violation.actions), len(shrunk.actions)
-    if not shrunk.actions:
-        return shrunk, ShrinkResult(*lengths)
-    stopped_by: str | None = "the search was interrupted"
+    """Shrink a run, and then search briefly for a shorter one that violates the same property."""
+    violated = [prop for prop in case.checked if prop.name == violation.property]
+    shorter = shrunk(case, violation)
+    lengths = len(violation.actions), len(shorter.actions)
+    if not shorter.actions:
+        return shorter, ShrinkResult(*lengths)
+    stopped_by: str | None = CTRL_C.text
     with until_interrupted():
-        begin_attempt(len(shrunk.actions))
+        begin_attempt(len(shorter.actions))
         # Unless a limit stops it, this search finds the shrunk run or a shorter one.
         result = Engine().search(
-            case.system, [violated], evolve(CONFIRM, depth=len(shrunk.actions), memory=memory)
+            case.system, violated, evolve(CONFIRM, depth=len(shorter.actions), memory=memory)
         )
         if result.interrupted:
             raise KeyboardInterrupt
@@ -557,4 +545,4 @@ def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Viol
             return result.violation, ShrinkResult(*lengths)
         assert result.stopped_by is not None, "a complete search to this depth must find the violation"
         stopped_by = result.stopped_by
-    return shrunk, ShrinkResult(*lengths, stopped_by)
+    return shorter, ShrinkResult(*lengths, stopped_by)

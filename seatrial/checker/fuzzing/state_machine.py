@@ -16,16 +16,16 @@ from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
+from seatrial.checker._finding import Finding
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import Explorer
-from seatrial.checker.fuzzing.recovery import Outcome, Unmet, check_recovery, is_due
+from seatrial.checker.fuzzing.recovery import Outcome, check_recovery, is_due
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
-from seatrial.core.recovery import Recovery
 from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)
@@ -38,16 +38,21 @@ DUELS = 4
 class NotRecovered(CheckFailed):
     """A recovery check left a goal unmet, unless this is a `PropertyViolated`."""
 
-    def __init__(self, unmet: Unmet) -> None:
+    def __init__(self, unmet: Finding) -> None:
         super().__init__(unmet)
         self.unmet = unmet
+
+    @property
+    def violation(self) -> Violation:
+        """The goal or property, and the run that fails it."""
+        return self.unmet.violation
 
 
 class PropertyViolated(NotRecovered):
     """A step of a recovery violated a safety property."""
 
 
-def failure_of(unmet: Unmet) -> NotRecovered:
+def failure_of(unmet: Finding) -> NotRecovered:
     """Return the exception for the result of a recovery check."""
     return PropertyViolated(unmet) if unmet.is_unsafe else NotRecovered(unmet)
 
@@ -82,7 +87,7 @@ class Target:
     liveness: Sequence[LivenessProperty] = ()
     recovery_steps: int = 0
     known: Violation | None = None
-    recovery: Recovery | RecoveryCheck | None = None
+    recovery: RecoveryCheck | None = None
 
     def check_recovery(self, execution: Execution, random: Random) -> Outcome | None:
         """Run a recovery check, if there are any."""

@@ -9,13 +9,15 @@ from operator import add
 from random import Random
 from time import monotonic
 
+from seatrial.checker._finding import Finding
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import Plan, Simulation, Strategy
 from seatrial.checker.fuzzing.rare_states import search_rare_states
-from seatrial.checker.fuzzing.recovery import Unmet, check_recovery, is_due
+from seatrial.checker.fuzzing.recovery import check_recovery, is_due
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.samplers import Sampler
 from seatrial.checker.fuzzing.table import Table
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.records import SimulationRecord
@@ -24,7 +26,6 @@ from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, 
 from seatrial.core.encoding import Json
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
-from seatrial.core.recovery import Recovery
 from seatrial.core.system import System
 from seatrial.support.resources import defer_sigint
 from seatrial.support.shrinking import skip_shrinking
@@ -46,7 +47,7 @@ def walk(
     memory: int | None = None,
     after_batch: AfterBatch = lambda _: False,
     liveness: Sequence[LivenessProperty] = (),
-    recovery: Recovery | RecoveryCheck | None = None,
+    recovery: RecoveryCheck | None = None,
 ) -> Simulation:
     """Perform random runs until one fails or the plan is complete.
 
@@ -57,7 +58,7 @@ def walk(
     try:
         sampler = budget.call(lambda: Sampler(Table(system, properties), plan))
     except LimitReached as error:
-        return Simulation(0, 0, 0.0, {}, {}, stopped_by=str(error))
+        return Simulation(0, 0, 0.0, {}, {}, stop=error.stop)
     return _Walker(sampler, plan, liveness, checkpoint, recovery).run(budget, on_progress, after_batch)
 
 
@@ -68,7 +69,7 @@ class _Walker:
         plan: Plan,
         liveness: Sequence[LivenessProperty],
         checkpoint: Checkpoint | None,
-        recovery: Recovery | RecoveryCheck | None,
+        recovery: RecoveryCheck | None,
     ) -> None:
         self.recovery = recovery
         self.sampler, self.plan, self.liveness, self.checkpoint = sampler, plan, liveness, checkpoint
@@ -77,7 +78,7 @@ class _Walker:
         self.reached = dict.fromkeys(sampler.table.bits, 0)
         self.evaluated = sampler.table.inspector.evaluated
         self.violation: Violation | None = None
-        self.unmet: Unmet | None = None
+        self.unmet: Finding | None = None
         self.inconclusive = 0
         self.has_searched = False
         if sampler.execution.is_violated:
@@ -106,7 +107,7 @@ class _Walker:
         self.reached, self.seconds_before = record["reached"], record["seconds"]
         self.evaluated.update(record["asked"])
         self.inconclusive = record.get("inconclusive", 0)
-        if isinstance(self.recovery, RecoveryCheck):
+        if self.recovery is not None:
             self.recovery.add(record.get("recovery_goals", {}))
 
     def _is_current(self, record: SimulationRecord) -> bool:
@@ -144,17 +145,20 @@ class _Walker:
             "asked": sorted(self.evaluated),
             "inconclusive": self.inconclusive,
         }
-        if isinstance(self.recovery, RecoveryCheck):
+        if self.recovery is not None:
             record["recovery_goals"] = self.recovery.statistics()
         checkpoint.write(record, {"runs": runs, "steps": sum(self.kinds), "seconds": round(seconds)})
 
     def run(self, budget: Budget, on_progress: ProgressCallback, after_batch: AfterBatch) -> Simulation:
-        plan, stopped_by, interrupted, is_ended = self.plan, None, False, False
-        batch_size, seconds = 1, 0.0
+        plan = self.plan
+        stop = None
+        is_ended = False
+        batch_size = 1
+        seconds = 0.0
         self._compare_with_baseline()
         try:
             self._search_rare_states(budget)  # a checkpoint may have all the runs, but not the search
-            while self.runs < plan.runs and not (self.has_failed or stopped_by or is_ended):
+            while self.runs < plan.runs and not (self.has_failed or stop or is_ended):
                 last = min(plan.runs, self.baseline["runs"]) if self.baseline else plan.runs
                 with defer_sigint():
                     budget.call(partial(self._run_until, min(last, self.runs + batch_size)))
@@ -168,8 +172,8 @@ class _Walker:
                 paused = monotonic()
                 is_ended = not self.has_failed and after_batch(self.reached)
                 self.started += monotonic() - paused
-                stopped_by = budget.reached()
-                is_last = is_ended or stopped_by is not None or self.runs == plan.runs
+                stop = budget.reached()
+                is_last = is_ended or stop is not None or self.runs == plan.runs
                 if (
                     self.checkpoint is not None
                     and not self.has_failed
@@ -177,9 +181,9 @@ class _Walker:
                 ):
                     self._save_checkpoint(self.checkpoint)
         except STOPPED as error:
-            stopped_by = stop_reason(error)
+            stop = stop_reason(error)
         except KeyboardInterrupt:
-            stopped_by, interrupted = "the simulation was interrupted", True
+            stop = Stop(StopReason.CTRL_C, "the simulation was interrupted")
             if self.has_failed:
                 skip_shrinking()
         names = [kind.name for kind in self.sampler.table.system.kinds]
@@ -192,11 +196,10 @@ class _Walker:
             evaluated=frozenset(self.evaluated),
             violation=self.violation,
             failed_run=self.runs - 1 if self.has_failed else None,
-            stopped_by=None if self.has_failed else stopped_by,
-            interrupted=interrupted and not self.has_failed,
+            stop=None if self.has_failed else stop,
             unmet=self.unmet,
             inconclusive=self.inconclusive,
-            recovery=self.recovery if isinstance(self.recovery, RecoveryCheck) else None,
+            recovery=self.recovery,
             odd_weights=self.sampler.odd_weights,
         )
 

@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.monitoring.deviation import (
     Deviation,
@@ -23,6 +23,7 @@ from seatrial.checker.monitoring.deviation import (
     format_result,
     return_type,
 )
+from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import MeaninglessAnswerError, describe_exception, guarded
@@ -79,7 +80,7 @@ class RuleMonitor:
     """
 
     def __init__(self, mutant: Mutant) -> None:
-        self.stopped_by: str | None = None
+        self.stop: Stop | None = None
         """The limit that interrupted `check_determinism`, if any."""
         self._recorders = [_Recorder(self, mutant, rule) for rule in mutant.rules]
         mutated = mutant.protocol
@@ -107,7 +108,8 @@ class RuleMonitor:
             for recorder in self._recorders:
                 Budget().call(recorder.repeat_calls)
         except LimitReached as error:
-            self.stopped_by = say("{}, while checking that the mutated rule is deterministic", str(error))
+            text = say("{}, while checking that the mutated rule is deterministic", error.stop.text)
+            self.stop = evolve(error.stop, text=text)
 
     @contextmanager
     def checking_determinism(self) -> Iterator[None]:

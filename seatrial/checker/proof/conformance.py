@@ -312,8 +312,8 @@ def search_reactions(system: System, witnesses: Sequence[Property]) -> tuple[lis
     result = Engine().search(evolve(system, react=react), witnesses)
     if result.interrupted:
         raise KeyboardInterrupt
-    if result.stopped_by:
-        raise LimitReached(result.stopped_by)
+    if result.stop:
+        raise LimitReached(result.stop)
     return list(collected.values()), result
 
 

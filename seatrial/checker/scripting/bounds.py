@@ -4,12 +4,12 @@ A script runs on a system without bounds. But a budget also decides which action
 ``crashes=0`` there is none for a crash. So budgets start high, and double when a script uses one up.
 """
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.script import without_bounds as without_bounds  # noqa: PLC0414  # released here
-from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.runs import IN_FLIGHT, states_of, usage
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
@@ -17,8 +17,6 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
 
 Values = Mapping[str, int | None]
-
-IN_FLIGHT = "in-flight"
 
 INITIAL_BUDGET = 8
 """Enough for most scripts. A higher one adds actions, which slows building the system."""
@@ -35,25 +33,13 @@ def with_capacity(scenario: Scenario, values: Values) -> Values:
 
 def budgets_of(case: Case) -> list[str]:
     """Return the parameters that only bound a run."""
-    names = {*FAULT_COUNTERS, *(_dashed(bound.name) for bound in case.system.bounds)}
+    names = {*FAULT_COUNTERS, *(bound.name.replace("_", "-") for bound in case.system.bounds)}
     parameters = (parameter for parameter in case.scenario.parameters if not parameter.is_switch)
     return [
         parameter.name
         for parameter in parameters
         if parameter.name in names and case.parameters.get(parameter.name) is not None
     ]
-
-
-def usage(system: System, states: Iterable[GlobalState]) -> dict[str, int]:
-    """Return the highest value of each bounded quantity in some states, by the name of its parameter."""
-    local_states = {local for state in states for local in state.locals}
-    used: dict[str, int] = {}
-    for bound in system.bounds:
-        for local in local_states:
-            if isinstance(local, bound.of):
-                name = _dashed(bound.name)
-                used[name] = max(used.get(name, 0), bound.measure(local))
-    return used
 
 
 def raised(case: Case, values: Values, minimums: Mapping[str, int]) -> Values:
@@ -71,8 +57,7 @@ def fitting(case: Case, system: System, states: Sequence[GlobalState]) -> list[V
     minimums = {name: used.get(name, 0) for name in budgets}
     if (capacity := case.parameters.get(IN_FLIGHT)) is not None:
         # A search that starts here needs room beside the messages that wait on a cut link.
-        counts = [len(state.messages) for state in states]
-        minimums[IN_FLIGHT] = max(*counts, counts[-1] + capacity)
+        minimums[IN_FLIGHT] = max(used[IN_FLIGHT], len(states[-1].messages) + capacity)
     smallest = raised(case, case.parameters, minimums)
     return [smallest, raised(case, smallest, dict.fromkeys(budgets, 1))]
 
@@ -93,7 +78,3 @@ def least_case(
             break
     results = map(case.system.step, followed, actions)
     return case, actions, any(result and result[1] for result in results)
-
-
-def _dashed(name: str) -> str:
-    return name.replace("_", "-")

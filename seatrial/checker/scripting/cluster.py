@@ -9,7 +9,7 @@ from typing import Any, Self, TypeVar
 from attrs import evolve
 
 from seatrial._compat.migrations import with_former_nouns
-from seatrial.checker.added import AddedProperty, allow_properties, find_function
+from seatrial.checker.added import AddedProperty, find_function
 from seatrial.checker.case import make_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.script import Impossible
@@ -83,9 +83,11 @@ class Cluster:
         defaults = {name: value for name, value in verbs.parameters.items() if name in names}
         scenario = outside_main(scenario)
         mutant = outside_main(mutant)
-        build = partial(make_case, scenario, mutant=mutant, properties=allow_properties(properties))
         with parameter_values(resolved, parameters) as values:
-            self._run = Run(build(with_capacity(resolved, defaults | values)), build, frozenset(values))
+            case = make_case(
+                scenario, with_capacity(resolved, defaults | values), mutant, properties=properties
+            )
+            self._run = Run(case, frozenset(values))
         self._verbs, self._captions = verbs(self._run), list[Caption]()
         self._watcher = Watcher(self._run)
         register_representers()

@@ -16,7 +16,7 @@ def meets_goal_later(replayed: Replay, goal: Property) -> bool:
     trace = replayed.trace
     case = Case(replayed.scenario, trace.scenario, replayed.parameters, trace.mutant, (), replayed.system)
     recovery = case.recovery()
-    if recovery is None or recovery.procedure is None or recovery.procedure.retry is None:
+    if recovery is None or recovery.procedure.retry is None:
         return False
     run: Run | RecoveryRun
     if recovery.procedure.statements:

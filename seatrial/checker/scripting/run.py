@@ -1,10 +1,8 @@
 """The steps of a scripted run, whose budgets grow as it needs them."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from copy import copy
 from typing import Any, Self
-
-from attrs import evolve
 
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
@@ -16,8 +14,8 @@ from seatrial.checker.scripting.bounds import (
     budgets_of,
     least_case,
     raised,
-    usage,
 )
+from seatrial.checker.search.runs import usage
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import NotPossible
@@ -32,28 +30,23 @@ MAX_LISTED = 12
 class Run(ScriptedExecution):
     """A run that a script extends and rewinds.
 
-    `build` returns the case for some parameter values. Without it, no parameter grows.
+    Its parameters grow as the steps need, except for the `explicit` ones. Without that set, none grows.
     """
 
-    def __init__(
-        self,
-        case: Case,
-        build: Callable[[Values], Case] | None = None,
-        explicit: frozenset[str] = frozenset(),
-    ) -> None:
-        self.explicit = explicit
+    def __init__(self, case: Case, explicit: frozenset[str] | None = None) -> None:
+        self.explicit = explicit or frozenset()
         self.given = case
-        self._build = build or (lambda _: case)
-        self._budgets = budgets_of(case) if build else []
+        self._may_grow = explicit is not None
+        self._budgets = budgets_of(case) if self._may_grow else []
         self.violation: Violation | None = None
         values = raised(case, case.parameters, dict.fromkeys(self._budgets, INITIAL_BUDGET))
         super().__init__(self._case_for(values))
         self._raise_if_violated()
 
     def _case_for(self, values: Values) -> Case:
-        if values == self.given.parameters:
+        if not self._may_grow or values == self.given.parameters:
             return self.given
-        return evolve(self._build(values), fixed=self.given.fixed)
+        return self.given.rebuilt(self.given.scenario.with_defaults(values))
 
     def _open(self, values: Values) -> None:
         """Build the system for some budgets, and repeat the steps so far on it."""
@@ -77,7 +70,7 @@ class Run(ScriptedExecution):
         other = copy(self)
         other.given = case
         other.case = case
-        other._build = lambda _: case  # noqa: SLF001
+        other._may_grow = False  # noqa: SLF001
         other.system = without_bounds(case.system)
         other.violation = None
         other._begin(self._execution.table.starting_as(other.system))  # noqa: SLF001

@@ -15,8 +15,8 @@ from pathlib import Path
 from threading import get_ident
 from typing import NamedTuple, TypeVar
 
-from seatrial.checker.search._limit import MIB as MIB  # noqa: PLC0414  # exported
-from seatrial.checker.search._limit import Limit, Resource, limit_in
+from seatrial.checker.search._stop import MIB as MIB  # noqa: PLC0414  # exported
+from seatrial.checker.search._stop import OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, describe_exception
@@ -34,20 +34,25 @@ CHECKPOINT_GRACE_SECONDS = 5.0
 GRACE_BYTES = 64 * MIB
 """A process that starts near or above its memory limit may grow by this much before it is interrupted."""
 
-OUT_OF_MEMORY = "the limit of available memory"
-
 
 class LimitReached(Interruption):
-    """A limit interrupted the work; the message names it. ``except Exception`` in a model cannot hide it."""
+    """A limit interrupted the work. ``except Exception`` in a model cannot hide this.
+
+    The watchdog raises it without an argument, and `Budget.call` then supplies the limit.
+    """
+
+    def __init__(self, stop: Stop = Stop(StopReason.OTHER, "a limit")) -> None:  # noqa: B008  # it is immutable
+        super().__init__(stop)
+        self.stop = stop
 
 
 STOPPED = (LimitReached, MemoryError)
 """The exceptions that make a search incomplete."""
 
 
-def stop_reason(error: BaseException) -> str:
-    """Name the limit behind one of the `STOPPED` exceptions."""
-    return OUT_OF_MEMORY if isinstance(error, MemoryError) else str(error)
+def stop_reason(error: BaseException) -> Stop:
+    """Return the limit behind one of the `STOPPED` exceptions."""
+    return error.stop if isinstance(error, LimitReached) else OUT_OF_MEMORY
 
 
 def memory_limit(requested: int | None = None) -> int:
@@ -68,8 +73,9 @@ class _Deadline(NamedTuple):
     def grace(self) -> float:
         return max(GRACE_SECONDS, GRACE_FRACTION * self.seconds)
 
-    def __str__(self) -> str:
-        return Limit(Resource.SECONDS, self.seconds).reason
+    @property
+    def stop(self) -> Stop:
+        return Stop.at_limit(StopReason.SECONDS, self.seconds)
 
 
 _NEVER = _Deadline()
@@ -104,16 +110,6 @@ def overtime() -> AbstractContextManager[None]:
     return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
-def requested_limit(reason: str, limits: Limits) -> str | None:
-    """Name the time or memory limit behind a reason for stopping, or return None unless `limits` sets it."""
-    amounts = {Resource.SECONDS: limits.seconds, Resource.BYTES: limits.memory}
-    requested = [Limit(resource, amount) for resource, amount in amounts.items() if amount is not None]
-    # A reason that was read back from JSON is a plain string.
-    return next(
-        (limit.reason for limit in requested if limit == limit_in(reason) or limit.reason == reason), None
-    )
-
-
 class Budget:
     """The limits of one phase of a search, counted from now, within the enclosing `time_limit`."""
 
@@ -123,23 +119,23 @@ class Budget:
         self._cutoff = deadline.at + deadline.grace + (CHECKPOINT_GRACE_SECONDS if has_checkpoint else 0)
         self.memory = memory_limit(limits.memory)
         self._memory_cutoff = max(self.memory, resident_bytes() + GRACE_BYTES)
-        self._memory_reason = Limit(Resource.BYTES, self.memory).reason
-        self.interrupted_by: str | None = None
+        self._memory_reason = Stop.at_limit(StopReason.MEMORY, self.memory)
+        self.interrupted_by: Stop | None = None
 
     @property
     def seconds_left(self) -> float:
         """The time until the deadline; infinite if there is none."""
         return max(0.0, self._deadline.at - clock.now())
 
-    def reached(self, states: int = 0, depth: int = 0, more_bytes: int | None = 0) -> str | None:
-        """Name the limit that a search has reached, if any.
+    def reached(self, states: int = 0, depth: int = 0, more_bytes: int | None = 0) -> Stop | None:
+        """Return the limit that a search has reached, if any.
 
         `more_bytes` are about to be allocated. None skips the memory check, which costs a system call.
         """
         if reason := self._limits.reached(states, depth):
             return reason
         if not self.seconds_left:
-            return str(self._deadline)
+            return self._deadline.stop
         if more_bytes is not None and resident_bytes() + more_bytes >= self.memory:
             return self._memory_reason
         return None
@@ -173,7 +169,7 @@ class Budget:
 
     def _should_interrupt(self, thread: int) -> bool:
         if clock.now() >= self._cutoff:
-            reason = str(self._deadline)
+            reason = self._deadline.stop
         elif resident_bytes() >= self._memory_cutoff:
             reason = self._memory_reason
         else:

@@ -16,7 +16,6 @@ from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.fast_paths import FAST_PATHS
 from seatrial.core.liveness import Goal, LivenessProperty
 from seatrial.core.system import Action, Stutter, System
-from seatrial.support.text import say
 
 Array = npt.NDArray[Any]
 
@@ -81,10 +80,8 @@ def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tu
         try:
             return result, budget.call(build)
         except LimitReached as error:
-            reason = str(error)
-    return evolve(
-        result, verdict=Verdict.INCOMPLETE, stopped_by=say("{}, during liveness analysis", reason)
-    ), None
+            reason = error.stop
+    return evolve(result, verdict=Verdict.INCOMPLETE, stop=reason.during_liveness_analysis()), None
 
 
 def explore(system: System) -> Graph:

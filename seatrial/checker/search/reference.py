@@ -10,6 +10,7 @@ from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.initial import enumerate_initial_states
 from seatrial.checker.search.inspection import Inspector, Observations
@@ -67,7 +68,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
     violated: dict[str, tuple[str, GlobalState, Action | None]] = {}  # property → message, state, last action
     witnesses: dict[str, str] = {}
     bounds_reached: set[str] = set()
-    stopped_by, interrupted = None, False
+    stop: Stop | None = None
 
     def record(observations: Observations, state: GlobalState, action: Action | None) -> None:
         for observation in observations:
@@ -77,12 +78,12 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
                 witnesses.setdefault(observation.prop.name, observation.message)
 
     def explore() -> None:  # noqa: C901
-        nonlocal depth, stopped_by
+        nonlocal depth, stop
         enumerate_initial_states(system, budget, on_progress)
         initial = normalize(system.initial())
         parents[initial], frontier = None, [initial]
         record(inspector.of_state(initial), initial, None)
-        while frontier and not violated and until not in witnesses and not stopped_by:
+        while frontier and not violated and until not in witnesses and not stop:
             next_frontier: list[GlobalState] = []
             for index, state in enumerate(frontier):
                 if should_poll := index % PROGRESS_INTERVAL == 0:
@@ -90,7 +91,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
                     on_progress(
                         Progress(len(parents), action_counts.total(), depth, len(frontier) - index, seconds)
                     )
-                if stopped_by := budget.reached(len(parents), depth, 0 if should_poll else None):
+                if stop := budget.reached(len(parents), depth, 0 if should_poll else None):
                     break
                 for action, successor, exceeded_bounds in system.actions(state):
                     if exceeded_bounds:
@@ -111,14 +112,14 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
             frontier = next_frontier
             depth += bool(next_frontier)
         if until in witnesses:
-            stopped_by = f"{until} was reached"
+            stop = Stop(StopReason.OTHER, f"{until} was reached")
 
     try:
         budget.call(explore)
     except STOPPED as error:
-        stopped_by = stop_reason(error)
+        stop = stop_reason(error)
     except KeyboardInterrupt:
-        stopped_by, interrupted = "the search was interrupted", True
+        stop = CTRL_C
 
     violation = None
     if violated:
@@ -128,7 +129,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
         run = [*_path(parents, state), *([] if last is None else [last])]
         violation = Violation(name, message, lifted(system, run))
     return Result(
-        verdict=verdict_of(violation, stopped_by),
+        verdict=verdict_of(violation, stop),
         engine=ENGINE,
         states=len(parents),
         transitions=action_counts.total(),
@@ -138,8 +139,7 @@ def search(  # noqa: C901, PLR0915  # the algorithm is easiest to read in one pi
         violated=tuple(sorted(violated)),
         bounds_reached=tuple(sorted(bounds_reached)),
         witnesses=witnesses,
-        stopped_by=stopped_by,
-        interrupted=interrupted,
+        stop=stop,
         taken=action_counts,
         evaluated=frozenset(inspector.evaluated),
     )

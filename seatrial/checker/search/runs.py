@@ -5,10 +5,12 @@ have the same index among the candidates of equivalent states, so a run between 
 to a concrete run by index.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from itertools import islice
 
 from seatrial.core.system import Action, GlobalState, System
+
+IN_FLIGHT = "in-flight"
 
 
 def states_of(system: System, run: Iterable[Action]) -> list[GlobalState]:
@@ -17,6 +19,16 @@ def states_of(system: System, run: Iterable[Action]) -> list[GlobalState]:
     for action in run:
         states.append(_successor(system, states[-1], action))
     return states
+
+
+def usage(system: System, states: Sequence[GlobalState]) -> dict[str, int]:
+    """Return the least value of each bound that allows some states, by the name of its parameter."""
+    local_states = {local for state in states for local in state.locals}
+    used = {IN_FLIGHT: max(len(state.messages) for state in states)}
+    for bound in system.bounds:
+        name = bound.name.replace("_", "-")
+        used[name] = max([used.get(name, 0), *map(bound.measured, local_states)])
+    return used
 
 
 def index_of(system: System, state: GlobalState, action: Action) -> int:

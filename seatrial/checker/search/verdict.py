@@ -6,7 +6,7 @@ from enum import Enum
 from attrs import Factory, field, frozen
 
 from seatrial._compat.two_names import by_name, comparable, name_set, name_tuple
-from seatrial.checker.search._limit import Limit, Resource
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 from seatrial.support.former import former_fields
@@ -61,13 +61,20 @@ class Limits:
     depth: int | None = None
     deadlock: bool = False
 
-    def reached(self, states: int, depth: int) -> str | None:
-        """Name the limit on states or depth that is reached, if any. `Budget` adds time and memory."""
+    def reached(self, states: int, depth: int) -> Stop | None:
+        """Return the limit on states or depth that is reached, if any. `Budget` adds time and memory."""
         if self.states is not None and states >= self.states:
-            return Limit(Resource.STATES, self.states).reason
+            return Stop.at_limit(StopReason.STATES, self.states)
         if self.depth is not None and depth >= self.depth:
-            return Limit(Resource.ACTIONS, self.depth).reason
+            return Stop.at_limit(StopReason.ACTIONS, self.depth)
         return None
+
+    def requested(self, stop: Stop | None) -> Stop | None:
+        """Return the limit on time or memory behind a stop, or None unless these limits set it."""
+        amounts = {StopReason.SECONDS: self.seconds, StopReason.MEMORY: self.memory}
+        if stop is None or stop.amount is None or stop.amount != amounts.get(stop.reason):
+            return None
+        return Stop.at_limit(stop.reason, stop.amount)
 
 
 @frozen
@@ -119,7 +126,7 @@ class Result:
         depth: The largest distance from the initial state, in actions.
         violated: All properties violated at the depth of `violation`, where the search stops.
         witnesses: The message of each witness reached.
-        stopped_by: Why the search ended early, if it did.
+        stop: Why the search ended early, if it did. `stopped_by` and `interrupted` are derived from it.
         unreduced_states: After a complete search with symmetry reduction, the unreduced number of states.
         liveness: The status of each liveness property.
         untriggered: The leads-to properties that hold vacuously, because they were never triggered.
@@ -152,6 +159,13 @@ class Result:
     method: str | None = field(default=None, kw_only=True)
     doubt: str | None = field(default=None, kw_only=True)
     bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
+    stop: Stop | None = field(default=None, kw_only=True)
+
+    def __attrs_post_init__(self) -> None:
+        # Both are released arguments of the constructor, so they cannot become properties.
+        if self.stop is not None:
+            object.__setattr__(self, "stopped_by", self.stop.text)
+            object.__setattr__(self, "interrupted", self.stop.reason is StopReason.CTRL_C)
 
     @property
     def exit_code(self) -> int:
@@ -162,16 +176,16 @@ class Result:
         return self.verdict.exit_code
 
 
-def not_started(reason: str, engine: str) -> Result:
+def not_started(stop: Stop, engine: str) -> Result:
     """Return the result of a search that a limit stopped before its first state."""
-    return Result(Verdict.INCOMPLETE, engine, 0, 0, 0, 0.0, stopped_by=reason)
+    return Result(Verdict.INCOMPLETE, engine, 0, 0, 0, 0.0, stop=stop)
 
 
-def verdict_of(violation: Violation | None, stopped_by: str | None) -> Verdict:
+def verdict_of(violation: Violation | None, stop: Stop | None) -> Verdict:
     """Return the verdict of a search. A violation counts even if the search stopped early."""
     if violation is not None:
         return Verdict.DEADLOCK if violation.property == DEADLOCK else Verdict.VIOLATED
-    return Verdict.INCOMPLETE if stopped_by else Verdict.HOLDS
+    return Verdict.INCOMPLETE if stop else Verdict.HOLDS
 
 
 def witnesses_missed(properties: Sequence[Property], reached: Mapping[str, str]) -> tuple[str, ...]:

@@ -7,7 +7,7 @@ from typing import Any, NamedTuple
 
 from attrs import evolve, field, frozen
 
-from seatrial.checker.case import Case, case_of
+from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.run import Run
 from seatrial.checker.search.inspection import Inspector
@@ -342,7 +342,7 @@ def graph_of(
     """
     model = failure_model_of(case)
     changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
-    case = case_of(case.scenario, case.name, {**case.chosen_parameters, **changed}, case.mutant)
+    case = case.rebuilt(changed, start_from=None)
     graph = Graph(case, tuple(model.goals), Merging.DETAILED, categories, branches=False)
     graph.start()
     for index, state in enumerate(graph.states):  # the list grows

@@ -1,18 +1,16 @@
 """Run the reference engine over the graph of settled states, and report what the system survives."""
 
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from functools import partial
 from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.added import AddedProperty
-from seatrial.checker.case import Case, make_case
+from seatrial.checker.case import Case, CaseSettings, build_case
 from seatrial.checker.check import assert_replays
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search import reference
-from seatrial.checker.search.budget import LimitReached, requested_limit, time_limit
+from seatrial.checker.search.budget import LimitReached, time_limit
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
@@ -60,17 +58,13 @@ def check_sequences(
     *,
     events: int,
     categories: Collection[str] | None = None,
-    mutant: type | str | None = None,
-    property: str | None = None,  # noqa: A002  # matches --property
     limits: Limits = Limits(),
     engine: Engine = Engine(),
     fair: bool = True,
     on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
-    coverage: bool = False,
     open_checkpoint: CheckpointOpener | None = None,
-    properties: Iterable[AddedProperty] = (),
-    start_from: Any = None,
+    **more: Any,
 ) -> Report:
     """Search every sequence of `events` incidents. A violation ends the search, but an outage does not.
 
@@ -81,13 +75,13 @@ def check_sequences(
     given = given or {}
     if type(events) is not int or not 1 <= events <= MAX_EVENTS:
         raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
-    story = None if start_from is None else ReplayedStory.of(start_from)
-    if story is not None and (given or mutant):  # its steps may then lead to other states
+    settings = CaseSettings(scenario, given, **more)
+    story = None if settings.start_from is None else ReplayedStory.of(settings.start_from)
+    if story is not None and (given or settings.mutant):  # its steps may then lead to other states
         story = evolve(story, is_checked=False)
-    build = partial(make_case, scenario, count_calls=coverage, properties=properties, start_from=story)
-    case = build(given, mutant, start_from=story and story.without_steps())
+    case = build_case(evolve(settings, property=None, start_from=story and story.without_steps()))
     model = failure_model_of(case)
-    names = [] if property is None else read_names(property.replace("_", "-"))
+    names = [] if settings.property is None else read_names(settings.property.replace("_", "-"))
     _check_names(case, names, never)
     goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
     values = case.scenario.with_defaults(case.parameters)
@@ -96,7 +90,11 @@ def check_sequences(
     searched = _hook(model, "categories_for")(given, categories)
 
     def rebuild(others: Mapping[str, Any]) -> Case:
-        return build({**given, **changed, **others}, mutant, selected or None)
+        return build_case(
+            evolve(
+                settings, given={**given, **changed, **others}, property=selected or None, start_from=story
+            )
+        )
 
     case, room = _with_room(rebuild, _room_after(story, case, given))
     if case.witness is not None or case.liveness:
@@ -227,7 +225,7 @@ def _is_requested_stop(result: Result, graph: Graph, limits: Limits) -> bool:
     """Return whether a limit of the user's ended a search. No default limit may lead to a pass."""
     if result.stopped_by is None or result.interrupted:
         return False
-    return bool(requested_limit(result.stopped_by, limits) or limits.reached(len(graph.states), 0))
+    return bool(limits.requested(result.stop) or limits.reached(len(graph.states), 0))
 
 
 def _failed(graph: Graph) -> set[str]:
@@ -328,8 +326,8 @@ def _report(search: _Search, events: int, goals: Sequence[str], never: Collectio
     result = search.result
     covered = search.covered
     case = graph.case
-    if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stopped_by:
-        result = evolve(result, verdict=Verdict.INCOMPLETE, stopped_by=case.rule_monitor.stopped_by)
+    if result.verdict is Verdict.HOLDS and case.rule_monitor and case.rule_monitor.stop:
+        result = evolve(result, verdict=Verdict.INCOMPLETE, stop=case.rule_monitor.stop)
         covered = min(covered, covered_events(graph, events, result.verdict))
     if result.verdict is Verdict.HOLDS and not graph.edges:
         raise WrongUsage("--events has no failure to try in this cluster; allow more kinds of failure")

@@ -283,7 +283,7 @@ def _goal_of(trace: Trace, scenario: Scenario, system: System) -> Property:
 def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
     """Return a goal that no state decides. It counts as unmet, until a new recovery meets it."""
     recovery = scenario.recovery(scenario.complete(scenario.from_stored(trace.parameters)), system)
-    goal = recovery.procedure.statements.get(trace.property) if recovery and recovery.procedure else None
+    goal = recovery.procedure.statements.get(trace.property) if recovery else None
     if goal is None:
         raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
     kind = PropertyKind.ALWAYS

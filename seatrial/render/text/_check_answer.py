@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
-from seatrial.checker._samples import RANDOM_RUNS
+from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind

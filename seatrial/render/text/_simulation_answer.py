@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from seatrial.checker._finding import FindingKind
 from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
@@ -21,7 +22,7 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
     """Return what a report says. If it `is_saved`, the next step is not to save it."""
     findings = report.case.remarks()
     unmet = report.simulation.unmet
-    if unmet and unmet.stall and not unmet.stall.is_out_of_steps and not checks_availability(report):
+    if unmet and unmet.kind is FindingKind.STALL and not checks_availability(report):
         findings.insert(0, say("This protocol can stop making progress."))
     if report.rule_calls and not has_failed(report):
         findings.append(describe_survivor(report.rule_calls))

@@ -12,7 +12,6 @@ from functools import partial
 from itertools import product
 from typing import Any
 
-from seatrial._compat.recoveries import from_a_state
 from seatrial.core.property import Property
 from seatrial.core.recovery import (
     FAULTS_END,
@@ -75,16 +74,15 @@ def recovery_of(
         goals.append(TRANSFERS)
     if "change" in setting.kinds:
         goals.append(CHANGES)
-    recover = partial(_recover, setting)
     procedure = Procedure(
-        recover,
+        partial(_recover, setting),
         parameters or {},
         retry=partial(_retry, setting),
         story=lambda attempt: Story(setting.initial, attempt).tell(),
         probe=partial(_probe, setting),
         statements=GOALS,
     )
-    return Recovery(tuple(goals), from_a_state(recover, system, goals), procedure=procedure)
+    return Recovery(tuple(goals), procedure)
 
 
 def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
@@ -141,7 +139,6 @@ class _Run(RecoverySteps):
     def __init__(self, setting: Setting, attempt: Attempt) -> None:
         super().__init__(setting, attempt)
         self._attempt = attempt
-        self._start = attempt.script.length
         self._requests: dict[int, Value | Command] = {}
         """The request that the leader of each term has been sent."""
         self._suffix = ""
@@ -178,8 +175,7 @@ class _Run(RecoverySteps):
         if self._names != self._everyone:
             message = say("{}, although a majority is running ({})", message, ", ".join(self._names))
         self._names = self._everyone
-        actions = tuple(self._script.actions[self._start :])
-        return Stall(goal, message, actions, tuple(self.summaries()), is_out_of_steps)
+        return Stall(goal, message, tuple(self.summaries()), is_out_of_steps)
 
     def summaries(self) -> Iterator[str]:
         """Yield a line about each server."""

@@ -8,7 +8,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.case import Case, case_of
+from seatrial.checker.case import Case, make_case
 from seatrial.checker.search import reference
 from seatrial.checker.search.verdict import Verdict, Violation
 from seatrial.checker.trace.file import Caption
@@ -122,7 +122,7 @@ def _case(search: Search, protocol: type[Raft]) -> Case:
         "requests": requests,
         "in-flight": search.in_flight,
     }
-    return case_of(scenario, scenario.name, parameters, protocol)
+    return make_case(scenario, parameters, protocol, name=scenario.name)
 
 
 def _restricted(system: System, search: Search) -> System:

@@ -5,7 +5,7 @@ from typing import Any, Self
 
 from attrs import field, frozen
 
-from seatrial.checker.case import Case, case_of, make_case
+from seatrial.checker.case import Case, make_case
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
@@ -58,7 +58,7 @@ class Setup:
         given = {**self.settings, **values}
         if self.script is None:
             return make_case(self.scenario, given, self.mutant)
-        return case_of(self.script.scenario, self.scenario, given, self.mutant)
+        return make_case(self.script.scenario, given, self.mutant, name=self.scenario)
 
     def checked(self) -> Self:
         """Return this setup. Raises WrongUsage if its mutant cannot take the steps of the `prefix`."""

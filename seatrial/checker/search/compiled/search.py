@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from attrs import evolve
 
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.expansion import Expansion
@@ -134,8 +135,7 @@ class Exploration(Expansion):
             has_checkpoint=self.store.is_persistent,
         )
         self._rows_per_second = inf
-        self.stopped_by: str | None = None
-        self.interrupted = False
+        self.stop: Stop | None = None
 
     @with_large_stack
     def run(self) -> Result:  # noqa: C901  # one clause for each way in which a search ends
@@ -146,9 +146,9 @@ class Exploration(Expansion):
             self.budget.call(partial(enumerate_initial_states, self.system, self.budget, self.on_progress))
             level, next_level, done = self.budget.call(self._resume if self.store.saved else self._begin)
         except LimitReached as error:
-            return not_started(str(error), ENGINE)
+            return not_started(error.stop, ENGINE)
         except KeyboardInterrupt:
-            return evolve(not_started("the search was interrupted", ENGINE), interrupted=True)
+            return not_started(CTRL_C, ENGINE)
         try:
             if self.monitor.violated:
                 violation = self.inspector.violation_of(self.system, ())
@@ -163,14 +163,14 @@ class Exploration(Expansion):
                 level, next_level, done = next_level, self._level(next_level.width), 0
             self._should_stop(level, next_level, done)
         except KeyboardInterrupt:
-            self.stopped_by, self.interrupted = "the search was interrupted", True
+            self.stop = CTRL_C
             with suppress(*STOPPED):
                 self._flush_pending(level, next_level)
             if violation is None and (self.monitor.violated or self.deadlocked_row is not None):
                 violation = self._violation(level, next_level)
         except STOPPED as error:
             # The tables may be half updated, so no checkpoint is written: the previous one stays valid.
-            self.stopped_by = stop_reason(error)
+            self.stop = stop_reason(error)
             violation = violation or self._salvage(level, next_level)
         finally:
             self.pool.close()
@@ -331,15 +331,15 @@ class Exploration(Expansion):
 
     def _should_stop(self, level: Level, next_level: Level, done: int) -> bool:
         """Check the stop conditions between levels, and write a final checkpoint if the search ends."""
-        if self.stopped_by is None:
+        if self.stop is None:
             self._compare_with_baseline(level, next_level, done)
             if self.until in self.monitor.witnesses:
-                self.stopped_by = f"{self.until} was reached"
+                self.stop = Stop(StopReason.OTHER, f"{self.until} was reached")
             elif not self.monitor.violated:
-                self.stopped_by = Limits(depth=self.limits.depth).reached(0, self.depth)
-            if self.stopped_by or not level.size:
+                self.stop = Limits(depth=self.limits.depth).reached(0, self.depth)
+            if self.stop or not level.size:
                 self._save_checkpoint(level, next_level, done)
-        return self.stopped_by is not None
+        return self.stop is not None
 
     def _advance(self, level: Level, next_level: Level, done: int) -> None:  # noqa: C901
         """Expand a level from row `done` on, stopping early if a limit is reached."""
@@ -390,14 +390,16 @@ class Exploration(Expansion):
         return rows
 
     def _limit_reached(self, frontier: int, next_level_size: int) -> bool:
-        """Report progress, and set `stopped_by` if a limit forbids another batch."""
+        """Report progress, and set `stop` if a limit forbids another batch."""
         seconds, states = monotonic() - self.started, self.states
         self.on_progress(Progress(states, self.transitions, self.depth, frontier, seconds))
         growth = self.store.visited.bytes_for(min(frontier, self._batch_size()) * self.branching)
-        self.stopped_by = self.budget.reached(states, self.depth, 0 if self._spills else growth)
-        if self.stopped_by is None and next_level_size >= MAX_LEVEL_SIZE:
-            self.stopped_by = f"the engine's own limit of {MAX_LEVEL_SIZE:,} states in one level"
-        return self.stopped_by is not None
+        self.stop = self.budget.reached(states, self.depth, 0 if self._spills else growth)
+        if self.stop is None and next_level_size >= MAX_LEVEL_SIZE:
+            self.stop = Stop(
+                StopReason.OTHER, f"the engine's own limit of {MAX_LEVEL_SIZE:,} states in one level"
+            )
+        return self.stop is not None
 
     def _violation(self, level: Level, next_level: Level) -> Violation | None:
         """Return the first violation in a level, confirmed by replaying it on the model, or None."""
@@ -429,7 +431,7 @@ class Exploration(Expansion):
         return tuple(actions)
 
     def _result(self, violation: Violation | None) -> Result:
-        verdict = verdict_of(violation, self.stopped_by)
+        verdict = verdict_of(violation, self.stop)
         return Result(
             verdict=verdict,
             engine=ENGINE,
@@ -441,8 +443,7 @@ class Exploration(Expansion):
             violated=tuple(sorted(self.monitor.violated)),
             bounds_reached=self.tables.bounds_in(self.bounds_reached),
             witnesses=self.monitor.witnesses,
-            stopped_by=self.stopped_by,
-            interrupted=self.interrupted,
+            stop=self.stop,
             workers=self.pool.threads,
             unreduced_states=self.orbits
             if self.is_closed_under_renaming and verdict is Verdict.HOLDS

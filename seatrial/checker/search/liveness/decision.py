@@ -22,6 +22,7 @@ from time import monotonic
 import numpy as np
 from attrs import evolve, frozen
 
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.fairness import (
@@ -39,7 +40,6 @@ from seatrial.checker.search.runs import lifted
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.liveness import LivenessProperty, TemporalOperator, shortcut_of
-from seatrial.support.text import say
 
 UNDECIDED_ON_QUOTIENT = (
     "{}: fairness to individual messages could not be decided on the quotient of the state space"
@@ -59,13 +59,14 @@ def check_liveness(
     parts: list[tuple[LivenessResult, Violation | None]] = [(LivenessResult("unchecked"), None)] * len(
         liveness
     )
-    budget, stopped_by = Budget(limits), None
+    budget = Budget(limits)
+    stop = None
     try:
         for index, prop in enumerate(liveness):
             with fast_paths(enabled=graph.has_fast_paths):
                 parts[index] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
-        stopped_by = say("{}, during liveness analysis", str(error))
+        stop = error.stop.during_liveness_analysis()
     outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {}
     for prop, part in zip(liveness, parts, strict=True):
         outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=lambda pair: pair[0].rank)
@@ -74,6 +75,7 @@ def check_liveness(
             counterexamples.setdefault(outcome.status, violation)
     statuses = {name: outcome.status for name, (outcome, _) in outcomes.items()}
     unchecked = [name for name, status in statuses.items() if status == "unchecked"]
+    undecided = Stop(StopReason.UNDECIDED, UNDECIDED_ON_QUOTIENT.format(" and ".join(unchecked)))
     worst = next(
         (verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples),
         None,
@@ -85,9 +87,7 @@ def check_liveness(
         violated=tuple(sorted(name for name, status in statuses.items() if status == "violated")),
         liveness=statuses,
         untriggered=tuple(name for name, (outcome, _) in outcomes.items() if not outcome.was_triggered),
-        stopped_by=(stopped_by or UNDECIDED_ON_QUOTIENT.format(" and ".join(unchecked)))
-        if unchecked
-        else result.stopped_by,
+        stop=(stop or undecided) if unchecked else result.stop,
         seconds=result.seconds + monotonic() - started,
     )
 

@@ -6,6 +6,7 @@ from time import monotonic
 
 import numpy as np
 
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.fingerprints import collision_probability
@@ -72,7 +73,7 @@ class LeafSearch:
         self._bad_sources: list[int] = []
         self._starts: Array = np.zeros((0, 4), np.uint16)
         self._deadlocked: int | None = None
-        self._stopped_by: str | None = None
+        self._stop: Stop | None = None
         self._depth = self._placeholders
 
     @property
@@ -88,18 +89,16 @@ class LeafSearch:
 
     def run(self, until: str | None, started: float) -> Result:
         """Search to the end of the level that has a violation, or the witness `until`."""
-        is_interrupted = False
         try:
             self._budget.call(lambda: self._search(until, started))
         except STOPPED as error:
-            self._stopped_by = stop_reason(error)
+            self._stop = stop_reason(error)
         except KeyboardInterrupt:
-            self._stopped_by = "the search was interrupted"
-            is_interrupted = True
+            self._stop = CTRL_C
         violation = self._violation()
         transitions = self._taken.total()
         return Result(
-            verdict=verdict_of(violation, self._stopped_by),
+            verdict=verdict_of(violation, self._stop),
             engine="compiled",
             states=self._states,
             transitions=transitions,
@@ -109,8 +108,7 @@ class LeafSearch:
             violated=tuple(sorted(self._violated)),
             bounds_reached=tuple(sorted(self._expander.bounds_reached)),
             witnesses=self._witnesses,
-            stopped_by=self._stopped_by,
-            interrupted=is_interrupted,
+            stop=self._stop,
             collision_probability=collision_probability(self._states, transitions, 0),
             taken=self._taken,
             evaluated=frozenset(self._inspector.evaluated | self._checker.evaluated),
@@ -141,7 +139,7 @@ class LeafSearch:
                 first = end
                 self._depth = depth + bool(self._levels[-1])
         if until in self._witnesses:
-            self._stopped_by = f"{until} was reached"
+            self._stop = Stop(StopReason.OTHER, f"{until} was reached")
 
     def _batch_size(self) -> int:
         """Batches shrink near the limit on states, so that the search ends at the row that reaches it."""

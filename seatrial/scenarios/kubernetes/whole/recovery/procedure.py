@@ -77,7 +77,7 @@ def recovery_of(values: Mapping[str, Any]) -> Recovery:
     goals = [
         goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
     ]
-    return Recovery(tuple(goal.name for goal in goals), None, INTERVAL, procedure=procedure)
+    return Recovery(tuple(goal.name for goal in goals), procedure, INTERVAL)
 
 
 class _Recovery(Coincidences):
@@ -93,11 +93,11 @@ class _Recovery(Coincidences):
                 if goal.name in self._recovery.goals:
                     self._recovery.judged.add(goal.name)
                     if message := goal(self.script.locals):
-                        return Stall(goal.name, message, ())
+                        return Stall(goal.name, message)
         except OutOfStepsError:
-            return Stall("recovery", "the recovery has used all its steps", (), is_out_of_steps=True)
+            return Stall("recovery", "the recovery has used all its steps", is_out_of_steps=True)
         if self._is_restless:
-            return Stall("recovery", "the cluster never comes to rest", ())
+            return Stall("recovery", "the cluster never comes to rest")
         return None
 
     # Goals

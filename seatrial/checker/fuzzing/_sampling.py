@@ -10,12 +10,13 @@ from functools import partial
 
 from attrs import evolve
 
-from seatrial.checker._samples import Finding, Sample, Samples
-from seatrial.checker.case import Case, make_case
-from seatrial.checker.fuzzing.recovery_check import Failure, RecoveryCheck, recovery_check
+from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
+from seatrial.checker.case import Case, build_case
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.widening import wide_values
+from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget, LimitReached
-from seatrial.checker.search.runs import states_of
+from seatrial.checker.search.runs import IN_FLIGHT, states_of, usage
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
@@ -62,15 +63,15 @@ def sample(
     if effort * STEPS < MIN_STEPS or not can_sample(case):
         return None
     sampler = _Sampler(case, given, disabled, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
-    stopped_by = None
+    stop = None
     try:
         with collecting_rarely():
             sampler.run(Budget(limits))
     except LimitReached as error:
-        stopped_by = str(error)
+        stop = error.stop
     except KeyboardInterrupt:
-        return Samples(tuple(sampler.searches), sampler.finding, "Ctrl-C", is_interrupted=True)
-    return Samples(tuple(sampler.searches), sampler.finding, stopped_by)
+        stop = CTRL_C
+    return Samples(tuple(sampler.searches), sampler.finding, stop)
 
 
 def limits_size(case: Case, given: Collection[str]) -> bool:
@@ -89,15 +90,17 @@ def sampled_checks(
 ) -> Iterator[tuple[Mapping[str, int], RecoveryCheck]]:
     """Yield a check for each size. It leaves out the user's properties, which may rely on the size."""
     names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness} - {*case.added}
+    assert case.origin is not None
+    settings = evolve(case.origin, property=None, properties=(), coverage=False, is_random=False)
     for group in case.scenario.sampled_groups(given):
         try:
-            sized = make_case(case.name, {**given, **group}, case.mutant)
-            sized = make_case(case.name, {**sized.parameters, **wide_values(sized, given)}, case.mutant)
+            sized = build_case(evolve(settings, given={**given, **group}))
+            sized = sized.rebuilt(wide_values(sized, given))
             sized = evolve(sized, checked=tuple(prop for prop in sized.checked if prop.name in names))
             check = recovery_check(sized, ENDLESS_STEPS, never=(), disabled=disabled)
         except WrongUsage:  # the user's parameters or mutant rule this size out
             continue
-        if isinstance(check, RecoveryCheck):
+        if check is not None:
             yield group, check
 
 
@@ -124,7 +127,7 @@ class _Sampler:
 
     def run(self, budget: Budget) -> None:
         for group, check in sampled_checks(self._case, self._given, self._disabled):
-            self.searches.append(Sample(group, 0, 0, 0))
+            self.searches.append(Sample(group))
             with check.run.case.checking_determinism():
                 failures = self._failures(check, budget)
                 while failure := budget.call(partial(next, failures, None)):
@@ -133,7 +136,7 @@ class _Sampler:
                         return
             check.run.clear()
 
-    def _failures(self, check: RecoveryCheck, budget: Budget) -> Iterator[Failure]:
+    def _failures(self, check: RecoveryCheck, budget: Budget) -> Iterator[Finding]:
         recovering = 0
         while (done := self.searches[-1]).steps + done.runs < self._steps:
             if reason := budget.reached():
@@ -149,7 +152,7 @@ class _Sampler:
             if failure is not None:
                 yield failure
 
-    def _record(self, check: RecoveryCheck, failure: Failure) -> None:
+    def _record(self, check: RecoveryCheck, failure: Finding) -> None:
         """Shrink a failure, and keep it if it is the first, or the verdict."""
         with keeping_failure() as shrinking:
             failure = _without_endless_steps(check.shrink(_without_duplicates(check, failure)))
@@ -157,45 +160,41 @@ class _Sampler:
         trace = check.trace_of(failure, case)
         is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
         is_allowed &= not any(action.kind in self._disabled for action in failure.violation.actions)
-        is_violation = failure.stall is None and trace is not None
+        is_violation = failure.is_unsafe and trace is not None
         is_verdict = is_violation and is_allowed and not self._is_restricted
         if is_verdict or self.finding is None:
-            self.finding = Finding(case, failure.violation, failure.stall, trace, is_verdict)
+            self.finding = evolve(failure, case=case, trace=trace, is_verdict=is_verdict)
         self._failures_left = 0 if is_verdict else self._failures_left - 1
         if shrinking.is_interrupted:
             raise KeyboardInterrupt
 
-    def _fitted(self, case: Case, failure: Failure) -> Case:
+    def _fitted(self, case: Case, failure: Finding) -> Case:
         """Return a case with the user's bounds, of which those that the run exceeds are raised."""
         actions = failure.violation.actions
-        states = states_of(case.system, actions)
-        local_states = {local for state in states for local in state.locals}
-        values = dict(case.parameters)
-        if capacity := values.get("in-flight"):
-            values["in-flight"] = max(capacity, *(len(state.messages) for state in states))
-        for bound in case.system.bounds:
-            if bound.name in values:
-                own = self._case.parameters.get(bound.name) or 0
-                values[bound.name] = max(own, *map(bound.measured, local_states))
+        values = {}
+        for name, needed in usage(case.system, states_of(case.system, actions)).items():
+            if case.parameters.get(name) is not None:
+                least = case if name == IN_FLIGHT else self._case  # a larger group needs a larger network
+                values[name] = max(least.parameters.get(name) or 0, needed)
         with suppress(WrongUsage):
-            fitted = make_case(case.name, values, case.mutant)
+            fitted = case.rebuilt(values)
             if follow(fitted.system, actions) == actions:
                 return fitted
         return case
 
 
-def _without_duplicates(check: RecoveryCheck, failure: Failure) -> Failure:
+def _without_duplicates(check: RecoveryCheck, failure: Finding) -> Finding:
     """Deliver each message once, if the story fails like that too. Shrinking only removes steps."""
     deliver = next(kind.for_message for kind in check.run.system.kinds if kind.name == "deliver")
     assert deliver is not None
     story = [deliver(step.message) if step.message and not step.consumes else step for step in failure.story]
     simpler = check.repeat([step for step in story if step], failure.seed)
-    return simpler if simpler and simpler.violation.property == failure.violation.property else failure
+    return simpler if simpler and simpler.property == failure.property else failure
 
 
-def _without_endless_steps(failure: Failure) -> Failure:
+def _without_endless_steps(failure: Finding) -> Finding:
     """Keep only the beginning of a phase that never comes to rest."""
-    if failure.stall is None or not failure.is_out_of_steps:
+    if failure.kind is not FindingKind.OUT_OF_STEPS:
         return failure
     start, _ = failure.captions[-1]
     actions = failure.violation.actions[: start + SHOWN_STEPS]
@@ -203,5 +202,5 @@ def _without_endless_steps(failure: Failure) -> Failure:
         failure,
         violation=evolve(failure.violation, actions=actions),
         recovery_steps=len(actions) - len(failure.story),
-        stall=evolve(failure.stall, actions=actions[len(failure.story) :], is_out_of_steps=False),
+        kind=FindingKind.STALL,
     )

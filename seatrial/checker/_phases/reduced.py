@@ -6,9 +6,10 @@ from random import Random
 from time import monotonic
 
 from seatrial.checker.case import Case
+from seatrial.checker.fuzzing._runs import run_at_random, shrunk
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.shrink import replayed, shrink
-from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.fuzzing.shrink import replayed
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Violation, verdict_of
@@ -30,7 +31,7 @@ FURTHER_WITNESS_ATTEMPTS = 4
 """The runs for each witness in a further search, whose verdict does not depend on witnesses."""
 
 STATES_AFTER_DOUBT = 5_000
-"""A search that can no longer show that the properties hold seeks a violation in so many more states."""
+"""After a doubt, the search cannot pass. It looks for a violation in this many more states, and then ends."""
 
 SAMPLE = Plan(runs=200, steps=200)
 FURTHER_SAMPLE = Plan(runs=40, steps=200)
@@ -42,25 +43,24 @@ POLL_INTERVAL = 64
 def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
     """Search a case. If the reduction cannot decide it, the result is incomplete and has a `doubt`."""
     search = _Search(reduction, case, limits, on_progress)
-    stopped_by = None
-    is_interrupted = False
+    stop = None
     try:
         with collecting_rarely(), keeping_failure() as shrinking:
             search.run()
         if shrinking.is_interrupted:
             raise KeyboardInterrupt  # noqa: TRY301  # like Ctrl-C during the search
     except STOPPED as error:
-        stopped_by = stop_reason(error)
+        stop = stop_reason(error)
     except KeyboardInterrupt:
-        stopped_by = "the search was interrupted"
-        is_interrupted = True
+        stop = CTRL_C
     exploration = search.exploration
     violation = search.violation
     doubt = None
-    if exploration.doubt and violation is None and not is_interrupted:
+    if exploration.doubt and violation is None and stop != CTRL_C:
         doubt = say("the {} search does not apply: {}", Identifier(reduction.engine), exploration.doubt)
+        stop = stop or Stop(StopReason.UNDECIDED, doubt)
     return Result(
-        verdict_of(violation, stopped_by or doubt),
+        verdict_of(violation, stop),
         reduction.engine,
         exploration.states,
         exploration.transitions,
@@ -70,8 +70,7 @@ def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress
         violated=() if violation is None else (violation.property,),
         bounds_reached=tuple(sorted(exploration.bounds_reached)),
         witnesses=search.witnesses,
-        stopped_by=stopped_by or doubt,
-        interrupted=is_interrupted,
+        stop=stop,
         taken={kind.name: search.taken[kind.name] for kind in case.system.kinds},
         evaluated=frozenset(search.inspector.evaluated),
         method=reduction.description,
@@ -110,16 +109,10 @@ class _Search:
         exploration = self.exploration
         if exploration.doubt is None:
             self._budget.call(self._explore)
-        if (
-            self.violation is None
-            and exploration.transitions
-            and (self._reduction.is_main or exploration.doubt)
-        ):
-            self._sample()
         if self.violation is not None:
-            self.violation = shrink(
-                self._case.system, self._properties[self.violation.property], self.violation
-            )
+            self.violation = shrunk(self._case, self.violation)
+        elif exploration.transitions and (self._reduction.is_main or exploration.doubt):
+            self._sample()
 
     def _explore(self) -> None:
         exploration = self.exploration
@@ -179,11 +172,9 @@ class _Search:
 
     def _sample(self) -> None:
         plan = SAMPLE if self._reduction.is_main else FURTHER_SAMPLE
-        simulation = walk(self._case.system, self._case.checked, plan, memory=self._limits.memory)
-        if simulation.interrupted:
-            raise KeyboardInterrupt
-        if simulation.stopped_by:
-            raise LimitReached(simulation.stopped_by)
+        simulation = run_at_random(self._case, plan, self._limits.memory)
+        if simulation.stop:
+            raise LimitReached(simulation.stop)
         self.violation = simulation.violation
         self.taken.update(simulation.kinds)
         self.inspector.evaluated.update(simulation.evaluated)

@@ -14,10 +14,10 @@ from time import sleep
 
 from attrs import Factory, define, evolve
 
+from seatrial.checker._phases.run import Run, options_for
 from seatrial.checker.case import Case
-from seatrial.checker.further import Run, summary_of
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._limit import Resource, limit_in
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached, memory_limit
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict
 from seatrial.support import platform
@@ -26,6 +26,9 @@ from seatrial.support.shrinking import SHOW_STATUS
 POLL_SECONDS = 0.01
 
 NO_PROGRESS = Progress(0, 0, 0, 0, 0.0)
+
+FOR_THE_PARENT = frozenset({StopReason.MEMORY, StopReason.CTRL_C, StopReason.OTHER})
+"""If one of these ends a child's search, the parent might get further, so it repeats that search."""
 
 GROWTH = 2
 """A child is started only if it has room for so many times the parent's memory."""
@@ -99,14 +102,14 @@ class ParallelSearches:
             # A child that is blocked in a system call cannot stop itself.
             Budget(limits).call(partial(self._poll_until_end, child, on_progress))
         except KeyboardInterrupt:
-            return evolve(_stopped(child, "the search was interrupted"), interrupted=True)
+            return _stopped(child, CTRL_C)
         except LimitReached as error:
-            return _stopped(child, str(error))
+            return _stopped(child, error.stop)
         if child.summary is not None:
             return child.summary.result
         self._workers = 1
         self.expect(())
-        result: Result = run.options["search"](case, limits, on_progress)
+        result: Result = options_for(run.reduction)["search"](case, limits, on_progress)
         return result
 
     def _poll_until_end(self, child: _Child, on_progress: ProgressCallback) -> None:
@@ -141,18 +144,16 @@ class ParallelSearches:
         sys.stdout = output
         sys.stderr = output
         report = self._search(run, on_progress=lambda progress: send(pickle.dumps(progress)))
-        result = report.result
-        limit = limit_in(result.stopped_by)
-        is_own_limit = limit is not None and limit.resource is not Resource.BYTES
-        if not output.getvalue() and (is_own_limit or result.stopped_by in {None, result.doubt}):
-            send(pickle.dumps(summary_of("", report)))
+        stop = report.result.stop
+        if not output.getvalue() and (stop is None or stop.reason not in FOR_THE_PARENT):
+            send(pickle.dumps(SearchSummary.of(report, "")))
 
 
 def _spare_memory(limits: Limits) -> int:
     return memory_limit(limits.memory) - platform.resident_bytes()
 
 
-def _stopped(child: _Child, reason: str) -> Result:
+def _stopped(child: _Child, stop: Stop) -> Result:
     reduction = child.run.reduction
     assert reduction is not None
     progress = child.progress
@@ -161,7 +162,7 @@ def _stopped(child: _Child, reason: str) -> Result:
         Verdict.INCOMPLETE,
         reduction.engine,
         *counts,
-        stopped_by=reason,
+        stop=stop,
         method=reduction.description,
         bounds=reduction.bounds,
     )

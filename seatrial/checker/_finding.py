@@ -1,0 +1,159 @@
+"""What random runs find besides a plain violation, and the record of the sampled searches."""
+
+import builtins
+from collections.abc import Mapping, Sequence
+from enum import Enum, auto
+
+from attrs import frozen
+
+from seatrial.checker.case import Case
+from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.trace.file import Trace
+from seatrial.core.encoding import Json
+from seatrial.core.system import Action
+from seatrial.support.text import Identifier, joined, say
+
+RANDOM_RUNS = "random runs"
+"""The engine in the report of a violation that no exhaustive search has found."""
+
+
+class FindingKind(Enum):
+    """How a run has failed."""
+
+    VIOLATION = auto()
+    """A step violates a safety property."""
+    STALL = auto()
+    """The scenario's recovery gives up on a goal, so more steps would not help."""
+    OUT_OF_STEPS = auto()
+    """The scenario's recovery uses all its steps before it meets a goal."""
+    LIVENESS = auto()
+    """A fair schedule ends before the goal of a liveness property is met."""
+
+
+@frozen
+class Finding:
+    """A run that fails in a recovery check or in a sampled search.
+
+    Attributes:
+        kind: How it fails.
+        violation: The property or goal, with all actions from the initial state.
+        recovery_steps: The number of those actions that belong to the recovery.
+        final_state: A line about each process, if a goal was not reached.
+        captions: The phases of the run, each after the number of steps before it.
+        has_settled: Whether the recovery waited until nothing changed, so that a stall is a violation.
+        story: The actions before the recovery. With the `seed`, they repeat the run for a shrinker.
+        seed: The seed of the recovery.
+        troubles: The situations that were provoked, if that took the place of a story and a recovery.
+        case: For a sampled search, the user's case with the size and the bounds that the run needs.
+        trace: For a sampled search, the run's trace, unless it has a step that the scenario cannot name.
+        is_verdict: For a sampled search, whether this is a violation that the user's settings allow.
+    """
+
+    kind: FindingKind
+    violation: Violation
+    recovery_steps: int = 0
+    final_state: tuple[str, ...] = ()
+    captions: Sequence[tuple[int, str]] = ()
+    has_settled: bool = False
+    story: tuple[Action, ...] = ()
+    seed: int = 0
+    troubles: tuple[str, ...] | None = None
+    case: Case | None = None
+    trace: Trace | None = None
+    is_verdict: bool = False
+
+    @builtins.property
+    def property(self) -> str:
+        """The name of the property or goal."""
+        return self.violation.property
+
+    @builtins.property
+    def is_unsafe(self) -> bool:
+        """Whether a safety property is violated, rather than a goal unmet."""
+        return self.kind is FindingKind.VIOLATION
+
+    @builtins.property
+    def is_violation(self) -> bool:
+        """Whether this is more than bounded evidence."""
+        return self.is_unsafe or self.has_settled
+
+    @builtins.property
+    def sentence(self) -> str:
+        """The warning for a finding of a sampled search that is not the verdict."""
+        subject = Identifier("mutant") if self.case and self.case.mutant else say("protocol")
+        if self.is_unsafe:
+            return say("With other bounds, this {} violates {}.", subject, Identifier(self.property))
+        return say("This {} can stop making progress: {}.", subject, self.violation.message)
+
+    def __str__(self) -> str:
+        name = Identifier(self.property)
+        message = self.violation.message
+        if self.is_unsafe:
+            return say("{}: {}", name, message)
+        if self.has_settled:
+            phases = [text for _, text in self.captions]
+            return say("{}: {}", name, joined("; ", [*phases, message]))
+        if self.kind is FindingKind.STALL:
+            return say(
+                "{} is still unmet when the recovery gives up: {} (bounded evidence, not a proof)",
+                name,
+                message,
+            )
+        steps = self.recovery_steps
+        return say(
+            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
+            name,
+            say("{} fair step" if steps == 1 else "{} fair steps", f"{steps:,}"),
+            message,
+        )
+
+    def as_json(self) -> Json:
+        """Return the ``finding`` of the sampled searches in a JSON report."""
+        return {
+            "kind": "violation" if self.is_unsafe else "stall",
+            "property": self.property,
+            "message": self.violation.message,
+            "trace": self.trace.as_json() if self.trace else None,
+        }
+
+
+@frozen
+class Sample:
+    """The sampled runs at one size."""
+
+    group: Mapping[str, int]
+    runs: int = 0
+    steps: int = 0
+    recoveries: int = 0
+
+
+@frozen
+class Samples:
+    """What the sampled searches have tried and found, and the limit or Ctrl-C that ended them, if any."""
+
+    searches: tuple[Sample, ...]
+    finding: Finding | None
+    stop: Stop | None = None
+
+    @property
+    def stopped_by(self) -> str | None:
+        return self.stop.text if self.stop else None
+
+    @property
+    def runs(self) -> int:
+        return sum(search.runs for search in self.searches)
+
+    @property
+    def recoveries(self) -> int:
+        return sum(search.recoveries for search in self.searches)
+
+    def as_json(self) -> dict[str, Json]:
+        return {
+            "groups": [dict(search.group) for search in self.searches],
+            "runs": self.runs,
+            "steps": sum(search.steps for search in self.searches),
+            "recoveries": self.recoveries,
+            "stopped_by": self.stopped_by,
+            "finding": self.finding.as_json() if self.finding else None,
+        }

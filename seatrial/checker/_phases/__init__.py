@@ -1,0 +1,71 @@
+"""A check from beginning to end. ``seatrial check`` and `seatrial.check` both call `run_check`.
+
+No single search is both quick and wide, so a check has several phases, which `PHASES` lists in order. Each
+takes the user's `Question` and what is `Known` so far, and returns what is known afterwards. A phase that
+does not apply returns its argument, as most do once a violation has been found.
+
+For example, plain ``seatrial check raft`` first searches every state of three servers within the default
+bounds. Further searches then cover two to five servers, more terms and entries, and a crash. Seeded random
+runs, which also check that the group recovers, come next. With a mutant of the user's, the bounds then grow
+until a minute has passed.
+
+The first search may turn out to be large, and a simple bug should not have to wait for it. It is then
+*postponed*: the phases that look for such bugs run early, with a share of the time limit, and the list is run
+again from the top. `Searches` keeps the results, so that no finished search is repeated.
+
+To add a phase, write such a function in a module of this package, and give it a place in `PHASES`.
+"""
+
+from time import monotonic
+
+from attrs import evolve
+
+from seatrial.checker._phases import deepened, first, further, progress, readings, sampled, shortest, smaller
+from seatrial.checker._phases.known import Known, stopped
+from seatrial.checker._phases.question import Listener, Question
+from seatrial.checker._phases.searches import Searches
+from seatrial.checker.report import Report
+from seatrial.checker.search._stop import CTRL_C
+from seatrial.checker.search.budget import time_limit
+
+PHASES = (
+    # The search that the user has asked for. Only this one can make a check VACUOUS.
+    first.search,
+    # If it started from a story that is ambiguous: the same search with the story's other meaning.
+    readings.compare,
+    # If it is postponed: random runs, and the same search with fewer servers.
+    sampled.sample_early,
+    smaller.search,
+    # The scenario's other searches, which cover what the bounds of the first leave out.
+    further.search,
+    # After a violation in one of those: the ordinary search for its shortest trace.
+    shortest.search,
+    # Random runs and recoveries, at sizes that are too large to search.
+    sampled.sample,
+    # Searches with growing bounds, on request or for a mutant of the user's.
+    deepened.search,
+    # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
+    progress.check,
+)
+
+
+def run_check(question: Question, listener: Listener = Listener()) -> Report:  # noqa: B008  # it is immutable
+    """Run the phases within the user's time limit, and return the report. Ctrl-C makes it incomplete."""
+    started = monotonic()
+    deepening_deadline = time_limit(question.limits.seconds or deepened.DEFAULT_SECONDS)
+    with time_limit(question.limits.seconds):
+        known = _run_phases(question, Known(Searches(question, listener), deepening_deadline))
+    return evolve(known.report, total_seconds=monotonic() - started)
+
+
+def _run_phases(question: Question, known: Known) -> Known:
+    for phase in PHASES:
+        try:
+            known = phase(question, known)
+        except KeyboardInterrupt:  # an engine catches it by itself, to keep its counts
+            if not known.has_report:
+                raise
+            known = known.with_report(stopped(known.report, CTRL_C))
+        if known.report.result.interrupted:
+            return sampled.with_samples(question, known)
+    return _run_phases(question, known) if known.is_early else known

@@ -1,0 +1,137 @@
+"""The phase of the further searches, which cover what the bounds of the first search leave out.
+
+They look only for violations. Whether the expected things happened is judged on the first search alone.
+`further_plan` chooses them.
+"""
+
+from collections.abc import Sequence
+
+from attrs import evolve
+
+from seatrial.checker._phases.further_plan import Job, plan_jobs
+from seatrial.checker._phases.known import Known, found_after, has_passed, stopped, with_doubt
+from seatrial.checker._phases.question import Extent, Question
+from seatrial.checker._phases.run import Run
+from seatrial.checker.case import Case
+from seatrial.checker.report import Report, SearchSummary
+from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.verdict import not_started
+
+CITED_STATES = 10_000_000
+"""If another search finds a violation, each of the engine's still gets so many states. Its trace takes
+precedence, because it is the shortest, and its id may have been cited."""
+
+
+def search(question: Question, known: Known) -> Known:
+    """Run the further searches, if the first one has passed or is postponed."""
+    if question.extent is Extent.ONE_SEARCH or not (known.is_early or leaves_room(known.report)):
+        return known
+    return known.with_report(run_jobs(question, known, known.report, may_reduce=question.may_reduce))
+
+
+def leaves_room(first: Report) -> bool:
+    """Return whether a search has passed, and the user's question is about more than its bounds."""
+    return has_passed(first) and not first.case.has_own_bounds
+
+
+def run_jobs(question: Question, known: Known, first: Report, *, may_reduce: bool) -> Report:
+    """Run the further searches until one finds a violation. Skip those that a finished one contains."""
+    limits = question.later_limits
+    jobs, skipped = plan_jobs(first, question.given, may_reduce=may_reduce)
+    first = evolve(first, skipped_searches=tuple(skipped))
+    done: list[tuple[Job, SearchSummary]] = []
+    try:
+        while jobs:
+            known.searches.expect([job.run(limits) for job in _expected(jobs, first.case)])
+            job = jobs.pop(0)
+            report = _run_job(known, job, job.run(limits))
+            result = report.result
+            if result.violated:
+                known.searches.expect(())
+                if job.further.reduction:
+                    report = _with_engine_trace(question, known, report, jobs)
+                return found_after(first, report)
+            if result.doubt:
+                jobs = _after_doubt(job, jobs, report)
+            if result.method and result.doubt:
+                first = with_doubt(first, result.doubt)
+                continue
+            if result.stop is None:
+                finished = job.widened(result.bounds)
+                jobs = [other for other in jobs if not finished.replaces(other, first.case)]
+                done = [
+                    (other, summary)
+                    for other, summary in done
+                    if not (summary.result.stop and finished.covers(other, first.case))
+                ]
+            done.append((job, evolve(SearchSummary.of(report, job.purpose), omits_added=job.omits_added)))
+            first = evolve(first, other_searches=tuple(summary for _, summary in done))
+            if limit := limits.requested(result.stop):
+                return evolve(_with_unstarted(first, limit, job, jobs), cut_short_by=limit.text)
+            # By default, a pass must not depend on the machine.
+            if result.stop and not job.run(limits).limits.reached(result.states, result.depth):
+                return stopped(_with_unstarted(first, result.stop, job, jobs), result.stop)
+    finally:
+        known.searches.expect(())
+    return first
+
+
+def _run_job(known: Known, job: Job, run: Run) -> Report:
+    """Run a job. If its reduction cannot decide it, the engine tries the same bounds."""
+    search = known.searches.run_early if known.is_early else known.searches.run
+    report = search(run)
+    doubt = report.result.doubt
+    if doubt and not _has_added(job, report) and (report.result.states or job.is_only_cover):
+        return with_doubt(search(evolve(run, reduction=None)), doubt)
+    return report
+
+
+def _after_doubt(job: Job, remaining: Sequence[Job], report: Report) -> list[Job]:
+    """Put the engine's searches first. If the user's properties caused the doubt, reduce without them."""
+    if job.further.reduction and _has_added(job, report):
+        remaining = [later for other in (job, *remaining) for later in other.without_added(report.case)]
+    return sorted(remaining, key=lambda other: other.further.reduction is not None)
+
+
+def _with_engine_trace(question: Question, known: Known, found: Report, jobs: Sequence[Job]) -> Report:
+    """After a reduction's violation, prefer one in the engine's remaining searches; see `CITED_STATES`."""
+    if found.result.interrupted:
+        return found
+    for job in jobs:
+        if job.further.reduction is None:
+            capped = evolve(job, max_states=min(job.max_states or CITED_STATES, CITED_STATES))
+            report = known.searches.run(capped.run(question.later_limits))
+            if report.trace is not None:
+                return report
+            if report.result.interrupted:
+                break
+    return found
+
+
+def _expected(jobs: Sequence[Job], case: Case) -> list[Job]:
+    """Return the jobs that will run if each of them finishes."""
+    widened = [job.widened() for job in jobs]
+    return [
+        job
+        for index, job in enumerate(jobs)
+        if not any(earlier.replaces(job, case) for earlier in widened[:index])
+    ]
+
+
+def _has_added(job: Job, report: Report) -> bool:
+    return bool(report.case.added) and not job.omits_added
+
+
+def _with_unstarted(report: Report, limit: Stop, last: Job, remaining: Sequence[Job]) -> Report:
+    """List the searches that a limit has prevented as unfinished."""
+    searches = list(report.other_searches)
+    _, *unstarted = _expected([last, *remaining], report.case)
+    for job in unstarted:
+        result = not_started(limit, report.result.engine)
+        if reduction := job.further.reduction:
+            result = evolve(
+                result, engine=reduction.engine, method=reduction.description, bounds=reduction.bounds
+            )
+        values = report.case.scenario.display_values(job.values)
+        searches.append(SearchSummary(job.purpose, values, result, None, (), omits_added=job.omits_added))
+    return evolve(report, other_searches=tuple(searches))

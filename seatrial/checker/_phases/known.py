@@ -1,0 +1,78 @@
+"""`Known`, which each phase of a check passes to the next, and the ways in which phases combine reports."""
+
+from contextlib import AbstractContextManager
+
+from attrs import evolve, frozen
+
+from seatrial.checker._finding import Samples
+from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.searches import Searches
+from seatrial.checker.report import Report, SearchSummary
+from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.verdict import Verdict
+from seatrial.support.text import say
+
+FIRST_PURPOSE = say("the first search")
+
+
+@frozen
+class Known:
+    """The results of a check so far.
+
+    Attributes:
+        searches: The exhaustive searches. It runs those that are new.
+        deepening_deadline: The time limit of deepening, which counts from the start of the check.
+        postponed: The forms of the first search that were found to be large, the latest one last.
+        is_postponed: Whether the `report` has only the beginning of that latest one.
+        smaller: The search of the largest smaller group, if there was one.
+        samples: The sampled searches, which may have run before the report could include them.
+    """
+
+    searches: Searches
+    deepening_deadline: AbstractContextManager[None]
+    _report: Report | None = None
+    postponed: tuple[Run, ...] = ()
+    is_postponed: bool = False
+    smaller: SearchSummary | None = None
+    samples: Samples | None = None
+
+    @property
+    def has_report(self) -> bool:
+        return self._report is not None
+
+    @property
+    def report(self) -> Report:
+        """The report of the search that found a violation, or else of the first. It lists the others."""
+        assert self._report is not None, "the first phase sets it"
+        return self._report
+
+    @property
+    def is_early(self) -> bool:
+        """Whether the first search is still to be finished, because nothing has found a violation."""
+        return self.is_postponed and not self.report.result.violated
+
+    def with_report(self, report: Report) -> "Known":
+        return evolve(self, report=report)
+
+
+def has_passed(report: Report) -> bool:
+    """Return whether a search has visited every state without finding a violation."""
+    return report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
+
+
+def stopped(report: Report, stop: Stop) -> Report:
+    """Make a check incomplete, because a later search was stopped."""
+    result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
+    return evolve(report, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=report.result)
+
+
+def found_after(first: Report, found: Report) -> Report:
+    """Return the report of a later search's violation, with the searches of the `first` report listed."""
+    return evolve(
+        found, other_searches=(SearchSummary.of(first, FIRST_PURPOSE, is_first=True), *first.other_searches)
+    )
+
+
+def with_doubt(report: Report, doubt: str | None) -> Report:
+    """Add the reason why a reduction could not decide the check, if there is one."""
+    return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))

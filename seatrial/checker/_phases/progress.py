@@ -1,0 +1,74 @@
+"""The phase that warns if a user's mutant violates no property, but stops making progress.
+
+A protocol that does nothing is safe, so a search for violations passes it. A few seeded random runs, each
+followed by the scenario's recovery check, reveal that. A stall never changes the verdict.
+
+This serves the scenarios that have `progress_checks` but no sampled searches, such as a user's own.
+"""
+
+from contextlib import suppress
+
+from attrs import evolve
+
+from seatrial.checker._phases.known import Known, has_passed
+from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.sampled import violation_report
+from seatrial.checker.case import Case
+from seatrial.checker.search.verdict import Violation
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import Identifier, say
+
+RUNS = 30
+RECOVERY_STEPS = 2_000
+
+MAX_SECONDS = 30
+"""The runs take about a second. This limit only ends a rule that never returns."""
+
+
+def check(question: Question, known: Known) -> Known:
+    """Add two remarks to the report if a user's mutant stalls: the finding, and a command that shows it.
+
+    If the runs violate a checked property, that becomes the verdict, unless the user has chosen the bounds.
+    A violation during a recovery, which obeys no bounds, is only a remark.
+    """
+    report = known.report
+    case = report.case
+    scenario = case.scenario
+    is_users_mutant = case.mutant is not None and ":" in case.mutant
+    if not is_users_mutant or not has_passed(report) or case.has_own_bounds or scenario.sampled_groups({}):
+        return known
+    from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
+
+    may_widen = not question.given and not question.is_restricted
+    built_in = {prop.name for prop in case.checked}.difference(case.added)
+    for parameters in scenario.progress_checks(scenario.complete(question.given)):
+        # The mutant may be unusable with these parameters, which the user did not set.
+        with suppress(WrongUsage):
+            wider = case.rebuilt(parameters, property=None, properties=())
+            finding, violation = _find_stall(wider)
+            if violation and may_widen and violation.property in built_in:
+                return known.with_report(violation_report(wider, violation, wider.trace_of(violation)))
+            if finding is not None and _find_stall(wider.rebuilt({}, mutant=None))[0] is None:
+                options = options_of(scenario, parameters, always=scenario.random_parameters)
+                plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
+                command = command_line("simulate", case.name, case.mutant, *options, *plan)
+                warnings = (*case.warnings, finding, Identifier(command))
+                return known.with_report(evolve(report, case=evolve(case, warnings=warnings)))
+    return known
+
+
+def _find_stall(case: Case) -> tuple[str | None, Violation | None]:
+    """Make the first runs of ``seatrial simulate``. Describe the one that fails, and return any violation."""
+    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
+
+    if case.recovery() is None:
+        return None, None
+    simulation = run_at_random(case, Plan(runs=RUNS, seconds=MAX_SECONDS, recovery_steps=RECOVERY_STEPS))
+    unmet = simulation.unmet
+    if unmet is not None and not unmet.is_unsafe:
+        return say("This mutant can stop making progress: {}. To see the run:", unmet.violation.message), None
+    if failure := simulation.violation or unmet:
+        finding = say("With other bounds, this mutant violates {}. To see the run:", failure.property)
+        return finding, simulation.violation
+    return None, None

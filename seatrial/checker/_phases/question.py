@@ -1,0 +1,86 @@
+"""The input of a check: what the user asks, and who is told of its progress."""
+
+from collections.abc import Callable, Collection, Mapping
+from enum import Enum, auto
+
+from attrs import evolve, frozen
+
+from seatrial.checker.case import CaseSettings
+from seatrial.checker.search.checkpoint import CheckpointOpener
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
+
+
+class Extent(Enum):
+    """How far a check goes beyond its first search."""
+
+    ONE_SEARCH = auto()
+    FURTHER_SEARCHES = auto()
+    DEFAULT_DEEPENING = auto()
+    """Then raise the parameters that are named after a bound."""
+    REQUESTED_DEEPENING = auto()
+    """Then raise every parameter that sets a bound or a fault budget."""
+
+
+@frozen(kw_only=True)
+class Question:
+    """The settings of a check. Those without a description are arguments of `checker.check.check`.
+
+    Attributes:
+        settings: The model to check.
+        extent: Which phases may run.
+        limits: The limits that the user has set. Those on states and depth apply to each search. Those on
+            time and memory end the later phases, and leave the verdict of the first search.
+        first_limits: The limits of the first search, which may have a default.
+        events: The length of the sequences of failures to search, instead of all states.
+        categories: With `events`, the categories of those failures, or None for the usual ones.
+        may_reduce: Whether the scenario's reductions may be used, and the first search postponed.
+        may_reduce_first: Whether a reduction may also replace the first search. Deepening needs the engine's.
+        processes: How many searches with a reduction may run at once.
+    """
+
+    settings: CaseSettings
+    extent: Extent = Extent.FURTHER_SEARCHES
+    limits: Limits = Limits()
+    first_limits: Limits = Limits()
+    engine: Engine = Engine()
+    never: Collection[str] = ()
+    events: int | None = None
+    categories: Collection[str] | None = None
+    fair: bool = True
+    open_checkpoint: CheckpointOpener | None = None
+    may_reduce: bool = True
+    may_reduce_first: bool = True
+    processes: int = 1
+
+    @property
+    def given(self) -> Mapping[str, object]:
+        """The parameters that the user has set."""
+        return self.settings.given
+
+    @property
+    def is_restricted(self) -> bool:
+        """Whether the user asks only about one search, or about short runs."""
+        return bool(self.limits.depth) or self.extent is Extent.ONE_SEARCH
+
+    @property
+    def later_limits(self) -> Limits:
+        """The limits after the first search. With a checkpoint, the one on memory only sizes its store."""
+        return self.limits if self.open_checkpoint is None else evolve(self.limits, memory=None)
+
+
+@frozen(kw_only=True)
+class Listener:
+    """The functions that show the progress of a check.
+
+    Attributes:
+        on_search_start: Called with the number of a search, and how many are expected if that is known.
+        on_progress: Called periodically during a search.
+        on_search_end: Called with the result of a search, and whether it was the one that the user asked for.
+        on_notice: Called with a message for the user between two searches.
+    """
+
+    on_search_start: Callable[[int, int | None], None] = lambda _number, _total: None
+    on_progress: ProgressCallback = ignore_progress
+    on_search_end: Callable[[Result, bool], None] = lambda _result, _is_first: None
+    on_notice: Callable[[str], None] = lambda _: None

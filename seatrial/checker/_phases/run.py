@@ -1,0 +1,42 @@
+"""`Run`, the description of one exhaustive search of a check."""
+
+from collections.abc import Mapping
+from functools import partial
+from typing import Any
+
+from attrs import evolve, field, frozen
+
+from seatrial.checker.search.verdict import Limits
+from seatrial.core.reduction import Reduction
+
+
+@frozen
+class Run:
+    """One search to run.
+
+    Attributes:
+        given: Its parameters.
+        limits: Its limits.
+        reduction: The scenario's own way to search, instead of the engine.
+        is_first: Whether it gets the user's exemptions, checkpoint and cluster.
+        omits_added: Whether the user's properties are left out.
+    """
+
+    given: Mapping[str, object]
+    limits: Limits
+    reduction: Reduction | None = field(default=None, eq=lambda item: item and item.description)
+    is_first: bool = False
+    omits_added: bool = False
+
+    def at_most(self, states: int) -> "Run":
+        """Return the same search with a limit on states, unless it has a lower one."""
+        return evolve(self, limits=evolve(self.limits, states=min(self.limits.states or states, states)))
+
+
+def options_for(reduction: Reduction | None) -> dict[str, Any]:
+    """Return the arguments with which `checker.check.check` uses a reduction."""
+    if reduction is None:
+        return {}
+    from seatrial.checker._phases.reduced import search_reduced  # noqa: PLC0415  # it loads the simulation, too
+
+    return {"search": partial(search_reduced, reduction)}

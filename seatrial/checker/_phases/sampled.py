@@ -1,0 +1,131 @@
+"""The phases of random runs. `checker.fuzzing._sampling` makes the runs, and this adds them to the report.
+
+The simulation is slow to import, so that is done only once a phase applies.
+"""
+
+from attrs import evolve
+
+from seatrial.checker._finding import RANDOM_RUNS, Finding
+from seatrial.checker._phases.known import Known, found_after, has_passed, stopped
+from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.searches import EARLY_SHARE
+from seatrial.checker.case import Case
+from seatrial.checker.report import Report
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
+from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.recent import remember
+from seatrial.checker.trace.trust import trust_options
+from seatrial.registry.local import LocalName
+from seatrial.support.text import Identifier, say
+
+RUNS = 600
+"""The random runs with the user's properties, first with the bounds of the check and then with wide ones."""
+
+
+def sample_early(question: Question, known: Known) -> Known:
+    """Make random runs before a search by the engine that is unlikely to finish."""
+    report = known.report
+    case = report.case
+    if question.limits.seconds and has_passed(report):
+        known = _sample(question, known, EARLY_SHARE)
+        return with_samples(question, known) if known.samples and known.samples.stop == CTRL_C else known
+    if not known.is_early or report.result.method or not case.scenario.smaller_groups(case.parameters):
+        return known
+    if case.added and not question.is_restricted and (found := _sample_added_properties(question, case)):
+        return known.with_report(found_after(report, found))
+    known = _sample(question, known, EARLY_SHARE)
+    sampled = with_samples(question, known)
+    return sampled if sampled.report.trace or sampled.report.result.interrupted else known
+
+
+def sample(question: Question, known: Known) -> Known:
+    """Run the sampled searches if the others have passed, and add all samples to the report."""
+    if known.is_early:
+        return known
+    if has_passed(known.report):
+        known = _sample(question, known, share=1)
+    return with_samples(question, known)
+
+
+def _sample(question: Question, known: Known, share: float) -> Known:
+    """Run the sampled searches with a share of the time that is left, unless they have finished."""
+    case = known.report.case
+    earlier = known.samples
+    if not case.scenario.sampled_groups({}) or (earlier and not (earlier.stop and Budget().seconds_left)):
+        return known
+    from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415
+
+    limits = _share_of(question, share)
+    later = _sampling.sample(case, question.given, limits, is_restricted=question.is_restricted)
+    if earlier and later and later.runs < earlier.runs:
+        later = evolve(earlier, stop=CTRL_C) if later.stop == CTRL_C else earlier
+    return evolve(known, samples=later)
+
+
+def _share_of(question: Question, share: float) -> Limits:
+    seconds = question.limits.seconds and max(round(Budget().seconds_left * share, 1), 0.1)
+    return Limits(seconds=seconds, memory=question.later_limits.memory)
+
+
+def _sample_added_properties(question: Question, case: Case) -> Report | None:
+    """Make random runs with the user's properties, size and faults. Return the report of a violation."""
+    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415
+    from seatrial.checker.fuzzing._sampling import limits_size  # noqa: PLC0415
+    from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
+    from seatrial.checker.fuzzing.widening import wide_values  # noqa: PLC0415
+
+    limits = _share_of(question, EARLY_SHARE)
+    bounds = [{}] if limits_size(case, question.given) else [{}, wide_values(case, question.given)]
+    for values in bounds:
+        sized = case.rebuilt(values)
+        violation = run_at_random(sized, Plan(runs=RUNS, seconds=limits.seconds), limits.memory).violation
+        if violation is not None:
+            return violation_report(sized, violation, sized.trace_of(violation))
+    return None
+
+
+def with_samples(question: Question, known: Known) -> Known:
+    """Add the samples to a report without a violation. Their violation may become its verdict."""
+    report = known.report
+    samples = known.samples
+    if samples is None or report.samples or report.result.violated:
+        return known
+    finding = samples.finding
+    if finding and finding.case and finding.is_verdict:
+        found = found_after(report, violation_report(finding.case, finding.violation, finding.trace))
+        result = evolve(found.result, interrupted=report.result.interrupted or samples.stop == CTRL_C)
+        return known.with_report(evolve(found, result=result, samples=samples))
+    if samples.stop == CTRL_C:
+        report = stopped(report, CTRL_C)
+    elif samples.stop and not report.cut_short_by and not report.result.stop:
+        limit = samples.stop
+        if (
+            limit.reason is StopReason.SECONDS and question.limits.seconds
+        ):  # the samples had only a share of it
+            limit = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
+        report = evolve(report, cut_short_by=limit.text)
+    warnings = (*(_warning_of(finding, report.case) if finding else ()), *report.case.warnings)
+    return known.with_report(evolve(report, case=evolve(report.case, warnings=warnings), samples=samples))
+
+
+def _warning_of(finding: Finding, case: Case) -> list[str]:
+    """Return the remarks that describe a finding, and say how to see its run."""
+    if isinstance(case.mutant, LocalName) or isinstance(case.name, LocalName):
+        return [finding.sentence, say("To see the run, print report.samples.finding.trace.")]
+    if finding.trace is None:
+        return [finding.sentence]
+    remember(finding.trace.as_json())
+    command = f"seatrial show {finding.trace.id}{trust_options(case.name, case.mutant)}"
+    return [say("{} To see the run:", finding.sentence), Identifier(command)]
+
+
+def violation_report(case: Case, violation: Violation, trace: Trace | None) -> Report:
+    """Return the report of a violation that a random run has found."""
+    steps = len(violation.actions)
+    violated = (violation.property,)
+    result = Result(
+        Verdict.VIOLATED, RANDOM_RUNS, steps + 1, steps, steps, 0.0, violation=violation, violated=violated
+    )
+    return Report(case, result, trace)

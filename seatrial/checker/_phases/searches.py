@@ -1,0 +1,93 @@
+"""Run the exhaustive searches that the phases ask for, number them, and keep their results."""
+
+from collections.abc import Callable, Sequence
+from functools import partial
+from typing import Any
+
+from attrs import asdict, evolve
+
+from seatrial.checker._phases.parallel import ParallelSearches
+from seatrial.checker._phases.question import Listener, Question
+from seatrial.checker._phases.run import Run, options_for
+from seatrial.checker.check import check as check_states
+from seatrial.checker.report import Report
+from seatrial.checker.search._stop import StopReason
+
+EARLY_SHARE = 0.25
+"""The share of a time limit for the searches that run while the first one is postponed."""
+
+
+class Searches:
+    """The exhaustive searches of one check."""
+
+    def __init__(self, question: Question, listener: Listener) -> None:
+        settings = question.settings
+        self.listener = listener
+        self._results: list[tuple[Run, Report]] = []
+        self._count = 0
+        self._total = 0
+        self._early_seconds = question.first_limits.seconds and question.first_limits.seconds * EARLY_SHARE
+        self._parallel = ParallelSearches(
+            partial(_search, question, on_progress=listener.on_progress),
+            1 if settings.coverage else question.processes,  # a child does not send its counts of calls
+            may_end_early=bool(settings.mutant or settings.properties or question.limits.seconds),
+        )
+
+    def run(self, run: Run, notice: str | None = None) -> Report:
+        """Return the report of a search. It is not repeated if it has gone as far as it now would.
+
+        The user gets the `notice` if the search has to run.
+        """
+        for earlier, report in self._results:
+            if evolve(earlier, limits=run.limits) == run:
+                result = report.result
+                has_ended = result.stop is None or result.stop.reason is StopReason.UNDECIDED
+                if has_ended or earlier == run or run.limits.reached(result.states, result.depth):
+                    return report
+        if notice:
+            self.listener.on_notice(notice)
+        report = self.run_once(run)
+        self._results.append((run, report))
+        return report
+
+    def run_early(self, run: Run) -> Report:
+        """Like `run`, within what is left of the `EARLY_SHARE` of the time limit."""
+        report = self.run(evolve(run, limits=evolve(run.limits, seconds=self._early_seconds)))
+        if self._early_seconds is not None:
+            self._early_seconds = round(max(self._early_seconds - report.result.seconds, 0.1), 1)
+        return report
+
+    def run_once(self, run: Run) -> Report:
+        """Run a search without keeping its report, which holds on to the model's states."""
+        self._count += 1
+        self.listener.on_search_start(self._count, self._total if self._count <= self._total else None)
+        report = self._parallel.search(run)
+        self.listener.on_search_end(report.result, run.is_first)
+        return report
+
+    def expect(self, runs: Sequence[Run]) -> None:
+        """Note which searches will probably follow, so that they are counted and can start ahead of turn."""
+        finished = [run for run, _ in self._results]
+        pending = [run for run in runs if run not in finished]
+        self._total = self._count + len(pending)
+        self._parallel.expect(pending)
+
+
+def _search(question: Question, run: Run, **replaced: Any) -> Report:
+    search: Callable[..., Report] = check_states
+    if question.events is not None:
+        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
+
+        search = partial(check_sequences, events=question.events, categories=question.categories)
+    settings = evolve(question.settings, given=run.given)
+    if run.omits_added:
+        settings = evolve(settings, properties=())
+    return search(
+        limits=run.limits,
+        engine=question.engine if run.is_first else evolve(question.engine, cluster=None),
+        fair=question.fair,
+        never=question.never if run.is_first else (),
+        open_checkpoint=question.open_checkpoint if run.is_first else None,
+        **asdict(settings, recurse=False),
+        **options_for(run.reduction) | replaced,
+    )

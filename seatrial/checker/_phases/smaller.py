@@ -1,0 +1,49 @@
+"""The phase that searches smaller groups while the first search is postponed."""
+
+from attrs import evolve
+
+from seatrial.checker._phases.further_plan import MAX_REDUCED_STATES
+from seatrial.checker._phases.known import Known, stopped
+from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.run import Run
+from seatrial.checker.report import SearchSummary
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import say
+
+MAX_STATES = 10_000_000
+"""The states that the engine may visit for a smaller group."""
+
+
+def search(_: Question, known: Known) -> Known:
+    """Search ever larger groups below the user's size, and announce the verdict of the largest that ends.
+
+    That verdict says nothing about the user's size, so it does not change the verdict of the check.
+    """
+    if not known.is_early:
+        return known
+    first = known.postponed[-1]
+    case = known.report.case
+    largest = None
+    notice = None
+    for change in case.scenario.smaller_groups(case.parameters):
+        run = Run({**first.given, **change}, first.limits, first.reduction)
+        try:
+            report = known.searches.run_early(
+                run.at_most(MAX_REDUCED_STATES if first.reduction else MAX_STATES)
+            )
+        except WrongUsage:  # the user's code may refuse fewer members
+            continue
+        result = report.result
+        if result.stop and result.interrupted:
+            return known.with_report(stopped(known.report, result.stop))
+        if result.stop:
+            break
+        largest = SearchSummary.of(report, say("a smaller group"))
+        size = ", ".join(f"{name} {value}" for name, value in change.items())
+        verdict = " ".join([largest.result.verdict.value.upper(), *result.violated])
+        notice = f"this search is large; with {size} instead, the verdict is {verdict}"
+        if result.violated:
+            break
+    if notice:
+        known.searches.listener.on_notice(notice)
+    return evolve(known, smaller=largest)

@@ -1,0 +1,39 @@
+"""Random runs of a case. ``simulate`` and every phase of a check that makes them call these functions."""
+
+from collections.abc import Collection
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
+from seatrial.checker.fuzzing.recovery_check import recovery_check
+from seatrial.checker.fuzzing.shrink import shrink
+from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.search.verdict import Violation
+
+
+def run_at_random(case: Case, plan: Plan, memory: int | None = None) -> Simulation:
+    """Make the runs of a plan, and shrink the violation that ends them, if any. Ctrl-C propagates."""
+    with case.checking_determinism():
+        simulation = walk_case(case, plan, memory=memory)
+        if simulation.interrupted:
+            raise KeyboardInterrupt
+        if simulation.violation is None:
+            return simulation
+        return evolve(simulation, violation=shrunk(case, simulation.violation))
+
+
+def walk_case(case: Case, plan: Plan, never: Collection[str] = (), **options: Any) -> Simulation:
+    """Make the runs of a plan, with the scenario's recovery check unless the plan has no steps for it.
+
+    The recovery leaves out the goals in `never`. The `options` are those of `walk`.
+    """
+    recovery = recovery_check(case, plan.recovery_steps, never, disabled_kinds(plan.weights))
+    return walk(case.system, case.checked, plan, recovery=recovery, **options)
+
+
+def shrunk(case: Case, violation: Violation) -> Violation:
+    """Return a run that violates the same property, and from which no step can be removed."""
+    violated = next(prop for prop in case.checked if prop.name == violation.property)
+    return shrink(case.system, violated, violation)
