@@ -120,21 +120,30 @@ class Finding:
 
 @frozen
 class Sample:
-    """The sampled runs at one size."""
+    """The sampled runs at one size. `recovering_steps` counts the steps of those with a full recovery."""
 
     group: Mapping[str, int]
     runs: int = 0
     steps: int = 0
     recoveries: int = 0
+    recovering_steps: int = 0
 
 
 @frozen
 class Samples:
-    """What the sampled searches have tried and found, and the limit or Ctrl-C that ended them, if any."""
+    """What the sampled searches have tried and found.
 
-    searches: tuple[Sample, ...]
-    finding: Finding | None
+    Attributes:
+        searches: The runs at each size.
+        finding: The violation that is the verdict, or else the first failure.
+        stop: The limit or the Ctrl-C that ended them, if any.
+        failures: The number of runs that have failed.
+    """
+
+    searches: tuple[Sample, ...] = ()
+    finding: Finding | None = None
     stop: Stop | None = None
+    failures: int = 0
 
     @property
     def stopped_by(self) -> str | None:

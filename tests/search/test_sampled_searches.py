@@ -305,3 +305,24 @@ def test_simulate_fails_only_if_it_was_asked_to_recover(is_default, exit_code):
 def test_macro_steps_tell_configurations_apart():
     logs = [(Entry(1, Configuration(frozenset(voters))),) for voters in ({"n1"}, {"n2"}, {"n1", "n2"})]
     assert len({CHANGE.description.projection(Server("n1", Durable(1, None, log))) for log in logs}) == 3
+
+
+def test_samples_that_were_cut_short_continue_where_they_ended(monkeypatch):
+    case = make_case("raft-election", {}, NeedsLongerAndNewerLog)
+    whole = sample(case, {}, effort=0.05)
+    original = RecoveryCheck.sample
+    seeds = []
+
+    def stop_now_and_then(own, seed, **options):
+        seeds.append(seed)
+        if len(seeds) % 7 == 0:
+            raise LimitReached(Stop.at_limit(StopReason.SECONDS, 1))
+        return original(own, seed, **options)
+
+    monkeypatch.setattr(RecoveryCheck, "sample", stop_now_and_then)
+    parts = [sample(case, {}, effort=0.05)]
+    while parts[-1].stop:
+        parts.append(sample(case, {}, effort=0.05, earlier=parts[-1]))
+    assert len(parts) > 3
+    assert whole.as_json() == parts[-1].as_json()
+    assert whole.runs + len(parts) - 1 == len(seeds), "only the runs that were interrupted are repeated"

@@ -6,14 +6,16 @@ import pytest
 from attrs import evolve
 
 from seatrial import WrongUsage
+from seatrial.checker._finding import Samples
 from seatrial.checker._phases import run_check
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
-from seatrial.checker.search.verdict import Result, Verdict
+from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid
+from seatrial.support.clock import clock
 
 SIZES = ("servers", "terms", "entries", "crashes")
 
@@ -218,3 +220,36 @@ def test_an_interruption_leaves_the_finished_searches_finished():
     report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})
     assert 130 == report.exit_code
     assert "5 of 11 searches finished" in " ".join(str(report).split())
+
+
+def order_with_a_time_limit(monkeypatch, seconds, outcome=holds):
+    """Return "search" or "samples" for each part of ``check raft``, if every search takes ten seconds."""
+    order = []
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: 10.0 * order.count("search"))
+    monkeypatch.setattr(clock, "_state", (0.0, None))
+
+    def search(_question, run, **_):
+        order.append("search")
+        case = make_case("raft", run.given)
+        result = evolve(Result(Verdict.HOLDS, "made-up", 10, 10, 1, 0.0), **outcome(run, case.parameters))
+        return Report(case, result, "a trace" if result.violated else None)
+
+    def sample(*_, **__):
+        order.append("samples")
+        return Samples()
+
+    monkeypatch.setattr("seatrial.checker._phases.searches._search", search)
+    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", sample)
+    run_check(Question(settings=CaseSettings("raft", {}), limits=Limits(seconds=seconds)))
+    return order
+
+
+@pytest.mark.parametrize("outcome", [holds, lambda _, values: VIOLATED if values["terms"] >= 4 else {}])
+def test_a_generous_time_limit_changes_nothing(monkeypatch, outcome):
+    without_a_limit = order_with_a_time_limit(monkeypatch, None, outcome)
+    assert without_a_limit == order_with_a_time_limit(monkeypatch, 3600, outcome)
+
+
+def test_samples_get_their_turn_halfway_through_a_time_limit(monkeypatch):
+    order = order_with_a_time_limit(monkeypatch, 100)
+    assert ["search"] * 6 + ["samples", "search"] == order[:8]

@@ -33,12 +33,15 @@ PHASES = (
     first.search,
     # If it started from a story that is ambiguous: the same search with the story's other meaning.
     readings.compare,
-    # If it is postponed: random runs, and the same search with fewer servers.
+    # With a time limit: the further searches below, until half of the time has passed.
+    further.search_until_halfway,
+    # Random runs, if the time may run out before their turn: with a time limit, or if the first is postponed.
     sampled.sample_early,
+    # If the first search is postponed: the same search with fewer servers.
     smaller.search,
-    # The scenario's other searches, which cover what the bounds of the first leave out.
+    # The scenario's further searches, which cover what the bounds of the first leave out.
     further.search,
-    # After a violation in one of those: the ordinary search for its shortest trace.
+    # After a violation: the engine's first search, if it has not run to its end, for the shortest trace.
     shortest.search,
     # Random runs and recoveries, at sizes that are too large to search.
     sampled.sample,

@@ -15,6 +15,7 @@ from seatrial.checker._phases.run import Run
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import not_started
 
 CITED_STATES = 10_000_000
@@ -29,19 +30,39 @@ def search(question: Question, known: Known) -> Known:
     return known.with_report(run_jobs(question, known, known.report, may_reduce=question.may_reduce))
 
 
+def search_until_halfway(question: Question, known: Known) -> Known:
+    """With a time limit, start further searches until half of it has passed. Report only how a check ends.
+
+    The sampled searches then get a turn, since the others may use up the time. They do not go first, because
+    that would delay the violations that a check without a limit reports before it samples.
+    """
+    seconds = question.limits.seconds
+    first = known.report
+    if not seconds or question.extent is Extent.ONE_SEARCH or not leaves_room(first):
+        return known
+    report = run_jobs(question, known, first, may_reduce=question.may_reduce, reserved_seconds=seconds / 2)
+    return known.with_report(report) if report.result.violated or report.result.interrupted else known
+
+
 def leaves_room(first: Report) -> bool:
     """Return whether a search has passed, and the user's question is about more than its bounds."""
     return has_passed(first) and not first.case.has_own_bounds
 
 
-def run_jobs(question: Question, known: Known, first: Report, *, may_reduce: bool) -> Report:
-    """Run the further searches until one finds a violation. Skip those that a finished one contains."""
+def run_jobs(
+    question: Question, known: Known, first: Report, *, may_reduce: bool, reserved_seconds: float = 0
+) -> Report:
+    """Run the further searches until one finds a violation. Skip those that a finished one contains.
+
+    No search starts once less than `reserved_seconds` of the time limit is left.
+    """
+    budget = Budget()
     limits = question.later_limits
     jobs, skipped = plan_jobs(first, question.given, may_reduce=may_reduce)
     first = evolve(first, skipped_searches=tuple(skipped))
     done: list[tuple[Job, SearchSummary]] = []
     try:
-        while jobs:
+        while jobs and budget.seconds_left >= reserved_seconds:
             known.searches.expect([job.run(limits) for job in _expected(jobs, first.case)])
             job = jobs.pop(0)
             report = _run_job(known, job, job.run(limits))

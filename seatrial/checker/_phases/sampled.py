@@ -5,7 +5,7 @@ The simulation is slow to import, so that is done only once a phase applies.
 
 from attrs import evolve
 
-from seatrial.checker._finding import RANDOM_RUNS, Finding
+from seatrial.checker._finding import RANDOM_RUNS, Finding, Samples
 from seatrial.checker._phases.known import Known, found_after, has_passed, stopped
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.searches import EARLY_SHARE
@@ -25,19 +25,21 @@ RUNS = 600
 
 
 def sample_early(question: Question, known: Known) -> Known:
-    """Make random runs before a search by the engine that is unlikely to finish."""
+    """Make random runs before searches that may not finish, within a share of the time limit.
+
+    Those are a large first search by the engine, and the further searches in the second half of that limit.
+    """
     report = known.report
     case = report.case
     if question.limits.seconds and has_passed(report):
-        known = _sample(question, known, EARLY_SHARE)
-        return with_samples(question, known) if known.samples and known.samples.stop == CTRL_C else known
+        return _sample(question, known, EARLY_SHARE)
     if not known.is_early or report.result.method or not case.scenario.smaller_groups(case.parameters):
         return known
     if case.added and not question.is_restricted and (found := _sample_added_properties(question, case)):
         return known.with_report(found_after(report, found))
     known = _sample(question, known, EARLY_SHARE)
     sampled = with_samples(question, known)
-    return sampled if sampled.report.trace or sampled.report.result.interrupted else known
+    return sampled if sampled.report.trace else known
 
 
 def sample(question: Question, known: Known) -> Known:
@@ -50,7 +52,7 @@ def sample(question: Question, known: Known) -> Known:
 
 
 def _sample(question: Question, known: Known, share: float) -> Known:
-    """Run the sampled searches with a share of the time that is left, unless they have finished."""
+    """Begin or continue the sampled searches, with a share of the time that is left."""
     case = known.report.case
     earlier = known.samples
     if not case.scenario.sampled_groups({}) or (earlier and not (earlier.stop and Budget().seconds_left)):
@@ -58,10 +60,11 @@ def _sample(question: Question, known: Known, share: float) -> Known:
     from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415
 
     limits = _share_of(question, share)
-    later = _sampling.sample(case, question.given, limits, is_restricted=question.is_restricted)
-    if earlier and later and later.runs < earlier.runs:
-        later = evolve(earlier, stop=CTRL_C) if later.stop == CTRL_C else earlier
-    return evolve(known, samples=later)
+    samples = _sampling.sample(
+        case, question.given, limits, is_restricted=question.is_restricted, earlier=earlier or Samples()
+    )
+    known = evolve(known, samples=samples)
+    return with_samples(question, known) if samples and samples.stop == CTRL_C else known
 
 
 def _share_of(question: Question, share: float) -> Limits:

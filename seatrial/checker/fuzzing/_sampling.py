@@ -51,10 +51,12 @@ def sample(
     effort: float = 1.0,
     recovers: bool = True,
     disabled: Collection[str] = (),
+    earlier: Samples = Samples(),  # noqa: B008  # it is immutable
 ) -> Samples | None:
     """Run the sampled searches of a case, or return None if none applies.
 
     If the question `is_restricted`, no finding is a verdict. Neither is a run with a `disabled` action kind.
+    The searches continue after the `earlier` ones, which a limit has cut short.
     """
     scenario = case.scenario
     is_restricted |= limits_size(case, given)
@@ -63,6 +65,9 @@ def sample(
     if effort * STEPS < MIN_STEPS or not can_sample(case):
         return None
     sampler = _Sampler(case, given, disabled, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
+    sampler.searches = list(earlier.searches)
+    sampler.finding = earlier.finding
+    sampler.failures = earlier.failures
     stop = None
     try:
         with collecting_rarely():
@@ -71,7 +76,7 @@ def sample(
         stop = error.stop
     except KeyboardInterrupt:
         stop = CTRL_C
-    return Samples(tuple(sampler.searches), sampler.finding, stop)
+    return Samples(tuple(sampler.searches), sampler.finding, stop, sampler.failures)
 
 
 def limits_size(case: Case, given: Collection[str]) -> bool:
@@ -121,36 +126,48 @@ class _Sampler:
         self._steps = steps
         self._is_restricted = is_restricted
         self._recovers = recovers
-        self._failures_left = 1 if is_restricted else MAX_FAILURES
+        self.failures = 0
         self.finding: Finding | None = None
         self.searches: list[Sample] = []
 
     def run(self, budget: Budget) -> None:
-        for group, check in sampled_checks(self._case, self._given, self._disabled):
-            self.searches.append(Sample(group))
+        max_failures = 1 if self._is_restricted else MAX_FAILURES
+        for index, (group, check) in enumerate(sampled_checks(self._case, self._given, self._disabled)):
+            if index == len(self.searches):
+                self.searches.append(Sample(group))
             with check.run.case.checking_determinism():
-                failures = self._failures(check, budget)
-                while failure := budget.call(partial(next, failures, None)):
+                while failed := budget.call(partial(self._run_until_failure, index, check, budget)):
+                    self.searches[index], failure = failed
                     self._record(check, failure)
-                    if not self._failures_left:
+                    if self.failures == max_failures or (self.finding and self.finding.is_verdict):
                         return
             check.run.clear()
 
-    def _failures(self, check: RecoveryCheck, budget: Budget) -> Iterator[Finding]:
-        recovering = 0
-        while (done := self.searches[-1]).steps + done.runs < self._steps:
+    def _run_until_failure(
+        self, index: int, check: RecoveryCheck, budget: Budget
+    ) -> tuple[Sample, Finding] | None:
+        """Continue the runs at one size. Return the first that fails, and the counts that include it.
+
+        That run is not counted here, so that it is repeated if a limit strikes before the caller has it.
+        """
+        while (done := self.searches[index]).steps + done.runs < self._steps:
             if reason := budget.reached():
                 raise LimitReached(reason)
             seeks_stall = self._recovers and self.finding is None
-            recovers = seeks_stall and recovering <= done.steps * RECOVERY_SHARE
+            recovers = seeks_stall and done.recovering_steps <= done.steps * RECOVERY_SHARE
             probes = seeks_stall and done.runs % 2 == 0
             failure = check.sample(done.runs, recovers=recovers, probes=probes)
-            steps = check.run.steps
-            recovering += steps if recovers else 0
-            recoveries = done.recoveries + (recovers or probes)
-            self.searches[-1] = Sample(done.group, done.runs + 1, done.steps + steps, recoveries)
+            counts = Sample(
+                done.group,
+                runs=done.runs + 1,
+                steps=done.steps + check.run.steps,
+                recoveries=done.recoveries + (recovers or probes),
+                recovering_steps=done.recovering_steps + (check.run.steps if recovers else 0),
+            )
             if failure is not None:
-                yield failure
+                return counts, failure
+            self.searches[index] = counts
+        return None
 
     def _record(self, check: RecoveryCheck, failure: Finding) -> None:
         """Shrink a failure, and keep it if it is the first, or the verdict."""
@@ -164,7 +181,7 @@ class _Sampler:
         is_verdict = is_violation and is_allowed and not self._is_restricted
         if is_verdict or self.finding is None:
             self.finding = evolve(failure, case=case, trace=trace, is_verdict=is_verdict)
-        self._failures_left = 0 if is_verdict else self._failures_left - 1
+        self.failures += 1
         if shrinking.is_interrupted:
             raise KeyboardInterrupt
 
