@@ -53,6 +53,7 @@ class Attempt:
         judged: Those that were owed in some state, and were therefore checked.
         captions: The phases so far, each after the number of steps before it.
         is_brief: Whether the procedure may leave out its costly parts.
+        min_steps: The steps that each phase gets even if the user's limit is lower.
     """
 
     script: Script
@@ -61,6 +62,7 @@ class Attempt:
     judged: set[str] = Factory(set)
     captions: list[tuple[int, str]] = Factory(list)
     is_brief: bool = field(default=False, kw_only=True)
+    min_steps: int = field(default=0, kw_only=True)
 
     @property
     def phase_start(self) -> int:

@@ -6,9 +6,13 @@ from pathlib import Path
 import pytest
 
 from seatrial import Cluster
+from seatrial.checker._finding import FindingKind
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.core.recovery import MINORITY_RETURNS
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.snapshots.rules import Snapshots
+from seatrial.model.raft.snapshots.state import Discarded
 from seatrial.model.raft.store import GET
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.membership import Membership
@@ -94,6 +98,33 @@ def test_each_goal_can_fail(scenario, mutant, goal, message):
     assert message in unmet.violation.message
     assert unmet.recovery_steps == len(unmet.violation.actions)
     assert "more steps would not change the result" in render_unmet(unmet)
+
+
+class RejectsCompactedEntries(Snapshots):
+    """A leader and a follower that has compacted exchange the same entries forever."""
+
+    def match_term(self, log, prev_log_index, prev_log_term):
+        is_compacted = 0 < prev_log_index <= len(log) and isinstance(log[prev_log_index - 1], Discarded)
+        return not is_compacted and super().match_term(log, prev_log_index, prev_log_term)
+
+    def next_index_after_rejection(self, next_index, match_index):
+        return max(next_index - 1, 1)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("steps", [200, 5000])
+def test_a_recovery_that_never_rests_after_a_minority_was_down_is_reported(steps):
+    """Runs of one step leave nothing to compact, so the first part of each recovery succeeds."""
+    plan = Plan(runs=12, steps=1, late=None, recovery_steps=steps)
+    simulation = simulate("raft-snapshots", {}, plan, mutant=RejectsCompactedEntries).simulation
+    assert (FindingKind.OUT_OF_STEPS, 0) == (simulation.unmet.kind, simulation.inconclusive)
+    assert MINORITY_RETURNS == simulation.unmet.captions[-1][1]
+
+
+def test_a_limit_that_suits_only_the_first_part_raises_no_alarm():
+    plan = Plan(runs=6, steps=1, late=None, recovery_steps=20)
+    simulation = simulate("raft-snapshots", {}, plan).simulation
+    assert (None, 0) == (simulation.unmet, simulation.inconclusive)
 
 
 def test_the_report_counts_only_the_recoveries_that_ran():

@@ -154,7 +154,9 @@ class RecoveryCheck:
                     taken.pop()
             start = run.length
             first_step = start
-            run.max_length = lambda: max(first_step, attempt.phase_start) + self._max_steps
+            run.max_length = lambda: (
+                max(first_step, attempt.phase_start) + max(self._max_steps, attempt.min_steps)
+            )
             if troubles is None:
                 stall = (recover or self.procedure.recover)(attempt)
             else:

@@ -14,6 +14,7 @@ from typing import Any
 
 from seatrial.core.property import Property
 from seatrial.core.recovery import (
+    ENDLESS_STEPS,
     FAULTS_END,
     MINORITY_CUT_OFF,
     MINORITY_DOWN,
@@ -95,11 +96,9 @@ def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
         return stall
     attempt.script.rewind(start)
     attempt.random.seed(schedule)
-    stall = _stall_of(_Run(setting, attempt), _Run.recover_with_a_majority)
-    if stall is not None and stall.is_out_of_steps:  # a limit that suits the first may be too low for this
-        attempt.judged.clear()
-        return None
-    return stall
+    # The user's limit may suit only the first part. With this many steps, running out means never resting.
+    attempt.min_steps = ENDLESS_STEPS
+    return _stall_of(_Run(setting, attempt), _Run.recover_with_a_majority)
 
 
 def _probe(setting: Setting, attempt: Attempt) -> Stall | None:
