@@ -1,5 +1,7 @@
 """The failures that `Fuzz` and `FuzzAsyncio` store are replayed after an upgrade of Hypothesis."""
 
+from unittest import SkipTest
+
 import hypothesis.core
 import pytest
 from hypothesis import Phase, settings
@@ -86,7 +88,9 @@ def run(database, tmp_path, monkeypatch):
     def run(base, **options):
         chosen = settings(database=database, derandomize=False, max_examples=100, **options)
         members = {"__module__": "test_stored", "settings": chosen}
-        with pytest.raises(CheckFailed, match=r"nobody-campaigns|terms-are-few|no-stale-write|amount < 50"):
+        message = "nobody-campaigns|terms-are-few|no-stale-write|amount < 50"
+        # If no example is stored, Hypothesis raises SkipTest, which must fail this test and not skip it.
+        with pytest.raises((CheckFailed, SkipTest), match=message):
             type(base.__name__, (base,), members)().test_keeps_its_properties()
 
     return run
