@@ -51,6 +51,11 @@ MAX_VALUES = 8
 
 MAX_SEED = 2**48
 
+NO_BLOB = (
+    "print_blob has no effect on FuzzAsyncio. To repeat the shrunk run, use the saved file with "
+    "seatrial replay; to repeat the whole test, use pytest's option --hypothesis-seed."
+)
+
 
 class FuzzAsyncio(FuzzTest):
     """Base class for a pytest test that runs an asyncio program on simulated hosts, with random faults.
@@ -210,7 +215,8 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
         ASYNCIO_ROWS[type(definition.test)] = coverage.row()
     if message is not None:
         causes = [f"The cause may be {coverage.shared}."] if coverage.shared else []
-        raise CheckFailed("\n".join([message, *coverage.advice, *causes]))
+        blob = [NO_BLOB] if Settings(definition.test.settings).print_blob else []
+        raise CheckFailed("\n".join([message, *blob, *coverage.advice, *causes]))
     coverage.warn()
     coverage.assert_not_vacuous()
 

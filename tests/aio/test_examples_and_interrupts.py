@@ -180,3 +180,11 @@ def test_another_signal_during_shrinking_is_not_taken_for_ctrl_c(tmp_path):
     done = interrupted(tmp_path, place="boot", run=5, signal="SIGTERM")
     assert "SystemExit: terminated" in done.stdout
     assert "a later test" in done.stdout
+
+
+@pytest.mark.parametrize("print_blob", [True, False])
+@pytest.mark.usefixtures("plans")
+def test_print_blob_gets_an_alternative(print_blob):
+    with pytest.raises(CheckFailed) as failure:
+        variant(is_broken=True, database=None, print_blob=print_blob)().test_keeps_its_properties()
+    assert print_blob == ("print_blob has no effect" in str(failure.value))
