@@ -14,30 +14,31 @@ PACKAGE = Path(__file__).parents[1] / "seatrial"
 ALWAYS = {
     *("rmtree", "unlink", "rmdir", "removedirs", "renames", "ftruncate", "extractall"),
     *("write_text", "write_bytes", "tofile", "savez", "memmap", "copy2", "copyfile", "copytree"),
-    *("FileLock", "FileHandler", "write_atomically", "write_file"),
+    *("FileLock", "FileHandler", "write_atomically", "write_file", "overwrite"),
 }
 """Functions that can destroy data, whichever object they belong to."""
 
 QUALIFIED = {"os.remove", "os.rename", "os.replace", "os.open", "shutil.move", "shutil.copy", "np.save"}
 
 TEMPORARY = "in a temporary directory or file that this process created"
-NAMED = "a file that the user named, through `cli.output.write_text`, which refuses inputs"
-GENERATED = "through `cli.output.write_text`, which refuses to replace a file that is not ours"
+COPIED = "through `support.atomic.write_file`, which first copies a file that is not our unedited output"
+NAMED = f"{COPIED}; `cli.output.write_text` also refuses inputs"
 CHECKPOINT = "reserved names, in a directory that was empty when the checkpoint took it"
 
 REVIEWED = {
     "aio/isolation/sandbox.py": (TEMPORARY, "rmtree unlink"),
     "aio/kernel/storage.py": (TEMPORARY, "os.open rename write_bytes"),
+    "aio/reporting/report.py": (COPIED, "write_file"),
     "aio/reporting/worker.py": (TEMPORARY, "write_bytes write_bytes write_bytes"),
     "checker/jit/loader.py": ("named by a hash, in a directory named by a hash", "FileLock write_atomically"),
     "checker/proof/hints.py": ("a maintainer's command for generated files", "unlink write_text"),
-    "checker/trace/file.py": ("the file that the caller of `save` named", "write_file"),
+    "checker/trace/file.py": (COPIED, "write_file"),
     "checker/trace/recent.py": (
         "named by a trace's id, in the cache; only traces are deleted",
         "unlink write_atomically",
     ),
     "teaching/live/bytecode.py": (TEMPORARY, "unlink write_bytes write_bytes"),
-    "teaching/live/site.py": ("in a directory that was empty, or has our page", "write_file"),
+    "teaching/live/site.py": (COPIED, "write_file"),
     "teaching/live/pyodide.py": ("named by its version, in the cache", "write_atomically"),
     "checker/search/checkpoint.py": (
         CHECKPOINT,
@@ -46,22 +47,25 @@ REVIEWED = {
     "checker/search/compiled/store/disk.py": (CHECKPOINT, "open truncate unlink"),
     "checker/search/distributed/local_ray.py": (TEMPORARY, "write_text"),
     "checker/search/distributed/ray_transport.py": (TEMPORARY, "rmtree"),
-    "cli/_backup.py": ("only if nothing has the name", "copy2"),
-    "cli/article/claims.py": (f"{GENERATED}; captions are merged", "write_text write_text"),
+    "cli/article/claims.py": (f"{NAMED}; captions are merged", "write_text write_text"),
     "cli/article/election.py": (NAMED, "write_text"),
     "cli/article/sizing.py": (NAMED, "write_text"),
-    "cli/gallery.py": (GENERATED, "write_text write_text write_text"),
+    "cli/gallery.py": (NAMED, "write_text write_text write_text"),
     "cli/new.py": ("only if nothing has the name", "write_text"),
-    "cli/output.py": (NAMED, "write_file write_text"),
+    "cli/output.py": (
+        f"{NAMED}; a bibliography is copied only if a value in it is replaced",
+        "overwrite write_file write_file write_text",
+    ),
     "cli/play.py": (NAMED, "write_text write_text"),
     "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text"),
     "cli/screen.py": ("the null device", "os.open"),
     "examples/asyncio_raft/raft.py": ("the example's own simulated disk", "open os.open replace"),
     "examples/replicated_store/store.py": ("the example's own simulated disk", "open os.open replace"),
     "real/build.py": (f"{TEMPORARY}, then moved to a name with a hash", "replace write_text write_text"),
+    "support/_backup.py": ("a copy under a free name, and a digest in the cache", "copy2 write_bytes"),
     "support/atomic.py": (
         "the helpers for all others",
-        "open open replace replace unlink write_atomically write_file",
+        "open open overwrite replace replace unlink write_atomically write_bytes",
     ),
     "support/cache.py": ("only files with a matching marker", "rmdir unlink unlink write_bytes"),
     "support/platform.py": ("the null device, a read, and a file in memory", "open os.open os.open"),

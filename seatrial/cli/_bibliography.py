@@ -1,16 +1,26 @@
-"""Add an entry to a BibTeX file, and keep every other byte of it."""
+"""Add an entry to a BibTeX file or update its fields, and keep every other byte of the file."""
 
 import codecs
 import re
+from collections.abc import Sequence
+from itertools import pairwise
 from pathlib import Path
 
 from seatrial.core.errors import WrongUsage
 
 COMMENT_OR_ENTRY = re.compile(r"%[^\r\n]*|@\s*\w+\s*(?P<opening>[{(])(\s*(?P<key>[^\s,{}()]+)\s*,)?")
 
+FIELD = re.compile(r"(?:\s|%[^\r\n]*+)*(?P<name>[^\s=%]+)\s*=\s*(?P<value>.*?)\s*", re.DOTALL)
 
-def with_entry(path: Path, key: str, entry: str) -> bytes:
-    """Return the content of a bibliography in which `entry` is added, or replaces the one with its key."""
+LAYOUT = re.compile(r'[\s{}"]')
+"""The characters of a value that reference managers add or remove when they save a file."""
+
+
+def with_entry(path: Path, key: str, entry: str) -> tuple[bytes, bool]:
+    """Return a bibliography with `entry` in it, and whether that has replaced the value of any field.
+
+    An existing entry with the same key keeps its type, its layout and the fields that `entry` lacks.
+    """
     data = path.read_bytes()
     encoding = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}.get(data[:2], "utf-8")
     try:
@@ -19,42 +29,65 @@ def with_entry(path: Path, key: str, entry: str) -> bytes:
         raise WrongUsage(f"{path} has an unknown encoding; save it as UTF-8") from error
     newline = "\r\n" if "\r\n" in text else "\n"
     entry = entry.strip().replace("\n", newline)
-    if span := _find_entry(text, key, path):
-        start, end = span
-        text = text[:start] + entry + text[end:]
-    else:
+    if not _find_entry(text, key, path):
         while text and not text.endswith(2 * newline):
             text += newline
         text += entry + newline
-    return text.encode(encoding, "surrogateescape")
+    has_replaced = False
+    for name, new in _fields(entry, _find_entry(entry, key, path)).items():
+        separators = _find_entry(text, key, path)
+        fields = _fields(text, separators)
+        if old := fields.get(name):
+            if LAYOUT.sub("", old["value"]) != LAYOUT.sub("", new["value"]):
+                text = text[: old.start("value")] + new["value"] + text[old.end("value") :]
+                has_replaced = True
+        elif name != "year" or "date" not in fields:  # biber and JabRef convert the year to a date
+            *_, last_comma, _ = separators
+            text = f"{text[:last_comma]},{new[0]}{text[last_comma:]}"
+    return text.encode(encoding, "surrogateescape"), has_replaced
 
 
-def _find_entry(text: str, key: str, path: Path) -> tuple[int, int] | None:
-    """Return the start and the end of the entry with a key. BibTeX ignores the case of keys."""
+def _fields(text: str, separators: Sequence[int]) -> dict[str, re.Match[str]]:
+    """Return the fields between the separators of an entry, by their names in lower case."""
+    matches = (FIELD.fullmatch(text, start + 1, end) for start, end in pairwise(separators))
+    return {match["name"].lower(): match for match in matches if match}
+
+
+def _find_entry(text: str, key: str, path: Path) -> list[int]:
+    """Return the `_separators` of the entry with a key, if there is one. BibTeX ignores the case of keys."""
     position = 0
     while match := COMMENT_OR_ENTRY.search(text, position):
-        end = _end_of_entry(text, match.start("opening")) if match["opening"] else None
+        separators = _separators(text, match.start("opening")) if match["opening"] else []
         if (match["key"] or "").lower() == key.lower():
-            if end is None:
+            if not separators:
                 raise WrongUsage(f"{path} is unchanged, because its entry {key} never ends; close its braces")
-            return match.start(), end
-        position = end or match.end()
-    return None
+            return separators
+        position = max([match.end(), *separators])
+    return []
 
 
-def _end_of_entry(text: str, opening: int) -> int | None:
-    """Return the position after the bracket that closes the one at `opening`, if there is one."""
+def _separators(text: str, opening: int) -> list[int]:
+    """Return the positions of an entry's commas and its closing bracket, or none if it never ends."""
     closing = "}" if text[opening] == "{" else ")"
+    commas = []
     depth = 0
     is_quoted = False
+    is_comment = False
     for position in range(opening + 1, len(text)):
         character = text[position]
-        if depth == 0 and character == closing and not is_quoted:
-            return position + 1
-        if character == "{":
+        is_outside_value = depth == 0 and not is_quoted
+        if is_comment or (character == "%" and is_outside_value):
+            is_comment = character not in "\r\n"
+        elif character == closing and is_outside_value:
+            return [*commas, position]
+        elif character == "," and is_outside_value:
+            commas.append(position)
+        elif character == "{":
             depth += 1
         elif character == "}":
             depth -= 1
-        elif character == '"' and depth == 0 and closing == ")":
+        elif character == '"' and depth == 0:
             is_quoted = not is_quoted
-    return None
+        if depth < 0:  # an unbalanced quote must not swallow the entries that follow
+            break
+    return []

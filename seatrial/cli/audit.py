@@ -207,7 +207,7 @@ def _save_traces(findings: Findings, directory: Path) -> None:
     for order in orders[:MAX_TRACES]:
         if trace := order.trace():
             path = directory / f"{trace.id}.json"
-            if not save(path, serialize(trace), is_generated=True):
+            if not save(path, serialize(trace)):
                 return
             saved.append(f"{path.as_posix()}: {order.case.name}: {order.workload or 'the drain'}")
     for line in saved:

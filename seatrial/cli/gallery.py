@@ -97,9 +97,9 @@ def gallery(
         files = gallery_files(traces, paths, courses, play_urls, drivers, on_page=on_page, live=urls)
         for name, text in chain(pages.items(), files):
             directory.mkdir(exist_ok=True)
-            write_text(directory / name, f"{text}\n", is_generated=True)
+            write_text(directory / name, f"{text}\n")
         for lesson in lessons:
-            write_text(directory / lesson.exercise_page, f"{exercise_html(lesson)}\n", is_generated=True)
+            write_text(directory / lesson.exercise_page, f"{exercise_html(lesson)}\n")
             on_page()
     print_result(f"{plural(len(paths), 'trace')}: {directory / INDEX}")
     if live:
@@ -116,4 +116,4 @@ def _write_counterexamples(directory: Path) -> None:
         result = run_mutation_test(entry)
         if result.trace is None:
             raise WrongUsage(f"mutant {entry.name} has no counterexample to save: {result.verdict}")
-        write_text(directory / f"{entry.name}.json", serialize(result.trace), is_generated=True)
+        write_text(directory / f"{entry.name}.json", serialize(result.trace))

@@ -1,5 +1,6 @@
 """Print a report in the requested format, and save it to a file."""
 
+import json
 import shlex
 import sys
 from collections.abc import Callable, Mapping
@@ -11,7 +12,6 @@ import click
 from seatrial.checker.trace._embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
-from seatrial.cli._backup import back_up, is_report, with_checksum
 from seatrial.cli._bibliography import with_entry
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
@@ -23,7 +23,8 @@ from seatrial.render import TRACE_FORMATS
 from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
 from seatrial.render.text.saved import describe_other_figure, describe_saved
-from seatrial.support.atomic import has_trace, is_stream, write_file, write_generated
+from seatrial.support._backup import back_up, is_unedited
+from seatrial.support.atomic import has_trace, is_stream, overwrite, write_file
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
 
@@ -122,10 +123,7 @@ def publish(  # noqa: C901  # one branch per format and destination
     elif output:
         if embeds_report and form is not None and form in EMBEDDING_FORMATS:
             in_file = embed_trace(in_file, form, report)
-        in_file = f"{in_file}\n"
-        if form == "pytest":
-            in_file = with_checksum(printable(in_file))
-        is_written &= save(output, in_file, bibtex_key=report["id"] if form == "bibtex" else None)
+        is_written &= save(output, f"{in_file}\n", bibtex_key=report["id"] if form == "bibtex" else None)
         if is_written:
             hinted = trace if form in {None, "json"} else None
             print_result(f"\n{describe_saved(output, hinted, language or ENGLISH, form)}")
@@ -197,40 +195,52 @@ def _narrative(trace: Trace) -> "Narrative | None":
         return None
 
 
-def save(path: Path, text: str, *, is_generated: bool = False, bibtex_key: str | None = None) -> bool:
+def save(path: Path, text: str, *, bibtex_key: str | None = None) -> bool:
     """Write a file. On failure, print the error and return False, so that the verdict is not lost."""
     try:
-        write_text(path, text, is_generated=is_generated, bibtex_key=bibtex_key)
+        write_text(path, text, bibtex_key=bibtex_key)
     except WrongUsage as error:
         report_lost_output(str(error))
         return False
     return True
 
 
-def write_text(path: Path, text: str, *, is_generated: bool = False, bibtex_key: str | None = None) -> None:
+def write_text(path: Path, text: str, *, bibtex_key: str | None = None) -> None:
     """Write a file, atomically where possible, with control characters escaped.
 
-    A figure is converted if the name ends in ``.pdf`` or ``.png``. `is_generated` says that the user did not
-    choose the name. With a `bibtex_key`, the text is an entry to put into the bibliography at `path`.
+    A figure is converted if the name ends in ``.pdf`` or ``.png``. With a `bibtex_key`, the text is an entry
+    to put into the bibliography at `path`. A file is copied first if the user's work in it could be lost.
 
-    Raises WrongUsage on failure, and if an input or a file of the user's would be lost.
+    Raises WrongUsage on failure, and if an input would be overwritten.
     """
     text = printable(text)
     suffix = path.suffix.lower()
     content = convert_svg(text, suffix) if suffix in IMAGE_SUFFIXES else text.encode()
     try:
-        if is_generated:
-            write_generated(path, content)
-        elif is_input(path) and not (has_trace(content) and has_trace(path.read_bytes())):
+        if is_input(path) and not (has_trace(content) and has_trace(path.read_bytes())):
             raise WrongUsage(f"{path} is an input, and would be overwritten; choose another --output")
+        if bibtex_key is not None and path.is_file() and not is_stream(path) and not _is_json(path):
+            _update_bibliography(path, bibtex_key, text)
         else:
-            if path.is_file() and not is_stream(path):
-                if bibtex_key is not None and not is_report(path.read_bytes()):
-                    content = with_entry(path, bibtex_key, text)
-                else:
-                    back_up(path, content)
             write_file(path, content)
-    except FileExistsError as error:
-        raise WrongUsage(f"{path.parent}: {error.strerror}; move it, or choose another directory") from error
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
+
+
+def _is_json(path: Path) -> bool:
+    """Return whether a file is JSON, as ``cite -o refs.bib`` wrote up to release 0.5."""
+    try:
+        return bool(json.loads(path.read_bytes()))
+    except ValueError:
+        return False
+
+
+def _update_bibliography(path: Path, key: str, entry: str) -> None:
+    """Put an entry into a bibliography, which needs a copy only if a value of the user's may be replaced."""
+    content, has_replaced = with_entry(path, key, entry)
+    if is_unedited(path):
+        write_file(path, content)
+        return
+    if has_replaced:
+        back_up(path, content)
+    overwrite(path, content)  # `write_file` would record the user's entries as seatrial's

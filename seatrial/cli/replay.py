@@ -287,7 +287,7 @@ def cite(
     """Print a citation for TRACE, a file or a trace id, with the command that reproduces it.
 
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
-    With -o refs.bib, the entry is added to that bibliography, or replaces the one with its key.
+    With -o refs.bib, the entry is added to that bibliography, or updated there. Your own fields are kept.
     """
     with suppress(WrongUsage):  # another suffix gets JSON and a warning
         form = form or format_for(output, CITE_SUFFIXES)

@@ -1,22 +1,18 @@
 """Replace a file atomically, so that a reader sees either the old content or the new."""
 
-import errno
 import json
 import os
-import re
 import shutil
 from contextlib import suppress
 from pathlib import Path
 from time import sleep
 
+from seatrial.support._backup import back_up, record_written
 from seatrial.support.files import is_among
 from seatrial.support.platform import sync_directory
 
 RETRY_DELAYS = (0.01, 0.05, 0.25, 1.0, 4.0)
 """Seconds between attempts. Windows cannot replace a file while a reader or a virus scanner has it open."""
-
-SIGNATURE = re.compile(rb'<meta name="generator" content="seatrial">|<title>[^<]*ST-\w{10}\)?</title>')
-"""Occurs in a page or a figure of any release."""
 
 
 def has_trace(data: bytes) -> bool:
@@ -34,21 +30,29 @@ def is_stream(path: Path) -> bool:
 
 
 def write_file(path: Path, data: bytes) -> None:
-    """Write a file that the user named, atomically where possible. Links are followed. Raises OSError."""
-    target = Path(os.path.realpath(path))
-    if is_stream(path) or not os.access(target.parent, os.W_OK):
-        with path.open("ab" if is_stream(path) else "wb") as file:
+    """Write a file for the user. An existing one is copied first, unless it is seatrial's unedited output.
+
+    The file is replaced atomically where possible. Links are followed. Raises OSError.
+    """
+    if is_stream(path):
+        with path.open("ab") as file:
             file.write(data)
     else:
+        back_up(path, data)
+        overwrite(path, data)
+        record_written(path, data)
+
+
+write_generated = write_file
+
+
+def overwrite(path: Path, data: bytes) -> None:
+    """Replace a file without a copy, atomically where possible. Links are followed. Raises OSError."""
+    target = Path(os.path.realpath(path))
+    if os.access(target.parent, os.W_OK):
         write_atomically(target, data)
-
-
-def write_generated(path: Path, data: bytes) -> None:
-    """Write a file whose name seatrial chose. Raises OSError if that would replace a file of the user's."""
-    existing = path.read_bytes() if path.is_file() else b""
-    if existing and not SIGNATURE.search(existing, endpos=4096) and not has_trace(existing):
-        raise FileExistsError(errno.EEXIST, f"{path.name} exists, and seatrial did not write it")
-    write_file(path, data)
+    else:
+        path.write_bytes(data)
 
 
 def write_atomically(

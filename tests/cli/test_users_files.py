@@ -1,4 +1,4 @@
-"""No command loses a file of the user's. Only an explicit ``-o FILE`` replaces one, unless it is an input."""
+"""No command loses a file of the user's. A file is copied before it is replaced, and an input is refused."""
 
 import json
 import os
@@ -19,6 +19,7 @@ from seatrial.checker.trace.library import SHIPPED
 from seatrial.cli.article import claims
 from seatrial.cli.output import write_text
 from seatrial.core.errors import WrongUsage
+from seatrial.support.atomic import write_file
 
 MINE = b'{"mine": true}'
 
@@ -59,9 +60,13 @@ CHOOSE_THEIR_OWN_NAMES = {
 }
 
 
-@pytest.mark.parametrize("command", CHOOSE_THEIR_OWN_NAMES.values(), ids=CHOOSE_THEIR_OWN_NAMES)
-def test_a_file_or_link_with_the_name_of_an_output_survives(command, run):
+REPLACE_FILES = ["gallery", "regenerate", "claims", "audit"]
+
+
+@pytest.mark.parametrize("name", ["new", "checkpoint"])
+def test_a_file_or_link_with_the_name_of_a_new_file_survives(name, run):
     """A first run reveals the names. Each is then taken in turn by a file and by a link."""
+    command = CHOOSE_THEIR_OWN_NAMES[name]
     before = files()
     assert 2 != run(command).code
     outputs = sorted(files().keys() - before.keys())
@@ -80,16 +85,94 @@ def test_a_file_or_link_with_the_name_of_an_output_survives(command, run):
             assert output.name in result.err or "is not empty" in result.err
 
 
-@pytest.mark.parametrize("name", ["gallery", "regenerate", "claims", "audit"])
+@pytest.mark.parametrize("name", REPLACE_FILES)
 def test_a_command_replaces_its_own_files_among_the_users(name, run):
     plant("out/notes.json", "out/claims/notes.json", "out/about.html", "made/zoo/notes.txt")
     planted, first = files(), run(CHOOSE_THEIR_OWN_NAMES[name])
     written = files()
     assert planted.items() < written.items()
     for path in written.keys() - planted.keys():
-        path.write_bytes(written[path] + b"\n")
+        write_file(path, written[path] + b"\n")  # as another version of seatrial might
     assert first == run(CHOOSE_THEIR_OWN_NAMES[name])
     assert written == files()
+
+
+@pytest.mark.parametrize("name", REPLACE_FILES)
+def test_a_command_copies_each_file_that_was_edited(name, run):
+    before = files()
+    first = run(CHOOSE_THEIR_OWN_NAMES[name])
+    written = files()
+    outputs = written.keys() - before.keys()
+    assert outputs
+    for path in outputs:
+        path.write_bytes(written[path] + b"\n")
+    second = run(CHOOSE_THEIR_OWN_NAMES[name])
+    assert first.code == second.code
+    assert written | {Path(f"{path}.bak"): written[path] + b"\n" for path in outputs} == files()
+    assert all(f"kept in {path}.bak" in second.err for path in outputs)
+
+
+@pytest.mark.parametrize(
+    ("command", "name"),
+    [
+        *(("show in/trace.json", f"notes{suffix}") for suffix in (".md", ".txt", ".html", ".svg", ".json")),
+        ("show in/trace.json", "notes"),
+        ("cite in/trace.json", "notes.txt"),
+        ("replay in/trace.json", "notes.json"),
+        ("replay in/trace.json --play", "notes.html"),
+        ("list --format text", "notes.txt"),
+        ("check my_model.py:office --max-states 5", "notes.json"),
+        ("audit --sample", "notes.md"),
+    ],
+)
+def test_an_output_copies_only_a_file_that_is_foreign_or_edited(command, name, run):
+    file = Path(name)
+    plant(file)
+    assert f"kept in {name}.bak" in run(f"{command} -o {name}").err
+    write_file(file, b"the unedited output of another command")
+    assert "kept in" not in run(f"{command} -o {name}").err
+    edited = file.read_bytes() + b"My remark.\n"
+    file.write_bytes(edited)
+    assert f"kept in {name}.2.bak" in run(f"{command} -o {name}").err
+    copies = {path.name: path.read_bytes() for path in Path().glob("*.bak")}
+    assert {f"{name}.bak": MINE, f"{name}.2.bak": edited} == copies
+
+
+def test_the_target_of_a_link_is_copied(run):
+    plant("elsewhere")
+    Path("notes.md").symlink_to("elsewhere")
+    Path("notes.md.bak").symlink_to("unmounted")
+    assert "kept in notes.md.2.bak" in run("show in/trace.json -o notes.md").err
+    assert MINE == Path("notes.md.2.bak").read_bytes()
+    assert b"ST-" in Path("elsewhere").read_bytes()
+    assert not Path("unmounted").exists()
+
+
+def test_without_a_cache_only_a_file_that_would_change_is_copied(run, monkeypatch):
+    monkeypatch.setattr("seatrial.support._backup.cache", lambda: Path(os.devnull, "seatrial"))
+    Path("out.txt").touch()
+    for _ in range(2):
+        assert "" == run("show in/trace.json -o out.txt").err
+    assert "kept in out.txt.bak" in run("cite in/trace.json -o out.txt").err
+
+
+def test_a_file_that_cannot_be_copied_is_not_replaced(run):
+    name = "n" * (os.pathconf(".", "PC_NAME_MAX") - len(".md")) + ".md"
+    plant(name)
+    result = run(f"show in/trace.json -o {name}")
+    assert (2, MINE) == (result.code, Path(name).read_bytes())
+    assert "cannot be copied" in result.err
+
+
+def test_saving_a_story_copies_a_file_that_was_edited(tmp_path, caplog):
+    file = tmp_path / "story.json"
+    Cluster("raft").save(file, title="First")
+    Cluster("raft").save(file, title="Second")
+    file.write_bytes(file.read_bytes().replace(b"Second", b"Edited"))
+    Cluster("raft").save(file, title="Third")
+    (copy,) = tmp_path.glob("*.bak")
+    assert "Edited" == json.loads(copy.read_bytes())["title"]
+    assert f"kept in {copy}" in caplog.text
 
 
 def test_new_keeps_a_dangling_link(run):
@@ -132,7 +215,7 @@ def test_an_output_never_replaces_an_input(command, source, run):
 def test_a_trace_can_be_refreshed_or_continued_in_place(command, run):
     before = json.loads(Path("in/trace.json").read_bytes())
     Path("in/trace.json").write_text(json.dumps(before, sort_keys=True))
-    assert "" == run(f"{command} in/trace.json -o in/trace.json").err
+    assert "kept in in/trace.json.bak" in run(f"{command} in/trace.json -o in/trace.json").err
     assert "ST-" in run("show in/trace.json").out
 
 
@@ -220,5 +303,5 @@ def test_a_saved_failure_keeps_a_file_with_its_name(tmp_path):
     fail()
     (saved,) = (tmp_path / "seatrial-traces").glob("*.json")
     plant(saved)
-    assert f"{saved.name} exists, and seatrial did not write it".encode() in fail()
-    assert MINE == saved.read_bytes()
+    assert f"{saved.name}.bak".encode() in fail()
+    assert MINE == Path(f"{saved}.bak").read_bytes()

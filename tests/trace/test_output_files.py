@@ -1,6 +1,7 @@
 """``-o`` loses none of the user's work, and a trace that it saves opens again."""
 
 import json
+import re
 import runpy
 from pathlib import Path
 
@@ -37,20 +38,124 @@ def test_a_citation_is_added_to_a_bibliography_once(run, entry, encoding, newlin
         assert f"{BOOK}\n{entry}\n".replace("\n", newline).encode(encoding) == Path("refs.bib").read_bytes()
 
 
+def cite_into(run, text, *options, encoding="utf-8"):
+    """Cite a trace in a bibliography with some text. Return its new text, and the texts of any copies."""
+    Path("refs.bib").write_bytes(text.encode(encoding))
+    assert 0 == run("cite", VOTE_TWICE, "-o", "refs.bib", *options).code
+    copies = [path.read_bytes().decode(encoding) for path in Path().glob("*.bak")]
+    return Path("refs.bib").read_bytes().decode(encoding), copies
+
+
+@pytest.fixture
+def values(entry):
+    return dict(re.findall(r"^  (\w+) += \{(.*)\},$", entry, re.MULTILINE))
+
+
+REWRITTEN = {
+    "jabref": """% Encoding: UTF-8
+
+@Misc{KEY,
+  Author       = {AUTHOR},
+  Date         = {YEAR},
+  HowPublished = {HOWPUBLISHED},
+  Note         = {NOTE},
+  Title        = {TITLE},
+  Comment      = {Week 4, note = {before {the} proof}, 100% sure},
+  File         = {:slides/a,b.pdf:PDF},
+}
+
+@Comment{jabref-meta: databaseType:bibtex; 50% of "it}
+""",
+    "bibdesk": """%% Saved with string encoding Unicode (UTF-8)
+
+@misc{KEY,
+\tannote = {Köln},
+\tauthor = {AUTHOR},
+\tdate-added = {2027-01-03 10:00:00 +0100},
+\thowpublished = {HOWPUBLISHED},
+\tnote = {NOTE},
+\ttitle = {TITLE},
+\tyear = {YEAR},
+\tbdsk-url-1 = {https://example.org/a%20b}}
+""",
+    "zotero": """
+@software{KEY,
+\ttitle = {{TITLE}},
+\tauthor = {AUTHOR},
+\tmonth = jan,
+\tyear = {YEAR},
+\tnote = {NOTE},
+\tkeywords = {raft, teaching},
+\thowpublished = {HOWPUBLISHED},
+}
+""",
+    "by hand": """@misc( KEY ,
+  % title = {Another, and a " and a ) in a comment
+  annote = "a, title = {"}b{"} (c)" # jan, % why, I don't know
+  author = "AUTHOR", title="TITLE", year = YEAR,
+  howpublished =
+     "HOWPUBLISHED",
+  note = {NOTE}
+)
+""",
+}
+"""Layouts that imitate reference managers. Words in capitals stand for the values that seatrial writes."""
+
+
+def rewritten(layout, values):
+    words = {"KEY": VOTE_TWICE} | {name.upper(): value for name, value in values.items()}
+    return re.sub("|".join(words), lambda match: words[match[0]], REWRITTEN[layout]) + BOOK
+
+
+@pytest.mark.parametrize("layout", REWRITTEN)
 @pytest.mark.parametrize(
-    "old",
+    ("encoding", "newline"), [("utf-8", "\n"), ("utf-8-sig", "\r\n"), ("utf-16", "\r\n")]
+)
+def test_a_second_citation_leaves_a_rewritten_entry_alone(run, values, layout, encoding, newline):
+    values["note"] = values["note"].replace(" ", "\n    ", 1)
+    text = rewritten(layout, values).replace("\n", newline)
+    assert (text, []) == cite_into(run, text, encoding=encoding)
+
+
+@pytest.mark.parametrize("layout", REWRITTEN)
+def test_a_changed_value_is_replaced_after_the_file_is_copied(run, values, layout):
+    text = rewritten(layout, values | {"note": "My own note"})
+    assert (rewritten(layout, values), [text]) == cite_into(run, text)
+
+
+@pytest.mark.parametrize(
+    ("old", "start", "end"),
     [
-        "@misc{KEY, title = {Old}}",
-        "@Online { KEY ,\n title = {{Old}\n}\n, note = {a@b{c,}}\n}",
-        '@misc(KEY, title = "Old (very)", note = {:)})',
+        ("@misc{KEY, annote = {Mine}}", "@misc{KEY,", ", annote = {Mine}}"),
+        (
+            "@Online { KEY ,\n a = {{b}\n}\n, c = {a@b{c,}},\n}",
+            "@Online { KEY ,\n a = {{b}\n}\n, c = {a@b{c,}},",
+            ",\n}",
+        ),
+        ('@misc(KEY, a = "Old (very)", b = {:)})', '@misc(KEY, a = "Old (very)",', ", b = {:)})"),
     ],
 )
-@pytest.mark.parametrize("key", [VOTE_TWICE, VOTE_TWICE.lower()])
-def test_a_citation_replaces_only_the_entry_with_its_key(run, entry, old, key):
-    before = f"% @misc{{{key},\n@comment{{\n@misc{{{key}, a = 1}}}}\n@misc{{{key}2, crossref = {{{key}}}}}\n"
-    Path("refs.bib").write_text(before + old.replace("KEY", key) + BOOK, "utf-8")
-    assert 0 == run("cite", VOTE_TWICE, "-o", "refs.bib").code
-    assert before + entry + BOOK == Path("refs.bib").read_text("utf-8")
+def test_missing_fields_are_added_only_to_the_entry_with_the_key(run, entry, old, start, end):
+    key = VOTE_TWICE.lower()
+    before = '@misc{odd, a = "M\\"uller"}\n'
+    before += "% @misc{KEY,\n@comment{\n@misc{KEY, a = 1}}\n@misc{KEY2, crossref = {KEY}}\n"
+    fields = entry.removeprefix(f"@misc{{{VOTE_TWICE},").removesuffix(",\n}")
+    expected = (before + start).replace("KEY", key) + fields + end + BOOK
+    assert (expected, []) == cite_into(run, (before + old).replace("KEY", key) + BOOK)
+
+
+def test_an_unedited_bibliography_is_updated_without_a_copy(run, story):
+    run("cite", VOTE_TWICE, "-o", "refs.bib")
+    run("cite", "story.json", "-o", "refs.bib")
+    assert "" == run("cite", VOTE_TWICE, "--url", "https://example.org/", "-o", "refs.bib").err
+    updated = run("cite", VOTE_TWICE, "--url", "https://example.org/", "--format", "bibtex").out
+    assert Path("refs.bib").read_text("utf-8").startswith(f"{updated}\n@misc{{{story.id},")
+
+
+def test_a_bibliography_stays_the_users_after_an_entry_is_added(run):
+    cite_into(run, BOOK)
+    run("show", VOTE_TWICE, "-o", "refs.bib")
+    assert BOOK in Path("refs.bib.bak").read_text("utf-8")
 
 
 def test_the_json_that_release_0_5_wrote_is_no_bibliography(run, entry):

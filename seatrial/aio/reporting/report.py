@@ -18,7 +18,7 @@ from seatrial.aio.reporting.shrink import shrink
 from seatrial.aio.reporting.timeline import first_divergence, render_timeline
 from seatrial.aio.reporting.worker import own_hash_seed, run_with_hash_seed
 from seatrial.core.errors import WrongUsage
-from seatrial.support.atomic import write_generated
+from seatrial.support.atomic import write_file
 
 HASH_SEEDS = 12
 """How many hash seeds are tried for a replay."""
@@ -103,7 +103,7 @@ def _save(saved: SavedFailure, directory: Path, cls: type) -> str:
     path = directory / f"{saved.id}.json"
     try:
         directory.mkdir(parents=True, exist_ok=True)
-        write_generated(path, saved.serialize().encode())
+        write_file(path, saved.serialize().encode())
     except OSError as error:
         return f"It could not be saved in {directory}: {error.strerror}; set traces to a writable directory."
     lines = [f"To see every event: seatrial show {quote(path.as_posix())} --verbose"]

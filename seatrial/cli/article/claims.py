@@ -132,7 +132,7 @@ def _write_traces(directory: Path) -> int:
     (directory / "claims").mkdir(parents=True, exist_ok=True)
     for path, text in claim_files(ClaimEvaluator(), existing):
         print_error(f"writing {path}")
-        write_text(directory / path, text, is_generated=path != CAPTIONS)
+        write_text(directory / path, text)
     return 0
 
 

@@ -11,7 +11,7 @@ from seatrial.checker.trace.link import encode_link, is_built_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
 from seatrial.render.templating import read
-from seatrial.support.atomic import write_file, write_generated
+from seatrial.support.atomic import write_file
 from seatrial.support.printable import display_json
 from seatrial.support.text import say
 from seatrial.teaching._exercises.html import exercise_pages
@@ -47,10 +47,7 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
                 f"{directory} exists, and seatrial did not write it; move it, or choose another directory"
             )
         for name, content in _files(pyodide, traces):
-            if name.endswith(".html"):
-                write_generated(directory / name, content)
-            else:
-                write_file(directory / name, content)
+            write_file(directory / name, content)
     except OSError as error:
         raise WrongUsage(
             f"{directory} cannot be written: {error.strerror}; choose another directory"
