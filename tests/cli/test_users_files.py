@@ -112,19 +112,28 @@ def test_a_command_copies_each_file_that_was_edited(name, run):
     assert all(f"kept in {path}.bak" in second.err for path in outputs)
 
 
+@pytest.fixture
+def story(run):
+    """A trace that is much cheaper to show than a counterexample."""
+    cluster = Cluster("raft")
+    cluster.time_out("n2")
+    cluster.save("story.json")
+
+
 @pytest.mark.parametrize(
     ("command", "name"),
     [
-        *(("show in/trace.json", f"notes{suffix}") for suffix in (".md", ".txt", ".html", ".svg", ".json")),
-        ("show in/trace.json", "notes"),
-        ("cite in/trace.json", "notes.txt"),
-        ("replay in/trace.json", "notes.json"),
-        ("replay in/trace.json --play", "notes.html"),
+        *(("show story.json", f"notes{suffix}") for suffix in (".md", ".txt", ".html", ".svg", ".json")),
+        ("show story.json", "notes"),
+        ("cite story.json", "notes.txt"),
+        ("replay story.json", "notes.json"),
+        ("replay story.json --play", "notes.html"),
         ("list --format text", "notes.txt"),
         ("check my_model.py:office --max-states 5", "notes.json"),
         ("audit --sample", "notes.md"),
     ],
 )
+@pytest.mark.usefixtures("story")
 def test_an_output_copies_only_a_file_that_is_foreign_or_edited(command, name, run):
     file = Path(name)
     plant(file)
@@ -138,28 +147,31 @@ def test_an_output_copies_only_a_file_that_is_foreign_or_edited(command, name, r
     assert {f"{name}.bak": MINE, f"{name}.2.bak": edited} == copies
 
 
+@pytest.mark.usefixtures("story")
 def test_the_target_of_a_link_is_copied(run):
     plant("elsewhere")
     Path("notes.md").symlink_to("elsewhere")
     Path("notes.md.bak").symlink_to("unmounted")
-    assert "kept in notes.md.2.bak" in run("show in/trace.json -o notes.md").err
+    assert "kept in notes.md.2.bak" in run("show story.json -o notes.md").err
     assert MINE == Path("notes.md.2.bak").read_bytes()
     assert b"ST-" in Path("elsewhere").read_bytes()
     assert not Path("unmounted").exists()
 
 
+@pytest.mark.usefixtures("story")
 def test_without_a_cache_only_a_file_that_would_change_is_copied(run, monkeypatch):
     monkeypatch.setattr("seatrial.support._backup.cache", lambda: Path(os.devnull, "seatrial"))
     Path("out.txt").touch()
     for _ in range(2):
-        assert "" == run("show in/trace.json -o out.txt").err
-    assert "kept in out.txt.bak" in run("cite in/trace.json -o out.txt").err
+        assert "" == run("show story.json -o out.txt").err
+    assert "kept in out.txt.bak" in run("cite story.json -o out.txt").err
 
 
+@pytest.mark.usefixtures("story")
 def test_a_file_that_cannot_be_copied_is_not_replaced(run):
     name = "n" * (os.pathconf(".", "PC_NAME_MAX") - len(".md")) + ".md"
     plant(name)
-    result = run(f"show in/trace.json -o {name}")
+    result = run(f"show story.json -o {name}")
     assert (2, MINE) == (result.code, Path(name).read_bytes())
     assert "cannot be copied" in result.err
 
