@@ -153,6 +153,7 @@ bench: $(READY)
 
 docs: $(READY)
 	$(BIN)/python docs/generate.py
+	$(BIN)/python tools/shown.py
 
 translations: $(READY)
 	$(BIN)/python tools/translations.py

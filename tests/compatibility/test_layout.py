@@ -83,7 +83,8 @@ def test_the_imports_of_released_manuals_work():
 @pytest.mark.parametrize("tool", ["mypy", "pyright"])
 def test_type_checkers_see_the_imports_of_released_manuals(tool, tmp_path):
     """The last import works only at run time, which shows that the tool would notice."""
-    lines = [*SHOWN_IMPORTS.splitlines(), "from seatrial.properties.raft.scenarios import RAFT"]
+    lines = [line for line in SHOWN_IMPORTS.splitlines() if not line.endswith("# no stub")]
+    lines.append("from seatrial.properties.raft.scenarios import RAFT")
     script = tmp_path / "shown.py"
     script.write_text("\n".join(f"{line} as name{index}" for index, line in enumerate(lines)))
     if tool == "mypy":
