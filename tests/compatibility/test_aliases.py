@@ -32,6 +32,12 @@ def test_old_names_resolve(module):
         _ = current.nonexistent
 
 
+def test_the_released_aliases_stay():
+    """The tests above see only the aliases that are still in the tables. Release 0.7 had so many."""
+    assert len(MODULES) >= 467
+    assert sum(map(len, NAMES.values())) >= 746
+
+
 def test_pickle_of_a_renamed_class_loads():
     assert pickle.loads(b"cseatrial.core.system\nWorld\n.") is core.system.GlobalState  # noqa: S301
 

@@ -2,12 +2,15 @@
 
 import json
 import os
+import re
 import shutil
 import subprocess
 import sys
 import tomllib
 from fnmatch import fnmatchcase
+from functools import cache
 from pathlib import Path
+from pkgutil import resolve_name
 
 import pytest
 from prerequisites import require_build_backend
@@ -22,6 +25,30 @@ EXPECTED = {
 }
 FIRST_RELEASE = "f8a2c34"
 SUPERSEDED = tomllib.loads((HERE / "superseded.toml").read_text(encoding="utf-8"))
+
+CHANGED_ARGUMENTS = re.compile(r"import (?P<module>seatrial[\w.]*)(?::|: /)(?P<name>\w+)(?:: )?/\(\)")
+"""Matches a difference in the signature of a module's function or constructor, but not of a method."""
+
+
+@cache
+def shown_objects():
+    """Return the modules, classes and functions that a manual, an example or a template has shown."""
+    lines = [line.split() for line in read_lines(HERE / "shown_imports.txt")]
+    return [resolve_name(f"{module}.{name}") for _, module, _, name, *_ in lines] + [resolve_name("seatrial")]
+
+
+def is_internal_signature(difference):
+    """Return whether a difference concerns only the arguments of something that was never shown.
+
+    A module that was shown offers all its names. Methods are always pinned, since a program can get an object
+    without importing its class. So are the names of the first release, whose manual the list does not cover.
+    """
+    match = CHANGED_ARGUMENTS.match(difference)
+    if match is None:
+        return False
+    module = resolve_name(match["module"])
+    value = getattr(module, match["name"])
+    return not any(shown is value or shown is module for shown in shown_objects())
 
 
 def differences(expected, actual, path=""):
@@ -81,7 +108,7 @@ def probes():
 
 @pytest.mark.parametrize(("release", "part"), list(probes()))
 def test_results_are_as_released(release, part, tmp_path, request):
-    """Nothing differs, except where two releases contradict each other."""
+    """Nothing differs, except where two releases contradict each other, and in internal signatures."""
     output = tmp_path / "observed.json"
     site = request.getfixturevalue("aliases") if release == FIRST_RELEASE else None
     done = python(HERE / "probe.py", HERE / release, "--output", output, "--until", part, aliases=site)
@@ -93,7 +120,7 @@ def test_results_are_as_released(release, part, tmp_path, request):
         for case, expected in EXPECTED[release].items()
         if part_of(case) == part
         for line in differences(expected, results[case], f"{case}: ")
-        if not any(fnmatchcase(line, pattern) for pattern in patterns)
+        if not any(fnmatchcase(line, pattern) for pattern in patterns) and not is_internal_signature(line)
     ]
     assert not unexpected, "\n".join(unexpected)
 
@@ -125,6 +152,25 @@ def test_differences_are_found():
         "/()/required/x was False, is True",
         "/()/required/y is new",
     ]
+
+
+@pytest.mark.parametrize(
+    ("difference", "is_allowed"),
+    [
+        ("import seatrial.checker.citation: /make_citation/()/required/path is missing", True),
+        ("import seatrial.checker.search.verdict:Result: /()/required/states is new", True),
+        ("import seatrial.checker.citation: /make_citation is missing", False),
+        ("import seatrial.checker.trace.file:Trace: /save/()/required/path is missing", False),
+        ("import seatrial.checker.report:Report: /()/required/case is missing", False),  # seatrial.Report
+        ("import seatrial.core.text:say: /()/required/template is missing", False),
+        ("import seatrial.properties.raft.view: /ServerView/()/required/name is missing", False),
+        ("import seatrial: /check/()/required/mutant is missing", False),
+        ("import checker.trace:load: /()/required/path is missing", False),
+        ("check raft: /exit was 0, is 14", False),
+    ],
+)
+def test_only_arguments_that_nothing_showed_may_change(difference, is_allowed):
+    assert is_allowed == is_internal_signature(difference)
 
 
 def test_every_alias_resolves_in_a_checkout(aliases):
