@@ -68,6 +68,7 @@ REVIEWED = {
         "open open overwrite replace replace unlink write_atomically write_bytes",
     ),
     "support/cache.py": ("only files with a matching marker", "rmdir unlink unlink write_bytes"),
+    "testing/counterexample.py": (COPIED, "write_file"),
     "support/platform.py": ("the null device, a read, and a file in memory", "open os.open os.open"),
 }
 """For each module, why it cannot lose a file of the user's, and its destructive calls."""

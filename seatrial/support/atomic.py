@@ -43,9 +43,6 @@ def write_file(path: Path, data: bytes) -> None:
         record_written(path, data)
 
 
-write_generated = write_file
-
-
 def overwrite(path: Path, data: bytes) -> None:
     """Replace a file without a copy, atomically where possible. Links are followed. Raises OSError."""
     target = Path(os.path.realpath(path))

@@ -25,7 +25,7 @@ from seatrial.render.lines import fitting_failure
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
-from seatrial.support.atomic import write_generated
+from seatrial.support.atomic import write_file
 from seatrial.support.printable import printable
 from seatrial.support.resources import defer_sigint
 from seatrial.support.shrinking import until_interrupted
@@ -99,7 +99,7 @@ def save_trace(case: Case, trace: Trace, directory: Path) -> str:
     path, source = directory / f"{trace.id}.json", trace.property_source
     try:
         directory.mkdir(parents=True, exist_ok=True)
-        write_generated(path, serialize(trace).encode())
+        write_file(path, serialize(trace).encode())
     except OSError as error:
         remedy = "set traces to a writable directory"
         return f"The trace could not be saved in {directory}: {error.strerror}; {remedy}."
