@@ -153,9 +153,10 @@ def test_an_unedited_bibliography_is_updated_without_a_copy(run, story):
 
 
 def test_a_bibliography_stays_the_users_after_an_entry_is_added(run):
-    cite_into(run, BOOK)
+    text, copies = cite_into(run, BOOK)
+    assert [] == copies
     run("show", VOTE_TWICE, "-o", "refs.bib")
-    assert BOOK in Path("refs.bib.bak").read_text("utf-8")
+    assert text == Path("refs.bib.bak").read_text("utf-8")
 
 
 def test_the_json_that_release_0_5_wrote_is_no_bibliography(run, entry):
