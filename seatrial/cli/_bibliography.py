@@ -69,7 +69,7 @@ def _find_entry(text: str, key: str, path: Path) -> list[int]:
 def _separators(text: str, opening: int) -> list[int]:
     """Return the positions of an entry's commas and its closing bracket, or none if it never ends."""
     closing = "}" if text[opening] == "{" else ")"
-    commas = []
+    commas: list[int] = []
     depth = 0
     is_quoted = False
     is_comment = False
