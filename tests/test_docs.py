@@ -34,6 +34,7 @@ MOVED = {"api.md", "proof.md", "real-code.md"}
 PRINTED_BY_RELEASES = {
     *MOVED,
     "guides/asyncio.md",
+    "guides/failures.md",
     "guides/real-code.md",
     "guides/scripting.md",
     "models/proofs.md",

@@ -34,6 +34,7 @@ FORMAT_2_VERSIONS = {
     "9f2ad9a3": "0.4.0",
     "5a2424da": "0.5.0",
     "89badc2a": "0.6.0",
+    "5df99881": "0.7.0",
 }
 
 FRESH_RESULTS = {}
@@ -126,6 +127,11 @@ def test_format_2_resumes(name, release, tmp_path, run, fresh):
         ("89badc2a/raft-simulation", "simulate raft --runs 8 --steps 50"),
         ("89badc2a/stacked", "check kubernetes-stacked --max-depth 2"),
         ("89badc2a/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("5df99881/membership", "check raft-joint --no-deepen"),
+        ("5df99881/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("5df99881/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("5df99881/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("5df99881/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
@@ -135,7 +141,7 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh(command).json.get(key) == resumed.json.get(key)
 
 
-@pytest.mark.parametrize("release", ["5a2424da", "89badc2a"])
+@pytest.mark.parametrize("release", ["5a2424da", "89badc2a", "5df99881"])
 def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)

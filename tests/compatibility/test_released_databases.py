@@ -18,11 +18,13 @@ RECORDED_WITH = "6.170.15"
 ASYNCIO = {"TestCrash": "booted twice", "TestDrawnValue": "paid too much"}
 SINCE_0_3 = {"TestMutant": "one-vote-per-term", "TestDrawnSize": "one-vote-per-term", **ASYNCIO}
 SINCE_0_4 = {"TestWide": "terms-stay-within-the-default-bound", **SINCE_0_3}
+SINCE_0_6 = {"TestSteered": "terms-do-not-alternate", **SINCE_0_4}
 FAILURES = {
     "c1399734": SINCE_0_3,
     "9f2ad9a3": SINCE_0_4,
     "5a2424da": SINCE_0_4,
-    "89badc2a": {"TestSteered": "terms-do-not-alternate", **SINCE_0_4},
+    "89badc2a": SINCE_0_6,
+    "5df99881": SINCE_0_6,
 }
 
 

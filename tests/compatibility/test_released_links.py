@@ -10,7 +10,11 @@ from seatrial.teaching.running.setup import Setup
 
 LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
 SHORT = json.loads(Path(__file__).with_name("links-v2.json").read_text(encoding="utf-8"))
-CITED = json.loads((Path(__file__).with_name("89badc2a") / "links.json").read_text(encoding="utf-8"))
+CITED = {
+    identifier: link
+    for file in sorted(Path(__file__).parent.glob("*/links.json"))
+    for identifier, link in json.loads(file.read_text(encoding="utf-8")).items()
+}
 
 
 @pytest.mark.parametrize("link", LINKS, ids=range(len(LINKS)))

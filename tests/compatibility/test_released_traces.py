@@ -18,6 +18,7 @@ from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
 PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
+SINCE_0_3 = ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a", "5df99881"]
 
 
 def stored(suffix, releases=("f8a2c34", "34ba862")):
@@ -29,7 +30,7 @@ def stored(suffix, releases=("f8a2c34", "34ba862")):
 
 @pytest.mark.parametrize(
     "trace",
-    list(stored("", ["f8a2c34", "34ba862", "2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])),
+    list(stored("", ["f8a2c34", "34ba862", "2a64200", *SINCE_0_3])),
 )
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
@@ -37,9 +38,7 @@ def test_a_shipped_trace_can_be_cited(trace):
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
-@pytest.mark.parametrize(
-    "trace", list(stored("-walks", ["f8a2c34", "34ba862", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"]))
-)
+@pytest.mark.parametrize("trace", list(stored("-walks", ["f8a2c34", "34ba862", *SINCE_0_3])))
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
@@ -59,7 +58,7 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
 @pytest.mark.parametrize(
     "trace",
     [
-        *stored("-stories", ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a"]),
+        *stored("-stories", SINCE_0_3),
         *stored("-removed-leaders", ["c1399734"]),
     ],
 )
@@ -71,7 +70,7 @@ def test_a_story_replays_and_can_be_cited(trace):
     assert make_citation(story, Path("trace")).id == trace["id"]
 
 
-@pytest.mark.parametrize("release", ["2a64200", "c1399734", "9f2ad9a3", "5a2424da", "89badc2a"])
+@pytest.mark.parametrize("release", ["2a64200", *SINCE_0_3])
 def test_an_audit_report_opens(release):
     file = Path(__file__).with_name(release) / "audit-report.json"
     report = json.loads(file.read_text(encoding="utf-8"))
