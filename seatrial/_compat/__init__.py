@@ -34,6 +34,7 @@ A trace's id hashes its names and actions, so stored data is never rewritten. Th
 
 - `stored_names`, because text shows the new names of rules and properties, but JSON, traces and checkpoints
   keep the released ones;
+- `corrections`, for the earlier models on which old traces and links play;
 - `migrations`, for the module names, wording and encoding of actions in old traces;
 - `snapshots`, for the values that old traces of Python models contain;
 - `zoo_checkpoint`, for the pickled checkpoints of ``seatrial zoo``.
@@ -41,8 +42,8 @@ A trace's id hashes its names and actions, so stored data is never rewritten. Th
 Layers
 ------
 
-`table`, `aliases`, `renamed`, `rules`, `own_members`, `patches`, `two_names`, `stored_names`, `migrations`
-and `zoo_checkpoint` import no other package but `support`, so any package above it may use them. Each of the
-others belongs to the layer of the code that it extends. ``tests/compatibility`` compares today's behaviour
-with recordings of every release.
+`table`, `aliases`, `renamed`, `rules`, `own_members`, `patches`, `two_names`, `stored_names`, `corrections`,
+`migrations` and `zoo_checkpoint` import no other package but `support`, so any package above it may use them.
+Each of the others belongs to the layer of the code that it extends. ``tests/compatibility`` compares today's
+behaviour with recordings of every release.
 """

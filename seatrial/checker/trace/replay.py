@@ -2,13 +2,15 @@
 
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from functools import cache, partial
 from pathlib import Path
 from pkgutil import resolve_name
 from typing import Any
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
+from seatrial._compat.corrections import as_in_model, current_model, earlier_models
 from seatrial._compat.migrations import is_former_wording, released_encoding
 from seatrial.checker.added import (
     AddedProperty,
@@ -67,6 +69,7 @@ class Replay:
         undetermined: Whether a bound prevents a verdict on the liveness property.
         why_gone: Why a liveness counterexample or a failed goal is no longer valid.
         is_earlier_model: Whether the trace needed the model of an earlier release, which has been corrected.
+        model_number: The number of that model or of the current one, as a link states it.
     """
 
     trace: Trace
@@ -78,6 +81,7 @@ class Replay:
     undetermined: bool = False
     why_gone: str | None = None
     is_earlier_model: bool = False
+    model_number: int = Factory(current_model)
 
     def __str__(self) -> str:
         return str(self.trace)
@@ -177,19 +181,22 @@ def _replay_or_fall_back(trace: Trace) -> Replay:
         if earlier := _replay_on_earlier_model(trace):
             return earlier
         raise
-    is_reproduced = replayed.finding is not None and replayed.trace.property == trace.property
-    earlier = None if is_reproduced else _replay_on_earlier_model(trace)
+    earlier = None if _reproduces(trace, replayed) else _replay_on_earlier_model(trace)
     return replayed if earlier is None or earlier.finding is None else earlier
 
 
+def _reproduces(trace: Trace, replayed: Replay) -> bool:
+    return replayed.finding is not None and replayed.trace.property == trace.property
+
+
 def _replay_on_earlier_model(trace: Trace) -> Replay | None:
-    if recorded_scenario(trace.scenario).earlier_model() is None:
-        return None
-    try:
-        replayed = _replay(trace, lambda scenario: scenario.earlier_model() or scenario)
-    except WrongUsage:
-        return None
-    return evolve(replayed, is_earlier_model=True)
+    """Replay a trace on the newest earlier model that reproduces it, or else on one that has its steps."""
+    replays = []
+    for number in earlier_models(recorded_scenario(trace.scenario)):
+        with suppress(WrongUsage):
+            replayed = _replay(trace, partial(as_in_model, number=number))
+            replays.append(evolve(replayed, is_earlier_model=True, model_number=number))
+    return max(replays, key=partial(_reproduces, trace), default=None)
 
 
 def replay_stored(stored: Trace, source: str) -> Replay:

@@ -1,0 +1,36 @@
+"""The earlier models of the scenarios, on which old traces and links still play.
+
+A model's number is the count of the `CORRECTIONS` that it has. Links store that number.
+"""
+
+from operator import methodcaller
+from typing import Any
+
+CORRECTIONS: list[Any] = [
+    methodcaller("earlier_model"),  # all corrections up to release 0.7
+]
+"""For each correction, oldest first, a function that undoes it. Only ever append to this list.
+
+The function returns a scenario with the rules and verbs that it had before, or None if it is not affected.
+Its argument already lacks all later corrections.
+"""
+
+MODEL_OF_UNNUMBERED_LINKS = "1"
+"""The model of release 0.7, the last one whose links have moves but no model number."""
+
+
+def current_model() -> int:
+    """Return the number of the model that has every correction."""
+    return len(CORRECTIONS)
+
+
+def earlier_models(scenario: Any) -> list[int]:
+    """Return the numbers of the models after which a scenario was corrected, newest first."""
+    return [number for number in reversed(range(current_model())) if CORRECTIONS[number](scenario)]
+
+
+def as_in_model(scenario: Any, number: int) -> Any:
+    """Return a scenario as it was in the model with this number."""
+    for undo in reversed(CORRECTIONS[number:]):
+        scenario = undo(scenario) or scenario
+    return scenario
