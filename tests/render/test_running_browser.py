@@ -160,6 +160,19 @@ def test_damaged_link_is_explained_and_left_in_the_address(tab):
         page.locator('[data-server="n5"]').wait_for()
 
 
+def test_the_address_opens_again_unless_it_is_cut(tab):
+    with served(tab) as page:
+        page.click('[data-server="n1"]')
+        page.wait_for_url(lambda url: "/moves=" in url)
+        address = page.url
+        page.goto("about:blank")
+        page.goto(address)
+        page.locator('[data-server="n1"][data-role="down"]').wait_for()
+        page.goto("about:blank")
+        page.goto(address.partition("/moves=")[0])
+        page.get_by_text("This link is damaged or incomplete").wait_for()
+
+
 def test_tab_leaves_the_picture_and_a_phone_shows_short_logs(tab):
     tab.page.set_viewport_size({"width": 390, "height": 844})
     with served(tab, route="live#v1/trace=ST-6EB5ZGRGYS/step=26") as page:

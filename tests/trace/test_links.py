@@ -81,7 +81,7 @@ def test_every_cut_or_changed_link_is_refused_or_unharmed(run, story):
 @pytest.mark.parametrize(
     ("link", "reason"),
     [
-        ("#v3/trace=ST-2PAWDJDPDQ", "use a newer seatrial"),
+        ("#v4/trace=ST-2PAWDJDPDQ", "use a newer seatrial"),
         ("#v1/trace=ST-2PAWDJ", "no built-in trace"),
         ("#v1/trace=../story", "damaged"),
         ("#v1/trace=ST-2PAWDJDPDQ/colour=red", "damaged"),

@@ -1,6 +1,6 @@
 """Read and write links: the part of an address that holds a trace or a played run.
 
-A link is ``#v1`` or ``#v2`` followed by ``/name=value`` fields; see ``docs/reference/formats.md``. It is data
+A link is a version such as ``#v1`` and ``/name=value`` fields; see ``docs/reference/formats.md``. It is data
 from a stranger, so it can name only the models and mutants of seatrial itself.
 """
 
@@ -21,13 +21,21 @@ from seatrial.registry.components import COMPONENTS
 from seatrial.support.text import say
 
 VERSION = 1
-"""The version of every link that does not need `CLUSTER_VERSION`."""
+"""The version of every link that does not need a later one."""
 
 CLUSTER_VERSION = 2
 """The version of the links that only the page of a whole cluster plays."""
 
+CHECKED_VERSION = 3
+"""The version of the links that pages write with ``checksum.js``. Their first field is a checksum."""
+
 FIELDS = frozenset({"trace", "mutant", "start", "seed", "moves", "time", "step"})
 CLUSTER_FIELDS = frozenset({"trace", "step", "cluster", "story"})
+FIELDS_BY_VERSION = {
+    VERSION: FIELDS,
+    CLUSTER_VERSION: CLUSTER_FIELDS,
+    CHECKED_VERSION: FIELDS | CLUSTER_FIELDS | {"model"},
+}
 
 SHORT = "short."
 """Begins a trace field whose actions are abbreviated; see `seatrial.checker.scripting._short_link`."""
@@ -60,6 +68,16 @@ def damaged_link() -> WrongUsage:
     return WrongUsage(say("this link is damaged or incomplete; copy the whole link again"))
 
 
+def unknown_model() -> WrongUsage:
+    """Return the error for a link that was copied correctly, but that no model of this release plays."""
+    return WrongUsage(
+        say(
+            "this link was made with another version of the model, and its steps differ here; "
+            "open it with the release that made it, or ask for the trace file"
+        )
+    )
+
+
 def encode_link(fields: Mapping[str, object]) -> str:
     """Return the link with these fields. Raises WrongUsage if it is too long."""
     parts = (f"{name}={quote(str(value), safe=':')}" for name, value in fields.items())
@@ -77,10 +95,16 @@ def decode_link(address: str) -> dict[str, str]:
     version, *parts = link.removesuffix(".").split("/")  # a sentence may end with the link
     if not re.fullmatch(r"v\d{1,4}", version):
         raise damaged_link()
-    known = {f"v{VERSION}": FIELDS, f"v{CLUSTER_VERSION}": CLUSTER_FIELDS}.get(version)
+    number = int(version.removeprefix("v"))
+    known = FIELDS_BY_VERSION.get(number)
     if known is None:
         message = "this link has format {}, but this release reads only up to v{}; use a newer seatrial"
-        raise WrongUsage(say(message, version, CLUSTER_VERSION))
+        raise WrongUsage(say(message, version, CHECKED_VERSION))
+    if number == CHECKED_VERSION:
+        check, *parts = parts or [""]
+        checksum = zlib.crc32("/".join(parts).encode(errors="replace"))
+        if check != f"check={checksum:08x}":
+            raise damaged_link()
     fields: dict[str, str] = {}
     for part in parts:
         name, separator, value = part.partition("=")

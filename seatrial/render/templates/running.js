@@ -46,8 +46,10 @@
     time = Math.min(target, stretch.end);
   };
   const writeAddress = () => {
-    if (!link || location.hash === `${link}/time=${time}`) return;
-    try { history.replaceState(null, "", `${link}/time=${time}`); } catch { /* the next attempt will succeed */ }
+    if (!link) return;
+    const address = checkedLink(`${link.replace("#v1/", "")}/time=${time}`);
+    if (location.hash === address) return;
+    try { history.replaceState(null, "", address); } catch { /* the next attempt will succeed */ }
   };
 
   // Work runs in order. The clock waits for the player's commands, so that each applies to the frame on the screen.
@@ -132,7 +134,8 @@
   // A static site has the recordings of its traces, which play while Python loads.
   const findPreview = async (address) => {
     if (!address) return packed;
-    const [, id, unit, amount] = address.match(/^#v1\/trace=([\w-]+)(?:\/(step|time)=(\d+))?$/) ?? [];
+    const unchecked = readCheckedLink(address) ? address.replace(/^#v3\/check=\w+/, "#v1") : address;
+    const [, id, unit, amount] = unchecked.match(/^#v1\/trace=([\w-]+)(?:\/(step|time)=(\d+))?$/) ?? [];
     if (!Object.hasOwn(site.previews, id)) return null;
     if (site.previews[id] === site.cluster) return openCluster(address);
     if (site.previews[id].endsWith(".html")) {
@@ -309,7 +312,7 @@
     link = null; // the old run must not overwrite this address
     if (!site && /^#\d\//.test(hash)) location.replace(`./${hash}`);
     else if (!site && hash.startsWith("#story/")) location.replace(`story${hash}`);
-    else if (hash.startsWith("#v2/")) openCluster(hash);
+    else if (/^#(v2\/|v3\/check=\w+\/model=)/.test(hash)) openCluster(hash);
     else if (query("iframe")) location.reload();
     else openAddress(hash);
   };

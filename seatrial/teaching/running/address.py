@@ -1,6 +1,6 @@
 """Keep a timed run in the address of its page, as a link of `seatrial.checker.trace.link`.
 
-The link has the start, the seed and the moves. ``running.js`` appends the time.
+The link has the start, the seed and the moves. ``running.js`` adds the time and a checksum.
 """
 
 from collections.abc import Mapping

@@ -24,6 +24,7 @@ ASSETS = (
     "unpack.js",
     "format.js",
     "links.js",
+    "checksum.js",
     "connection.js",
     "running-view.js",
     "running-logs.js",
