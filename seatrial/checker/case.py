@@ -11,6 +11,7 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
+from seatrial._compat.corrections import as_in_model
 from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
@@ -262,8 +263,8 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
     try:
         return continued_on(scenario)
     except WrongUsage:
-        earlier = scenario.earlier_model() if run.is_earlier_model else None
-        if earlier is None:
+        earlier = as_in_model(scenario, run.model_number)
+        if earlier is scenario:
             raise
     case = continued_on(earlier)
     warn_without_raising(f"{trace.id} continues on an older model with known errors; record it again", 4)

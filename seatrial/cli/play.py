@@ -11,7 +11,9 @@ from threading import Thread
 import click
 from attrs import evolve
 
+from seatrial._compat.corrections import MODEL_OF_UNNUMBERED_LINKS
 from seatrial.checker.case import Case, make_case, recorded_case
+from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
@@ -110,8 +112,9 @@ def play(  # noqa: PLR0917  # click passes every option by name
         if events is not None and not (is_story and output and run is None):
             raise WrongUsage("--events applies only to a whole cluster's page that -o writes; remove it")
         if run is not None:
+            is_timed = is_link(run) and "model" not in decode_link(run)  # only the page of verbs writes that
             document = serialize(
-                _timed_trace(run, setup) if setup and is_link(run) else trace_from_link(run, case)
+                _timed_trace(run, setup) if setup and is_timed else trace_from_link(run, case)
             )
         elif output is None:
             story = None if console is None else LiveStory(case)
@@ -154,9 +157,8 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
         write_text(output, recording_from(Setup.playing(replayed)))
         print_result(f"Wrote the page to {output}")
         return 0
-    case = recorded_case(replayed.trace)
-    if replayed.is_earlier_model:
-        case = make_case(replayed.scenario, case.chosen_parameters, case.mutant, name=case.name)
+    recorded = recorded_case(replayed.trace)
+    case = on_model(recorded, replayed.model_number)
     steps = f"#0/{encode_run(replayed)}"
     if is_raft:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
@@ -164,7 +166,7 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
         serve(LivePage(case), route, None, None, running, steps=steps)
     elif is_cluster_trace(replayed):
         route = STORY_ROUTE + encode_link({"trace": replayed.trace.id})
-        serve(LivePage(case), route, None, LiveStory(case, replayed), steps=steps)
+        serve(LivePage(case), route, None, LiveStory(recorded, replayed), steps=steps)
     else:
         serve(LivePage(case), steps)
     return 0
@@ -258,15 +260,17 @@ def _timed_trace(link: str, setup: Setup) -> Trace:
     return trace_until(*follow_link(setup.checked(), fields))
 
 
-def _story_of(link: str, case: Case) -> str:
-    """Return the moves in a link of the cluster's page, which must have the shape of the case."""
+def _story_trace(link: str, case: Case) -> Trace:
+    """Return the run in a link of the page of verbs. Its cluster must have the shape of the case."""
     fields = _played_fields(link)
-    if "cluster" not in fields or not fields.keys() <= {"cluster", "story"}:
+    if not fields.keys() <= {"cluster", "model", "story"}:
         raise WrongUsage("invalid --run: this link holds a timed run; use seatrial play raft without bounds")
-    linked = with_shape(case, fields["cluster"])
-    if Origin.healthy(linked).shape != Origin.healthy(case).shape:
-        raise WrongUsage(f"invalid --run: this run has another cluster; use {play_command(linked)}")
-    return LINK_PREFIX + fields.get("story", "")
+    if "cluster" in fields:
+        linked = with_shape(case, fields["cluster"])
+        if Origin.healthy(linked).shape != Origin.healthy(case).shape:
+            raise WrongUsage(f"invalid --run: this run has another cluster; use {play_command(linked)}")
+    case = on_model(case, fields.get("model", MODEL_OF_UNNUMBERED_LINKS))
+    return trace_from_story_link(LINK_PREFIX + fields.get("story", ""), case)
 
 
 def trace_from_link(link: str, case: Case) -> Trace:
@@ -275,9 +279,9 @@ def trace_from_link(link: str, case: Case) -> Trace:
     Raises WrongUsage if the run is impossible, or if its single steps do not end in a violation or witness.
     """
     if is_link(link):
-        link = _story_of(link, case)
+        return _story_trace(link, case)
     if LINK_PREFIX in link:
-        return trace_from_story_link(link, case)
+        return trace_from_story_link(link, on_model(case, MODEL_OF_UNNUMBERED_LINKS))
     match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
     if match is None:
         raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")

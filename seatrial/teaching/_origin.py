@@ -7,8 +7,10 @@ from typing import Any, Self
 
 from attrs import frozen
 
+from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.narration.description import parts_of
+from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.link import damaged_link
@@ -36,12 +38,12 @@ SHAPE_PARAMETERS = (
 
 
 def is_cluster_trace(replayed: Replay) -> bool:
-    """Return whether the cluster's page can play a trace. Those of an earlier model have no verbs."""
-    if replayed.is_earlier_model or replayed.scenario.is_outdated(replayed.parameters):
+    """Return whether the cluster's page can play a trace. Those of its first revision have no verbs."""
+    if replayed.scenario.is_outdated(replayed.parameters):
         return False
     if replayed.trace.scenario not in {STACKED, EXTERNAL} or replayed.trace.loop is not None:
         return False
-    case = recorded_case(replayed.trace)
+    case = on_model(recorded_case(replayed.trace), replayed.model_number)
     if console_of(case) is None:
         return False
     if replayed.trace.property != SCRIPTED:
@@ -73,25 +75,32 @@ def with_shape(case: Case, shape: str) -> Case:
 
 @frozen
 class Origin:
-    """The `stories` from which the viewer can take over: one per step of a `cited` trace, or else one."""
+    """The `stories` from which the viewer can take over: one per step of a `cited` trace, or else one.
+
+    They run on the `model` with that number, which a link may give.
+    """
 
     case: Case
+    model: int | str
     stories: Sequence[Story]
     cited: Replay | None = None
 
     @classmethod
-    def healthy(cls, case: Case) -> Self:
-        return cls(case, [Story.begin(case)])
+    def healthy(cls, case: Case, model: str | None = None) -> Self:
+        number = model or current_model()
+        case = on_model(case, number)
+        return cls(case, number, [Story.begin(case)])
 
     @classmethod
-    def citing(cls, replayed: Replay) -> Self:
+    def citing(cls, replayed: Replay, model: str | None = None) -> Self:
         """Raises WrongUsage unless `is_cluster_trace`."""
         if not is_cluster_trace(replayed):
             raise WrongUsage(
                 say("this trace is not one of a whole cluster; open its link on the site's index")
             )
-        case = recorded_case(replayed.trace)
-        return cls(case, Story.along(case, replayed.run), replayed)
+        number = model or replayed.model_number
+        case = on_model(recorded_case(replayed.trace), number)
+        return cls(case, number, Story.along(case, replayed.run), replayed)
 
     @cached_property
     def bug_step(self) -> int | None:
@@ -157,7 +166,12 @@ class Origin:
 
     def encode(self) -> dict[str, Any]:
         """Return what ``story.js`` shows in every state."""
-        about: dict[str, Any] = {"heading": None, "stops": self.stops, "shape": self.shape}
+        about: dict[str, Any] = {
+            "heading": None,
+            "stops": self.stops,
+            "shape": self.shape,
+            "model": self.model,
+        }
         if self.cited is not None:
             trace = self.cited.trace
             heading: str = as_typed(trace.title or trace.id)

@@ -1,7 +1,8 @@
 """A played story: its cluster, its link, and its source code as a pytest test.
 
-A link ends in ``#story/MOVE/MOVE``. A move is calls joined by ``+``, a call is a verb and its arguments
-joined by ``:``, and each name in a group ends with a comma: ``#story/crash:w1+settle/partition:cp1,w1,``.
+The field ``story`` of a link is ``MOVE/MOVE``, which earlier releases also wrote after ``#story/``. A move is
+calls joined by ``+``, a call is a verb and its arguments joined by ``:``, and each name in a group ends with
+a comma: ``crash:w1+settle/partition:cp1,w1,``.
 """
 
 import json
@@ -11,7 +12,7 @@ from typing import Any, Self
 from urllib.parse import quote, unquote
 
 from seatrial._compat.hooks import hook
-from seatrial.checker.case import Case
+from seatrial.checker.case import Case, CaseSettings
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.scripting.run import Run
@@ -45,15 +46,22 @@ class Story(Cluster):
     __slots__ = ()
 
     @classmethod
+    def _empty(cls, case: Case) -> Self:
+        """Return a story without steps on the case's own model, which may be an earlier one."""
+        story = object.__new__(cls)
+        settings = CaseSettings(case.scenario, {}, case.mutant, name=case.name)
+        story._begin(case.scenario, settings, given_parameters(case))  # our own class
+        return story
+
+    @classmethod
     def begin(cls, case: Case) -> Self:
         """Return the story before the player's first move."""
-        story = cls(case.name, **_keywords(case))
-        return story.after(require_console(case).opening)
+        return cls._empty(case).after(require_console(case).opening)
 
     @classmethod
     def along(cls, case: Case, run: Sequence[Action]) -> list[Self]:
         """Return the story before a run and after each of its steps. Raises WrongUsage if one fails."""
-        stories = [cls(case.name, **_keywords(case))]
+        stories = [cls._empty(case)]
         for action in follow(stories[0].run.system, run):
             story = stories[-1].copy()
             with suppress(Violated):

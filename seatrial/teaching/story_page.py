@@ -11,6 +11,7 @@ from typing import TYPE_CHECKING, Any, Self
 
 from attrs import evolve, frozen
 
+from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
@@ -41,7 +42,16 @@ if TYPE_CHECKING:
 
 DEFAULT_DEPTH = 2
 MAX_ORIGINS = 16
-ASSETS = ("unpack.js", "format.js", "links.js", "cluster.js", "connection.js", "story.js", "story.css")
+ASSETS = (
+    "unpack.js",
+    "format.js",
+    "links.js",
+    "checksum.js",
+    "cluster.js",
+    "connection.js",
+    "story.js",
+    "story.css",
+)
 
 
 @frozen
@@ -79,19 +89,22 @@ class LiveStory:
     def preview(self, trace: str) -> dict[int, Any]:
         """Return the scene at each stop of a trace, which a static site shows while Python loads."""
         request = {"trace": trace, "moves": [], "wants": "scene"}
-        return {step: self.respond({**request, "step": step}) for step in self._origin(trace, None).stops}
+        return {
+            step: self.respond({**request, "step": step}) for step in self._origin(trace, None, None).stops
+        }
 
     def respond(self, request: Any) -> dict[str, Any]:
         """Return the state after some ``moves``, or what the page ``wants`` of it.
 
-        The moves start at the ``step`` of a ``trace``, or in a ``cluster`` of another shape. These are fields
-        of a link. Raises LookupError or TypeError for a malformed request, and WrongUsage for a bad link.
+        The moves start at the ``step`` of a ``trace``, or in a ``cluster`` of another shape, and may run on
+        an earlier ``model``. These are fields of a link. Raises LookupError or TypeError for a malformed
+        request, and WrongUsage for a bad link.
         """
         wants = request["wants"] if "wants" in request else "picture"  # noqa: SIM401  # it may be no object
         if wants == "fields":
             return decode_link(str(request["link"]))
         moves = request["moves"]
-        origin = self._origin(request.get("trace"), request.get("cluster"))
+        origin = self._origin(request.get("trace"), request.get("cluster"), request.get("model"))
         step = origin.stops[0] if request.get("step") is None else request["step"]
         if step not in range(len(origin.stories)):
             raise WrongUsage(say("this run has only {} steps", len(origin.stories) - 1))
@@ -120,14 +133,14 @@ class LiveStory:
             case unknown:
                 raise LookupError(unknown)
 
-    def _load_origin(self, trace: str | None, cluster: str | None) -> Origin:
+    def _load_origin(self, trace: str | None, cluster: str | None, model: str | None) -> Origin:
         if trace is None:
-            return Origin.healthy(self._case if cluster is None else with_shape(self._case, cluster))
+            return Origin.healthy(self._case if cluster is None else with_shape(self._case, cluster), model)
         if cluster is not None:
             raise damaged_link()
         if self._trace is not None and self._trace.trace.id == trace:
-            return Origin.citing(self._trace)
-        return Origin.citing(replay_stored(read(linked_trace(str(trace)), "the link"), "the link"))
+            return Origin.citing(self._trace, model)
+        return Origin.citing(replay_stored(read(linked_trace(str(trace)), "the link"), "the link"), model)
 
     def _after(self, story: Story, move: str) -> _Place:
         if (story, move) not in self._places:
@@ -262,7 +275,12 @@ def play_command(case: Case) -> str:
 def _page(case: Case, data: dict[str, Any], language: str | None, goal: "Goal | None" = None) -> str:
     from seatrial.render.html.page import pack_data, render  # noqa: PLC0415  # a browser needs no Jinja
 
-    data = {**data, "header": story_header(case), "opening": statements(require_console(case).opening)}
+    data = {
+        **data,
+        "model": current_model(),
+        "header": story_header(case),
+        "opening": statements(require_console(case).opening),
+    }
     return render(
         "story.html.jinja",
         to_bilingual("Play {}", case.name) if goal is None else goal.title,

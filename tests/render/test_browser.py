@@ -9,7 +9,7 @@ import re
 import runpy
 import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from itertools import pairwise
 from pathlib import Path
 from threading import Thread
@@ -23,6 +23,7 @@ from prerequisites import missing, required_module
 
 from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import load
+from seatrial.checker.trace.link import decode_link
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.play import make_server, trace_from_link
 from seatrial.render.bilingual import Bilingual
@@ -977,6 +978,25 @@ def test_two_clicks_replace_the_pod_of_a_dead_worker(tab):
         page.locator("#terminal", has_text="timed out").wait_for()
         page.get_by_role("button", name="Previous step").click()
         page.locator("#terminal", has_text="Running").wait_for()
+
+
+@pytest.mark.parametrize("is_offline", [False, True])
+def test_a_story_opens_from_a_new_or_a_released_link_but_not_from_a_cut_one(tab, is_offline):
+    case = make_case("kubernetes-stacked", {"control-planes": 1, "workers": 2})
+    if is_offline:
+        (tab.directory / "cut.html").write_text(story_html(case, categories=["host"]), encoding="utf-8")
+    with nullcontext(tab.open("cut")) if is_offline else served(tab, case) as page:
+        make_moves(page, "crash w1", "crash w2")
+        link = tab.fragment
+        moves = decode_link(link)["story"]
+        page.evaluate("link => { location.hash = link; }", link.partition("%2Fcrash:w2")[0])
+        page.get_by_text("This link is damaged or incomplete").wait_for()
+        for intact in (link, f"#story/{moves}"):
+            page.get_by_role("button", name="Start over").click()
+            page.locator("#moves li").first.wait_for(state="detached")
+            page.evaluate("link => { location.hash = link; }", intact)
+            page.locator("#moves li").nth(1).wait_for()
+            assert link == tab.fragment
 
 
 def test_verbs_and_single_steps_save_a_violation_as_a_test(tab):

@@ -1,8 +1,8 @@
 """Abbreviate the actions of a whole cluster's trace, so that its link fits on a slide.
 
 Most of them are routine. ``["settle", 90]`` stands for the first 90 steps of that verb, and any other
-action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result, so
-a change to the model or to a verb can never make a link play another trace.
+action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result,
+and so selects the model and the verbs with which the link was made.
 """
 
 from base64 import urlsafe_b64encode
@@ -10,17 +10,26 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
 
+from seatrial._compat.corrections import current_model, earlier_models
 from seatrial._compat.hooks import hook
 from seatrial.checker.case import make_case, recorded_case
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.scripting.run import Run
 from seatrial.checker.trace.file import Trace, canonical, encode_action, trace_id
-from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, damaged_link, is_built_in, pack, trace_field
+from seatrial.checker.trace.link import (
+    SHORT,
+    SHORT_DICTIONARY,
+    damaged_link,
+    is_built_in,
+    pack,
+    trace_field,
+    unknown_model,
+)
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import recorded_scenario
-from seatrial.support.text import say
 
 VERBS = ("settle", "write")
 
@@ -66,37 +75,34 @@ def _abbreviate(run: Run, trace: Trace) -> Iterator[Json]:
 
 
 def expand(content: Json) -> Json:
-    """Return the JSON of a trace with its actions in full. Raises WrongUsage if they are not the trace's."""
+    """Return the JSON of a trace with its actions in full. Raises WrongUsage if no model gives its id."""
     try:
         name = content["scenario"]
         parameters = recorded_scenario(name).from_stored(content["parameters"])
-        run = Run(make_case(name, parameters, content["mutant"]))
+        case = make_case(name, parameters, content["mutant"])
         if len(content["actions"]) > MAX_ITEMS:
             raise damaged_link()
-        for item in content["actions"]:
-            match item:
-                case [str(verb), int(count)] if verb in VERBS:
-                    _take(run, _steps_of(run, verb)[:count])
-                case str(digest):
-                    _take(run, [_enabled_action(run, digest)])
-                case _:
-                    raise damaged_link()
-        actions = [encode_action(action) for action in run.actions]
-        if trace_id(name, content["parameters"], content["mutant"], actions) != content["id"]:
-            raise _another_model()
+        for number in (current_model(), *earlier_models(case.scenario)):
+            with suppress(WrongUsage):
+                actions = _expand_on(Run(on_model(case, number)), content["actions"])
+                if trace_id(name, content["parameters"], content["mutant"], actions) == content["id"]:
+                    return {**content, "actions": actions}
     except (LookupError, TypeError, AttributeError) as error:
         raise damaged_link() from error
-    return {**content, "actions": actions}
+    raise unknown_model()
 
 
-def _another_model() -> WrongUsage:
-    """Return the error for a link that has passed its checksum, and so was copied correctly."""
-    return WrongUsage(
-        say(
-            "this link was made with another version of the model, and its steps differ here; "
-            "open it with the release that made it, or ask for the trace file"
-        )
-    )
+def _expand_on(run: Run, items: Sequence[Json]) -> list[Json]:
+    """Return the actions for which abbreviated ones stand. Raises WrongUsage if the run cannot take one."""
+    for item in items:
+        match item:
+            case [str(verb), int(count)] if verb in VERBS:
+                _take(run, _steps_of(run, verb)[:count])
+            case str(digest):
+                _take(run, [_enabled_action(run, digest)])
+            case _:
+                raise TypeError(item)
+    return [encode_action(action) for action in run.actions]
 
 
 def _steps_of(run: Run, verb: str) -> list[Action]:
@@ -122,7 +128,7 @@ def _enabled_action(run: Run, digest: str) -> Action:
     for action in run.enabled():
         if _digest(encode_action(action)) == digest:
             return action
-    raise _another_model()
+    raise unknown_model()
 
 
 def _digest(action: Json) -> str:
@@ -133,4 +139,4 @@ def _take(run: Run, steps: Sequence[Action]) -> None:
     with suppress(Violated):  # by the last step of a counterexample
         for step in steps:
             if run.violation is not None or not run.try_take(step):
-                raise _another_model()
+                raise unknown_model()

@@ -1,6 +1,6 @@
 """`Cluster`, a run of a scenario that a test directs step by step."""
 
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial, wraps
 from os import PathLike
 from pkgutil import resolve_name
@@ -10,7 +10,7 @@ from attrs import evolve
 
 from seatrial._compat.migrations import with_former_nouns
 from seatrial.checker.added import AddedProperty, find_function
-from seatrial.checker.case import make_case, parameter_values, resolve_scenario
+from seatrial.checker.case import CaseSettings, build_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.script import Impossible
 from seatrial.checker.scripting.bounds import with_capacity
@@ -24,6 +24,7 @@ from seatrial.checker.trace.replay import NotPossible, Replay
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
+from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action
 from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
@@ -79,14 +80,17 @@ class Cluster:
         if isinstance(scenario, str):
             prefer_current_directory(scenario)
         resolved = resolve_scenario(scenario)
-        verbs, names = resolved.description.cluster_verbs, {item.name for item in resolved.parameters}
+        settings = CaseSettings(outside_main(scenario), {}, outside_main(mutant), properties=properties)
+        self._begin(resolved, settings, parameters)
+
+    def _begin(self, resolved: Scenario, settings: CaseSettings, parameters: Mapping[str, Any]) -> None:
+        """Start the run, with the scenario's verbs and the user's keyword arguments as its parameters."""
+        __tracebackhide__ = True
+        verbs = resolved.description.cluster_verbs
+        names = {item.name for item in resolved.parameters}
         defaults = {name: value for name, value in verbs.parameters.items() if name in names}
-        scenario = outside_main(scenario)
-        mutant = outside_main(mutant)
         with parameter_values(resolved, parameters) as values:
-            case = make_case(
-                scenario, with_capacity(resolved, defaults | values), mutant, properties=properties
-            )
+            case = build_case(evolve(settings, given=with_capacity(resolved, defaults | values)))
             self._run = Run(case, frozenset(values))
         self._verbs, self._captions = verbs(self._run), list[Caption]()
         self._watcher = Watcher(self._run)

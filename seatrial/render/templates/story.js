@@ -8,9 +8,10 @@
   const { gettext, isChinese, capitalize } = formatter;
   const localize = (pair) => pair[Number(isChinese())];
   const drawCluster = createCluster(query("#stage"), formatter);
-  const PREFIX = "#story/";
+  const PREFIX = "#story/"; // of the links of earlier releases
+  const MODEL_OF_UNNUMBERED_LINKS = "1"; // as in `seatrial._compat.corrections`
   const SHAPE = ["topology", "control-planes", "members", "zones"].map((id) => query(`#${id}`));
-  let origin = {}; // the `trace` or the `cluster` of the link
+  let origin = {}; // the `trace` or the `cluster` of the link, and the `model` of its moves
   let stored = {}; // the site's scenes by step, which are shown while Python loads
   let current; // a state, at a `step` of the trace and after the controls in `path`
   let ahead = []; // the controls that were undone
@@ -23,7 +24,7 @@
   const lookUp = (path) => {
     const { to, events } = path.at(-1) ?? { to: 0 };
     const { controls, ...state } = packed.states[to];
-    return { ...state, events, step: 0, about: { stops: [0] }, controls: path.length < packed.depth ? controls : [] };
+    return { ...state, events, step: 0, about: { stops: [0], model: packed.model }, controls: path.length < packed.depth ? controls : [] };
   };
   const go = async (step, path) => {
     const known = !path.length && !isSingle() && stored[step ?? Object.keys(stored)[0]];
@@ -99,6 +100,7 @@
     else if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
     if (outage) lines.push(paragraph(gettext("An outage: {}", localize(outage)), "outage"));
     if (outage && packed.fewest !== null) lines.push(verdict());
+    if (about.model < packed.model) lines.push(paragraph(gettext("This link plays on the model of an earlier release."), "quiet"));
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
     // The heading of a trace no longer holds once the viewer has taken over.
@@ -153,10 +155,9 @@
   };
   const address = () => {
     const story = movesOf(current.path).join("/");
-    if (!origin.trace && !origin.cluster) return PREFIX + story;
-    const fields = Object.entries({ ...origin, step: origin.trace && String(current.step), story }).filter(([, value]) => value);
-    const version = story || origin.cluster || origin.trace.includes(".") ? 2 : 1;
-    return `#v${version}/${fields.map(([name, value]) => `${name}=${encodeURIComponent(value).replaceAll("%3A", ":")}`).join("/")}`;
+    const { trace, cluster } = origin;
+    const fields = Object.entries({ model: String(current.about.model), trace, cluster, step: trace && String(current.step), story }).filter(([, value]) => value);
+    return checkedLink(fields.map(([name, value]) => `${name}=${encodeURIComponent(value).replaceAll("%3A", ":")}`).join("/"));
   };
   const draw = async () => {
     const steps = isSingle() ? await loadSteps() : [];
@@ -195,18 +196,23 @@
   // Input
   let isOpening = false; // a link stays in the address until it has opened
   const readLink = async (hash) => {
-    if (!isLive || !/^#v\d/.test(hash)) return { story: hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : "" };
+    if (!hash.startsWith("#v")) return { story: hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : "" };
+    const checked = readCheckedLink(hash);
+    if (checked && (isLive || !(checked.trace || checked.cluster))) return checked;
+    if (!isLive && (checked || /^#v[12]\//.test(hash))) throw new Error(gettext("This file cannot play that link. Open it on the site that made it."));
+    if (!isLive) throw new Error(gettext("this link is damaged or incomplete; copy the whole link again"));
     const [, trace, step] = hash.match(/^#v1\/trace=([\w-]+)(?:\/step=(\d+))?$/) ?? [];
     return trace ? { trace, step } : send({ wants: "fields", link: hash });
   };
   const loadStored = async () => {
+    if (origin.model) return {};
     if (!origin.trace) return packed.first && !origin.cluster ? { 0: packed.first } : {};
     if (!packed.site?.previews.includes(origin.trace)) return {};
     return fetch(`${origin.trace}.json`).then((response) => response.json()).catch(() => ({}));
   };
-  const open = async ({ trace, cluster, step, story = "" }) => {
+  const open = async ({ trace, cluster, step, story = "", model = MODEL_OF_UNNUMBERED_LINKS }) => {
     const before = [origin, stored];
-    origin = { trace, cluster };
+    origin = { trace, cluster, model: story ? model : undefined }; // without moves, the newest model will do
     stored = await loadStored();
     try {
       await go(step === undefined ? undefined : Number(step), []);

@@ -1,0 +1,15 @@
+"""Build a case on the model with which a link was made; see `seatrial._compat.corrections`."""
+
+from seatrial._compat.corrections import as_in_model, current_model
+from seatrial.checker.case import Case, make_case
+from seatrial.checker.trace.link import unknown_model
+
+
+def on_model(case: Case, number: int | str) -> Case:
+    """Return a case on the model with this number. Raises WrongUsage if this release has no such model."""
+    if str(number) not in map(str, range(current_model() + 1)):
+        raise unknown_model()
+    scenario = as_in_model(case.scenario, int(number))
+    if scenario is case.scenario:
+        return case
+    return make_case(scenario, case.chosen_parameters, case.mutant, name=case.name)
