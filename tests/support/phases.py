@@ -51,11 +51,11 @@ MUTANTS = "raft_mutants"
 LOCK = "seatrial.examples.lease_lock"
 
 KEPT = [
-    "check raft --max-states 3000",
     "check raft --mutant vote-twice",
-    f"check raft --mutant {MUTANTS}:VotesTwice --max-states 3000",
+    f"check raft --mutant {MUTANTS}:VotesTwice --max-states 100000",
+    f"check raft --mutant {MUTANTS}:CommitsOnHalf --servers 5 --in-flight 4 --max-states 600000",
     f"check raft-election --mutant {MODELS}:NeverVotes --max-states 3000",
-    f"check {LOCK}:lease_lock --deepen --max-states 3000",
+    f"check {LOCK}:lease_lock --mutant {LOCK}:Trusting",
     "simulate raft --runs 20",
     "fuzz raft examples=4",
 ]
@@ -85,7 +85,6 @@ COMMANDS = [
     f"check raft --add-property {MODELS}:commits_what_it_has --max-states 30000",
     f"check raft --add-property {MODELS}:nobody_leads --servers 5 --in-flight 4",
     f"check raft --add-property {MODELS}:commits_what_it_has --servers 5 --in-flight 4 --max-states 600000",
-    f"check raft --mutant {MUTANTS}:CommitsOnHalf --servers 5 --in-flight 4 --max-states 600000",
     f"check raft --mutant {MUTANTS}:LosesVote --servers 5 --in-flight 4 --max-states 600000",
     f"check raft --mutant {MUTANTS}:LosesLog --servers 5 --max-states 200000",
     f"check raft --mutant {MUTANTS}:LosesVote --deepen --max-states 200000",
@@ -105,7 +104,7 @@ COMMANDS = [
     "check kubernetes-stacked",
     "check kubernetes-stacked --zones 2",
     "check kubernetes-stacked --events 1 --capacity 2 --worker-nodes 2",
-    f"check {LOCK}:lease_lock --mutant {LOCK}:Trusting",
+    f"check {LOCK}:lease_lock --deepen --max-states 3000",
     "check two-phase-commit --deepen --max-states 3000",
     "simulate raft --runs 60 --recovery-steps 2000",
     "simulate raft --runs 20 --strategy kinds",
