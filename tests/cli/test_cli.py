@@ -163,7 +163,7 @@ def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
 
 def test_version(run: Run) -> None:
     assert re.fullmatch(
-        r"seatrial, version (0\.7\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (0\.8\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 

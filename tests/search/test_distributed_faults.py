@@ -15,6 +15,7 @@ from in_process_cluster import InProcessCluster
 from systems.counters import counters, problem_of, refused
 
 from seatrial.checker.search import reference
+from seatrial.checker.search._stop import OUT_OF_MEMORY
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled import arrays
@@ -250,7 +251,7 @@ def test_batches_that_always_go_missing_end_the_search(caplog):
 @pytest.mark.quick
 def test_a_level_that_a_limit_cut_short_does_not_hold_when_it_is_repeated(monkeypatch):
     """Restarting the nodes frees memory, so the limit is no longer reached."""
-    problem, reasons = problem_of(counters), ["the memory limit"]
+    problem, reasons = problem_of(counters), [OUT_OF_MEMORY]
     monkeypatch.setattr(
         Budget, "reached", lambda _, states, depth, *__: reasons.pop() if depth == 2 and reasons else None
     )
@@ -264,7 +265,7 @@ def test_a_level_that_a_limit_cut_short_does_not_hold_when_it_is_repeated(monkey
                 kill(self, actor, function)
             return function()
 
-    assert "the memory limit" == search(problem, DiesAfterTheLimit(problem)).stopped_by
+    assert OUT_OF_MEMORY == search(problem, DiesAfterTheLimit(problem)).stop
 
 
 class SabotagedRay(ray_transport.RayTransport):

@@ -30,7 +30,6 @@ from unittest.mock import patch
 
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
-from hypothesis.internal.conjecture import providers
 
 import seatrial
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
@@ -224,8 +223,6 @@ def steady(searches):
         stack.enter_context(patch("seatrial.checker.fuzzing.simulate.CONFIRM", Limits(states=2_000)))
         stack.enter_context(patch("seatrial.cli.check.cpu_count", lambda: 1))
         stack.enter_context(patch("seatrial.checker.trace.recent.cache", Path.cwd))
-        # Hypothesis also draws the constants that it finds in the source of the modules imported so far.
-        stack.enter_context(patch.object(providers, "_get_local_constants", providers.Constants))
         for name in ("forecast.PATIENCE", "forecast.SMALL_PATIENCE", "screen.PLAIN_UPDATE_INTERVAL"):
             stack.enter_context(patch(f"seatrial.cli.{name}", inf))
         yield
@@ -287,7 +284,7 @@ def stable(value, key=None):
 def summary(recording):
     """Return the part of a recording that is kept: the searches, the verdict, the caveats and the trace."""
     output = recording.get("output") or {}
-    kept = {key: output[key] for key in ("verdict", "states", "runs", "steps", "remarks") if key in output}
+    kept = {key: output[key] for key in ("verdict", "states", "runs", "remarks") if key in output}
     return {
         "searches": recording["searches"],
         **kept,
@@ -311,6 +308,10 @@ def compare(file, selected):
 
 
 if __name__ == "__main__":
+    from hypothesis.internal.conjecture import providers
+
+    # Hypothesis would also draw the constants that it finds in the source of the modules imported so far.
+    providers._get_local_constants = providers.Constants
     match sys.argv[1:]:
         case []:
             RECORDING.write_text(json.dumps({case: summary(record(case)) for case in KEPT}, indent=1) + "\n")
