@@ -26,7 +26,8 @@ def current_model() -> int:
 
 def earlier_models(scenario: Any) -> list[int]:
     """Return the numbers of the models after which a scenario was corrected, newest first."""
-    return [number for number in reversed(range(current_model())) if CORRECTIONS[number](scenario)]
+    numbers = reversed(range(current_model()))
+    return [number for number in numbers if CORRECTIONS[number](as_in_model(scenario, number + 1))]
 
 
 def as_in_model(scenario: Any, number: int) -> Any:

@@ -97,6 +97,7 @@ class Case:
         start: The run after which `system` begins, if the user gave one.
         warnings: Findings beside the verdict. They are the first `remarks`.
         fixed: The capacities that the user has set to their defaults, which `parameters` therefore omits.
+        ambiguous: The parameters whose values a stored run of an earlier release has left open.
         origin: The settings from which it was built, with their names resolved.
     """
 
@@ -114,6 +115,7 @@ class Case:
     start: Start | None = None
     warnings: tuple[str, ...] = ()
     fixed: tuple[str, ...] = ()
+    ambiguous: tuple[str, ...] = field(default=(), kw_only=True)
     origin: CaseSettings | None = field(default=None, kw_only=True, eq=False)
 
     def rebuilt(self, values: Mapping[str, object], **changes: Any) -> "Case":
@@ -123,7 +125,8 @@ class Case:
         """
         assert self.origin is not None
         given = {**self.scenario.with_defaults(self.parameters), **values}
-        return evolve(build_case(evolve(self.origin, given=given, **changes)), fixed=self.fixed)
+        case = build_case(evolve(self.origin, given=given, **changes))
+        return evolve(case, fixed=self.fixed, ambiguous=self.ambiguous)
 
     @property
     def whole_system(self) -> System:
@@ -195,7 +198,8 @@ class Case:
         parameters = self.scenario.to_stored(self.parameters)
         trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
         source = prop.source if prop else None
-        defaults = tuple(name for name in self.scenario.former_readings(parameters) if name not in self.fixed)
+        readings = self.scenario.former_readings(parameters)
+        defaults = tuple(name for name in readings if name not in {*self.fixed, *self.ambiguous})
         return evolve(trace, captions=captions, property_source=source, fixed=self.fixed, defaults=defaults)
 
     def without_secondary(self) -> "Case":
@@ -246,9 +250,10 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
         raise WrongUsage(f"cannot start {name} from {trace.id}; that is a run of {trace.scenario}")
     remember_if_fixed(trace)  # the report names it by its id
     values = {**_recorded_values(scenario, trace), **settings.given}
+    readings = open_readings(trace, scenario, settings.given)
     if is_new:  # a search over events has replayed the story already, and compares the verdicts instead
         story = ReplayedStory(run, inherited_properties(story, trace))
-        for parameter, value in open_readings(trace, scenario, settings.given).items():
+        for parameter, value in readings.items():
             if value != scenario.with_defaults(values)[parameter]:
                 warn_of_reading(trace, scenario, parameter, value, "These runs do not have that setting")
     settings = evolve(settings, given=values, mutant=settings.mutant or trace.mutant, start_from=story)
@@ -258,7 +263,7 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
         unchecked = [prop for prop in case.without_secondary().checked if prop.source or not story.is_checked]
         start = start_of(run, case.system, unchecked)
         liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
-        return evolve(case, system=start.rest(), liveness=liveness, start=start)
+        return evolve(case, system=start.rest(), liveness=liveness, start=start, ambiguous=tuple(readings))
 
     try:
         return continued_on(scenario)
@@ -283,8 +288,9 @@ def unbuilt_case(settings: CaseSettings) -> Case:
 
 def recorded_case(trace: Trace) -> Case:
     """Build the case in which a trace was recorded."""
-    parameters = _recorded_values(find_scenario(scenario_name(trace.scenario)), trace)
-    return make_case(trace.scenario, parameters, trace.mutant)
+    scenario = find_scenario(scenario_name(trace.scenario))
+    case = make_case(trace.scenario, _recorded_values(scenario, trace), trace.mutant)
+    return evolve(case, ambiguous=tuple(open_readings(trace, scenario, ())))
 
 
 def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:

@@ -11,6 +11,8 @@ from contextlib import suppress
 from typing import Any, Self
 from urllib.parse import quote, unquote
 
+from attrs import evolve
+
 from seatrial._compat.hooks import hook
 from seatrial.checker.case import Case, CaseSettings
 from seatrial.checker.fuzzing.execution import Violated
@@ -51,6 +53,7 @@ class Story(Cluster):
         story = object.__new__(cls)
         settings = CaseSettings(case.scenario, {}, case.mutant, name=case.name)
         story._begin(case.scenario, settings, given_parameters(case))  # our own class
+        story._run.given = evolve(story._run.given, ambiguous=case.ambiguous)
         return story
 
     @classmethod

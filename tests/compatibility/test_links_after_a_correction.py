@@ -18,6 +18,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole import servers
 from seatrial.model.kubernetes.whole.events import IfPossible
 from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
@@ -158,6 +159,26 @@ def test_the_running_raft_plays_a_cited_link(registered):
     end = opened["script"]["steps"] * opened["script"]["stepTime"]
     saved = page.respond({"wants": "trace", "run": opened["run"], "time": end})
     assert f"{MEMBER_IS_PROMOTED}.json" == saved["name"]
+
+
+def test_the_running_raft_repeats_a_run_on_the_rules_that_it_had(monkeypatch):
+    def saved(link):
+        page = RunningPage(Setup({"servers": 3}))
+        opened = page.respond({"wants": "open", "link": link})
+        return opened["link"], page.respond({"wants": "trace", "run": opened["run"], "time": 1_000_000})[
+            "name"
+        ]
+
+    link, name = saved("#v1/seed=2")
+    released = Raft.vote_quorum
+    monkeypatch.setattr(Raft, "vote_quorum", lambda self: len(self.servers))
+    CORRECTIONS.append(lambda scenario: with_rules(scenario, vote_quorum=released))
+    try:
+        new_link, new_name = saved("#v1/seed=2")
+        assert name != new_name
+        assert [name, new_name] == [saved(link)[1], saved(new_link)[1]]
+    finally:
+        CORRECTIONS.pop()
 
 
 @pytest.mark.parametrize("identifier", PLAYED)

@@ -10,9 +10,15 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
+from seatrial.checker.case import recorded_case
+from seatrial.checker.trace._readings import open_readings
+from seatrial.checker.trace.file import load
+from seatrial.checker.trace.library import named_traces
+from seatrial.checker.trace.recent import remember
 from seatrial.core.parameter import OptionalParameter
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_scenario
+from seatrial.teaching.story import Story
 
 from released_defaults import RECORDING
 
@@ -128,6 +134,30 @@ def test_a_copy_of_an_old_story_is_still_ambiguous(tmp_path):
     replay(old_story("full_nodes", tmp_path)).trace.save(tmp_path / "copy.json")
     _, [warning] = outcome(tmp_path / "copy.json", categories=["host"])
     assert "--capacity 2" in warning
+
+
+def test_a_run_that_continues_an_old_story_is_still_ambiguous(tmp_path):
+    file = old_story("proxy_asks_readyz", tmp_path)
+    with pytest.warns(ModelWarning), pytest.raises(CheckFailed) as failure:
+        check(STACKED, start_from=file, events=1, categories=["partition"])
+    replayed = replay(file)
+    played = Story.along(recorded_case(replayed.trace), replayed.run[:2])[-1]
+    played.crash("w1")
+    assert [(), ()] == [failure.value.report.trace.defaults, played.trace.defaults]
+
+
+def test_a_new_story_with_the_same_id_does_not_end_the_warning(tmp_path, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.trace.recent.cache", lambda: tmp_path)
+    old = replay(old_story("full_nodes", tmp_path)).trace
+    for trace in (old, evolve(old, defaults=("capacity",))):
+        remember(trace.as_json())
+    _, [warning] = outcome(old.id, categories=["host"])
+    assert "--capacity 2" in warning
+
+
+def test_no_built_in_story_is_ambiguous():
+    traces = [load(file) for file in named_traces().values()]
+    assert [] == [trace.id for trace in traces if open_readings(trace, find_scenario(trace.scenario), ())]
 
 
 def test_random_runs_name_an_open_setting(tmp_path, capsys):

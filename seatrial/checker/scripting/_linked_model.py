@@ -1,5 +1,7 @@
 """Build a case on the model with which a link was made; see `seatrial._compat.corrections`."""
 
+from attrs import evolve
+
 from seatrial._compat.corrections import as_in_model, current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.trace.link import unknown_model
@@ -12,4 +14,5 @@ def on_model(case: Case, number: int | str) -> Case:
     scenario = as_in_model(case.scenario, int(number))
     if scenario is case.scenario:
         return case
-    return make_case(scenario, case.chosen_parameters, case.mutant, name=case.name)
+    earlier = make_case(scenario, case.chosen_parameters, case.mutant, name=case.name)
+    return evolve(earlier, ambiguous=case.ambiguous)

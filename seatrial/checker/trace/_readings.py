@@ -26,6 +26,6 @@ def warn_of_reading(trace: Trace, scenario: Scenario, name: str, value: int, con
     warn_without_raising(
         f"{trace.id} was saved by an earlier release, and does not say whether it had {keyword}={shown!r}. "
         f"{consequence}. If it had, add --{name} {shown}, or {keyword}={shown!r} in Python. "
-        "A story that you save again is unambiguous",
+        "For an unambiguous file, run the script that saved it again",
         2,
     )

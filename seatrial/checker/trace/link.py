@@ -29,7 +29,7 @@ CLUSTER_VERSION = 2
 CHECKED_VERSION = 3
 """The version of the links that pages write with ``checksum.js``. Their first field is a checksum."""
 
-FIELDS = frozenset({"trace", "mutant", "start", "seed", "moves", "time", "step"})
+FIELDS = frozenset({"trace", "mutant", "start", "seed", "rules", "moves", "time", "step"})
 CLUSTER_FIELDS = frozenset({"trace", "step", "cluster", "story"})
 FIELDS_BY_VERSION = {
     VERSION: FIELDS,

@@ -38,7 +38,11 @@ def remember(report: Json) -> None:
     with suppress(OSError):
         traces = {}
         for identifier, trace in _traces_in(report):
-            traces[recent_file(identifier)] = trace
+            earlier = recall(identifier)
+            is_ambiguous = earlier and not earlier.get("defaults") and not earlier.get("fixed")
+            # The id may also mean the story of an earlier release, so it must keep that story's warning.
+            kept = {key: value for key, value in trace.items() if key != "defaults" or not is_ambiguous}
+            traces[recent_file(identifier)] = kept
             if trace.get("fixed"):
                 traces[recent_file(identifier, is_fixed=True)] = trace
         for file, trace in traces.items():

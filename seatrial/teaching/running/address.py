@@ -6,6 +6,9 @@ The link has the start, the seed and the moves. ``running.js`` adds the time and
 from collections.abc import Mapping
 from zlib import crc32
 
+from attrs import evolve
+
+from seatrial._compat.corrections import MODEL_OF_UNNUMBERED_LINKS, current_model
 from seatrial.checker.trace.link import damaged_link, encode_link, pack, unpack
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import say
@@ -25,6 +28,9 @@ def link_of(timeline: Timeline, trace: str | None) -> str:
         fields = {"start": _checksum(timeline.setup), "mutant": timeline.setup.mutant or ""}
     else:
         fields = {"trace": trace}
+    model = timeline.setup.model or str(current_model())
+    if trace is None and model != MODEL_OF_UNNUMBERED_LINKS:
+        fields["rules"] = model
     if timeline.seed != FIRST_SEED:
         fields["seed"] = str(timeline.seed)
     if timeline.moves:
@@ -36,6 +42,8 @@ def follow_link(setup: Setup, fields: Mapping[str, str]) -> tuple[Timeline, int]
     """Repeat the moves of a link, and return the run and the link's time. Raises WrongUsage if damaged."""
     if fields.get("start", _checksum(setup)) != _checksum(setup):
         raise WrongUsage(say("this link starts with other servers or logs; open it on the page that made it"))
+    if "start" in fields or "moves" in fields:  # any other link only chooses how a new run begins
+        setup = evolve(setup, model=fields.get("rules", MODEL_OF_UNNUMBERED_LINKS))
     timeline = Timeline(setup, _number(fields.get("seed", str(FIRST_SEED))))
     moves = unpack(fields["moves"]) if "moves" in fields else []
     try:

@@ -5,7 +5,9 @@ from typing import Any, Self
 
 from attrs import field, frozen
 
+from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case
+from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
@@ -40,6 +42,7 @@ class Setup:
     """Parameters and a mutant for a scenario of Raft.
 
     The steps of the `prefix` are taken before the clock starts. Those of a `script` are played one by one.
+    Without a script, `model` is the number of the model that a link was made with, if there is a link.
     """
 
     settings: Mapping[str, Any]
@@ -47,6 +50,7 @@ class Setup:
     prefix: tuple[Action, ...] = ()
     scenario: str = "raft"
     script: Replay | None = field(default=None, eq=False)
+    model: str | None = None
 
     @classmethod
     def playing(cls, replayed: Replay) -> Self:
@@ -57,7 +61,7 @@ class Setup:
         """Return the model with these values in place of the settings."""
         given = {**self.settings, **values}
         if self.script is None:
-            return make_case(self.scenario, given, self.mutant)
+            return on_model(make_case(self.scenario, given, self.mutant), self.model or current_model())
         return make_case(self.script.scenario, given, self.mutant, name=self.scenario)
 
     def checked(self) -> Self:
