@@ -1,4 +1,4 @@
-"""What random runs find besides a plain violation, and the record of the sampled searches."""
+"""The failures that recovery checks and sampled searches find, and the record of those searches."""
 
 import builtins
 from collections.abc import Mapping, Sequence

@@ -12,7 +12,8 @@ from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
-from seatrial.checker.search.verdict import Limits, Result, Verdict
+from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.verdict import Limits, Result, Verdict, verdict_of
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid
 from seatrial.support.clock import clock
@@ -253,3 +254,44 @@ def test_a_generous_time_limit_changes_nothing(monkeypatch, outcome):
 def test_samples_get_their_turn_halfway_through_a_time_limit(monkeypatch):
     order = order_with_a_time_limit(monkeypatch, 100)
     assert ["search"] * 6 + ["samples", "search"] == order[:8]
+
+
+def test_one_endless_further_search_leaves_time_for_the_samples(monkeypatch):
+    now = [0.0]
+    seconds_for_samples = []
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
+    monkeypatch.setattr(clock, "_state", (0.0, None))
+
+    def search(_question, run, **_):
+        budget = Budget()
+        now[0] += 0 if run.is_first else budget.seconds_left
+        stop = budget.reached()
+        result = Result(verdict_of(None, stop), "made-up", 10, 10, 1, 0.0, stop=stop)
+        return Report(make_case("raft", run.given), result, None)
+
+    def sample(*_, **__):
+        seconds_for_samples.append(Budget().seconds_left)
+        return Samples()
+
+    monkeypatch.setattr("seatrial.checker._phases.searches._search", search)
+    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", sample)
+    report = run_check(Question(settings=CaseSettings("raft", {}), limits=Limits(seconds=100)))
+    assert [10] == seconds_for_samples
+    assert ("holds", "the limit of 100 seconds") == (report.verdict, report.cut_short_by)
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("given", [{}, {"servers": 5}], ids=["further search", "first search"])
+def test_ctrl_c_while_a_shorter_trace_is_sought_keeps_the_violation(given):
+    found = []
+
+    def outcome(run, _):
+        if found:
+            raise KeyboardInterrupt
+        if run.reduction:
+            found.append(run)
+            return VIOLATED
+        return {}
+
+    report, _, _ = simulate(outcome, **given)
+    assert ("violated", "a trace", True) == (report.verdict, report.trace, report.result.interrupted)

@@ -9,9 +9,10 @@ bounds. Further searches then cover two to five servers, more terms and entries,
 runs, which also check that the group recovers, come next. With a mutant of the user's, the bounds then grow
 until a minute has passed.
 
-The first search may turn out to be large, and a simple bug should not have to wait for it. It is then
-*postponed*: the phases that look for such bugs run early, with a share of the time limit, and the list is run
-again from the top. `Searches` keeps the results, so that no finished search is repeated.
+The first search may turn out to be large, and a simple bug should not have to wait for it. `first.search`
+then *postpones* it, and `Known.is_early` is true: the phases that look for such bugs run with a share of the
+time limit, and those that need the first search's result return their argument. The list is then run again,
+and `first.search` finishes that search. `Searches` keeps the results, so that none is repeated.
 
 To add a phase, write such a function in a module of this package, and give it a place in `PHASES`.
 """
@@ -41,7 +42,7 @@ PHASES = (
     smaller.search,
     # The scenario's further searches, which cover what the bounds of the first leave out.
     further.search,
-    # After a violation: the engine's first search, if it has not run to its end, for the shortest trace.
+    # After a violation: a plain breadth-first search with the user's bounds, for the shortest trace.
     shortest.search,
     # Random runs and recoveries, at sizes that are too large to search.
     sampled.sample,
@@ -70,5 +71,5 @@ def _run_phases(question: Question, known: Known) -> Known:
                 raise
             known = known.with_report(stopped(known.report, CTRL_C))
         if known.report.result.interrupted:
-            return sampled.with_samples(question, known)
+            return sampled.with_samples(question, known)  # the early ones may have found something
     return _run_phases(question, known) if known.is_early else known

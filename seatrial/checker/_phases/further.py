@@ -14,13 +14,16 @@ from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import Run
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import Stop
-from seatrial.checker.search.budget import Budget
+from seatrial.checker.search._stop import CTRL_C, Stop
+from seatrial.checker.search.budget import Budget, ending_early
 from seatrial.checker.search.verdict import not_started
 
 CITED_STATES = 10_000_000
 """If another search finds a violation, each of the engine's still gets so many states. Its trace takes
 precedence, because it is the shortest, and its id may have been cited."""
+
+SHARE_FOR_SAMPLES = 0.1
+"""The share of a time limit that is left for the samples, even if one further search needs it all."""
 
 
 def search(question: Question, known: Known) -> Known:
@@ -31,16 +34,21 @@ def search(question: Question, known: Known) -> Known:
 
 
 def search_until_halfway(question: Question, known: Known) -> Known:
-    """With a time limit, start further searches until half of it has passed. Report only how a check ends.
+    """With a time limit, start further searches until half of it has passed.
 
     The sampled searches then get a turn, since the others may use up the time. They do not go first, because
-    that would delay the violations that a check without a limit reports before it samples.
+    that would delay the violations that a check without a limit reports before it samples. The report is
+    kept only after a violation or Ctrl-C; otherwise `search` builds it from the same results.
     """
     seconds = question.limits.seconds
     first = known.report
     if not seconds or question.extent is Extent.ONE_SEARCH or not leaves_room(first):
         return known
-    report = run_jobs(question, known, first, may_reduce=question.may_reduce, reserved_seconds=seconds / 2)
+    if not first.case.scenario.sampled_groups({}):
+        return known
+    with ending_early(seconds * SHARE_FOR_SAMPLES):
+        reserved = seconds * (0.5 - SHARE_FOR_SAMPLES)
+        report = run_jobs(question, known, first, may_reduce=question.may_reduce, reserved_seconds=reserved)
     return known.with_report(report) if report.result.violated or report.result.interrupted else known
 
 
@@ -121,7 +129,10 @@ def _with_engine_trace(question: Question, known: Known, found: Report, jobs: Se
     for job in jobs:
         if job.further.reduction is None:
             capped = evolve(job, max_states=min(job.max_states or CITED_STATES, CITED_STATES))
-            report = known.searches.run(capped.run(question.later_limits))
+            try:
+                report = known.searches.run(capped.run(question.later_limits))
+            except KeyboardInterrupt:  # the loop of the phases does not have the violation yet
+                return stopped(found, CTRL_C)
             if report.trace is not None:
                 return report
             if report.result.interrupted:

@@ -8,7 +8,7 @@ from seatrial.checker._finding import Samples
 from seatrial.checker._phases.run import Run
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import Stop
+from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Verdict
 from seatrial.support.text import say
 
@@ -61,7 +61,9 @@ def has_passed(report: Report) -> bool:
 
 
 def stopped(report: Report, stop: Stop) -> Report:
-    """Make a check incomplete, because a later search was stopped."""
+    """Note that a later search was stopped. That makes a check incomplete, unless it has a violation."""
+    if report.result.violated:
+        return evolve(report, result=evolve(report.result, interrupted=stop == CTRL_C))
     result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
     return evolve(report, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=report.result)
 

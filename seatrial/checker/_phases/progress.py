@@ -13,7 +13,7 @@ from attrs import evolve
 from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
-from seatrial.checker.case import Case
+from seatrial.checker.case import Case, build_case
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
@@ -39,12 +39,13 @@ def check(question: Question, known: Known) -> Known:
         return known
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
+    assert case.origin is not None
     may_widen = not question.given and not question.is_restricted
     built_in = {prop.name for prop in case.checked}.difference(case.added)
     for parameters in scenario.progress_checks(scenario.complete(question.given)):
         # The mutant may be unusable with these parameters, which the user did not set.
         with suppress(WrongUsage):
-            wider = case.rebuilt(parameters, property=None, properties=())
+            wider = build_case(evolve(case.origin, given=parameters, property=None, properties=()))
             finding, violation = _find_stall(wider)
             if violation and may_widen and violation.property in built_in:
                 return known.with_report(violation_report(wider, violation, wider.trace_of(violation)))

@@ -100,8 +100,8 @@ def with_samples(question: Question, known: Known) -> Known:
         found = found_after(report, violation_report(finding.case, finding.violation, finding.trace))
         result = evolve(found.result, interrupted=report.result.interrupted or samples.stop == CTRL_C)
         return known.with_report(evolve(found, result=result, samples=samples))
-    if samples.stop == CTRL_C:
-        report = stopped(report, CTRL_C)
+    if samples.stop and samples.stop.reason is StopReason.CTRL_C:
+        report = stopped(report, samples.stop)
     elif samples.stop and not report.cut_short_by and not report.result.stop:
         limit = samples.stop
         if (

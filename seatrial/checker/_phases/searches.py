@@ -14,7 +14,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 
 EARLY_SHARE = 0.25
-"""The share of a time limit for the searches that run while the first one is postponed."""
+"""The share of a time limit for early samples, and for the searches while the first one is postponed."""
 
 
 class Searches:

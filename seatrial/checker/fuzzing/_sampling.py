@@ -75,7 +75,7 @@ def sample(
     except LimitReached as error:
         stop = error.stop
     except KeyboardInterrupt:
-        stop = CTRL_C
+        stop = evolve(CTRL_C, text="Ctrl-C")  # as in the JSON of earlier releases
     return Samples(tuple(sampler.searches), sampler.finding, stop, sampler.failures)
 
 

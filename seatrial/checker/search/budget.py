@@ -104,6 +104,12 @@ def time_limit(seconds: float | None) -> AbstractContextManager[None]:
     return _until(_earliest(seconds))
 
 
+def ending_early(seconds: float) -> AbstractContextManager[None]:
+    """End a block this long before the enclosing deadline. Its searches still name that time limit."""
+    deadline = _deadline.get()
+    return _until(deadline._replace(at=deadline.at - seconds))
+
+
 def overtime() -> AbstractContextManager[None]:
     """Extend an expired deadline briefly, so that a block can report results already found."""
     deadline = _deadline.get()
