@@ -12,6 +12,7 @@ import click
 
 from seatrial.checker.added import allow_module
 from seatrial.core.errors import WrongUsage
+from seatrial.core.view import warn_without_raising
 from seatrial.locale import LANGUAGES
 from seatrial.registry import scripts
 from seatrial.registry.catalogue import (
@@ -99,6 +100,10 @@ ALL_FORMATS = click.Choice(["text", "json", *TRACE_FORMATS], case_sensitive=Fals
 """The formats of commands that can produce a trace."""
 
 
+FORMAT_NAMES = frozenset({*ALL_FORMATS.choices, "bibtex", "smt2", "yaml", "wide"})
+"""The words that users of kubectl type after ``-o``, where seatrial expects a file."""
+
+
 class Output(click.ParamType[Path]):
     """An output file or directory, checked for write access before any search starts."""
 
@@ -107,7 +112,12 @@ class Output(click.ParamType[Path]):
     def __init__(self, suffix: str = "", *, is_directory: bool = False) -> None:
         self.suffix, self.is_directory = suffix, is_directory
 
-    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Path:  # noqa: ARG002  # click's signature
+    def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Path:
+        if param and param.name == "output" and str(value).lower() in FORMAT_NAMES:
+            # Earlier releases write that file, so this is no error.
+            has_format = ctx is not None and any(other.name == "form" for other in ctx.command.params)
+            remedy = "to choose a format, use --format" if has_format else "its suffix chooses the format"
+            warn_without_raising(f"-o {value} names a file, which is written as ./{value}; {remedy}", 1)
         return self.check(Path(value), param.opts[-1] if param else self.name)
 
     def check(self, path: Path, option: str) -> Path:
