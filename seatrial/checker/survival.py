@@ -88,6 +88,7 @@ class Survival:
         explanation: What in the cluster's design leads to the outage.
         remedy: How to avoid the outage.
         layout: Sentences on the cluster's size, and on the hosts of each zone.
+        lapses: A warning for each of the user's properties that is false until the cluster has settled.
     """
 
     events: int
@@ -106,6 +107,7 @@ class Survival:
     explanation: str | None = None
     remedy: str | None = None
     layout: tuple[str, ...] = ()
+    lapses: tuple[str, ...] = ()
 
     @property
     def sentence(self) -> str:
@@ -121,7 +123,10 @@ class Survival:
                 *filter(None, [self.remedy]),
                 *self.remarks,
             ]
-        findings = [*self._failure_sentences(), *self._interruption_sentences()]
+        findings = [*self._failure_sentences(), *self.lapses, *self._interruption_sentences()]
+        if self.outage and 1 < len(self.outage) <= self.tolerated.get("host", 0):
+            # A user who tries several events usually asks whether the cluster survives that many lost hosts.
+            return [*self._survival_sentences(), *findings, *self.remarks]
         if self._notable_interruption():  # the remarks explain it
             return [*findings, *self.remarks, *self._survival_sentences()]
         return [*findings, *self._survival_sentences(), *self.remarks]
@@ -274,6 +279,7 @@ class Survival:
             "violation": self.violation and self.violation.as_json(),
             "assumptions": list(self.assumptions),
             "remarks": list(self.remarks),
+            "lapses": list(self.lapses),
             "explanation": self.explanation,
             "remedy": self.remedy,
         }

@@ -156,7 +156,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     """
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj
-    events = 1 if _defaults_to_events(model, given) else events
+    events = 1 if events is None and _defaults_to_events(model, given) else events
     if events is None:
         refuse_events_parameters(given)
         if categories is not None:
@@ -293,11 +293,16 @@ def _is_given(option: str) -> bool:
 
 
 def _defaults_to_events(scenario: Scenario, given: Mapping[str, object]) -> bool:
-    """Return whether the command only describes a built-in whole cluster, which has too many states."""
+    """Return whether the command names a goal of a built-in whole cluster, or only describes that cluster."""
     failures = scenario.failure_model()
     if failures is None or ":" in scenario.name or scenario.is_outdated(given):
         return False
-    return given.keys().isdisjoint(failures.budgets) and _search_options().keys() <= {"categories"}
+    options = _search_options()
+    names = {*read_names(options.get("property_name") or ""), *options.get("never", ())}
+    goals = {*failures.goals, failures.interim_goal.name}
+    if not goals.isdisjoint(name.replace("_", "-") for name in names):  # no other search knows them
+        return True
+    return given.keys().isdisjoint(failures.budgets) and options.keys() <= {"categories"}
 
 
 def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:

@@ -196,6 +196,8 @@ def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any])
         )
     if report.survival and parameters.get("zones") == 1:
         warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
+    for lapse in report.survival.lapses if report.survival else ():
+        warn_without_raising(f"{report.case.name}: {lapse}", 4)
     if report.samples and report.samples.finding:
         warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):

@@ -1,13 +1,13 @@
 """Read off a graph of settled states what the system survives."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
-from seatrial.checker.survival import Finding, Survival
+from seatrial.checker.survival import Finding, Row, Survival
 from seatrial.core._caveat import Caveat, CaveatKind
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, joined, say
 
 
 def survival_of(
@@ -40,13 +40,14 @@ def survival_of(
     if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
         remarks.append(say("NOT CHECKED: failures in other categories ({}); see --categories", skipped))
         caveats.append(Caveat(CaveatKind.SCOPE, say("failures in other categories ({})", skipped)))
+    table = table_of(graph) if covered else ()
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
         None if outage is None else _incidents(outage),
         None if outage is None else outage.outage,
         statuses,
-        table=table_of(graph) if covered else (),
+        table=table,
         tolerated_by_goal={goal: _tolerated(graph, covered, [goal]) for goal in goals},
         left_out=tuple(goal for goal in model.goals if goal not in goals),
         interruption=_interruption(graph, model.interim_goal.name),
@@ -57,7 +58,28 @@ def survival_of(
         explanation=None if case.mutant else diagnosis.cause,
         remedy=diagnosis.remedy if is_new and not case.mutant else None,
         layout=diagnosis.layout,
+        lapses=tuple(_lapses(graph, table)),
     )
+
+
+def _lapses(graph: Graph, table: Sequence[Row]) -> Iterator[str]:
+    """Warn of each property of the user's that holds once the cluster has settled, but not until then."""
+    violated = {state.violation.property for state in graph.states if state.violation}
+    for name, (run, message) in graph.lapses.items():
+        if name in violated:
+            continue
+        events = [incident.text for _, incident in run.incidents]
+        effects = (effect for row in table if events[-1] in row.events for effect in row.effects.values())
+        waits = [say("{}: {}", effect.heading, effect.text) for effect in effects if effect.seconds]
+        yield say(
+            "{name} is false after {events} ({message}), until the cluster has settled ({waits}). Only "
+            "settled states decide the verdict. To require it throughout, give it the parameters before "
+            "and after, and test after.",
+            name=Identifier(name),
+            events=joined(", ", events),
+            message=message,
+            waits=joined("; ", waits) or say("the table shows no wait"),
+        )
 
 
 def first_outage(graph: Graph, goals: Collection[str]) -> Settled | None:

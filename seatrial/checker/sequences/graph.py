@@ -1,6 +1,7 @@
 """The graph of settled states, which grows on demand. Its edges are incidents, each with the recovery."""
 
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from itertools import chain
 from time import monotonic
 from typing import Any, NamedTuple
@@ -120,7 +121,11 @@ class Graph:
         """The class of each first incident, if starts are merged regardless of names."""
         self.settled_properties = list(filter(needs_settling, case.checked))
         self.inspector = Inspector(self.settled_properties, raise_model_errors=True)
+        self.lapses: dict[str, tuple[Path, str]] = {}
+        """For each of those properties that is false right after an incident, the first such run and why."""
         self.witnesses: set[str] = set()
+        # A property that only this one evaluates is still vacuous, so it does not share `evaluated`.
+        self._interim_inspector = Inspector(self.settled_properties)
         self._started = monotonic()
         self._goals = goals
         self._merging = merging
@@ -294,8 +299,13 @@ class Graph:
         return self._judge(evolve(state, violation=violation, failures={**failures, **state.failures}))
 
     def _examine_interim(self, path: Path, run: Run, model: FailureModel) -> Settled:
-        self.interims.append(self._judge(self._observe(path, run, model)))
-        return self.interims[-1]
+        interim = self._judge(self._observe(path, run, model))
+        self.interims.append(interim)
+        with suppress(WrongUsage):  # the user's code need not expect a state that has not settled
+            for observation in self._interim_inspector.of_state(run.state):
+                if observation.is_violation and path.incidents:
+                    self.lapses.setdefault(observation.prop.name, (interim.run, observation.message))
+        return interim
 
     def _observe(self, path: Path, run: Run, model: FailureModel) -> Settled:
         path = evolve(path, actions=(*path.actions, *run.actions), state=run.state)
