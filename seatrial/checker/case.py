@@ -255,7 +255,7 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
         story = ReplayedStory(run, inherited_properties(story, trace))
         for parameter, value in readings.items():
             if value != scenario.with_defaults(values)[parameter]:
-                warn_of_reading(trace, scenario, parameter, value, "These runs do not have that setting")
+                warn_of_reading(trace, scenario, values, parameter, value)
     settings = evolve(settings, given=values, mutant=settings.mutant or trace.mutant, start_from=story)
 
     def continued_on(model: Scenario) -> Case:

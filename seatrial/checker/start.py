@@ -17,6 +17,7 @@ from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace, load
+from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
@@ -116,6 +117,7 @@ def recorded_run(value: Any) -> Replay:
     trace = value if isinstance(value, Trace) else getattr(value, "trace", value)
     if isinstance(trace, str | Path):
         trace = load(Path(trace))
+        remember(trace.as_json())  # reports and warnings name it by its id
     if not isinstance(trace, Trace):
         raise WrongUsage(f"cannot start from {value!r}; pass a Cluster, a trace, or its file or id")
     return replay(trace)

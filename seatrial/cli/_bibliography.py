@@ -60,7 +60,9 @@ def _find_entry(text: str, key: str, path: Path) -> list[int]:
         separators = _separators(text, match.start("opening")) if match["opening"] else []
         if (match["key"] or "").lower() == key.lower():
             if not separators:
-                raise WrongUsage(f"{path} is unchanged, because its entry {key} never ends; close its braces")
+                raise WrongUsage(
+                    f"{path} is unchanged, because its entry {key} never ends; close its braces and quotes"
+                )
             return separators
         position = max([match.end(), *separators])
     return []

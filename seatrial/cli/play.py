@@ -244,7 +244,7 @@ def _played_fields(link: str) -> dict[str, str]:
     if "trace" in fields:
         raise WrongUsage(
             "invalid --run: this link starts from a recorded trace, as after Show me. Play from the start; "
-            "or open the link, and choose Save as a trace."
+            "or open the link, and choose Save as a trace. To read a cited link, use seatrial show."
         )
     return fields
 

@@ -11,6 +11,7 @@ from attrs import evolve
 from console import run_in_process
 from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
 from seatrial.checker.case import recorded_case
+from seatrial.checker.start import recorded_run
 from seatrial.checker.trace._readings import open_readings
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import named_traces
@@ -155,6 +156,16 @@ def test_a_new_story_with_the_same_id_does_not_end_the_warning(tmp_path, monkeyp
     assert "--capacity 2" in warning
 
 
+def test_the_id_in_a_report_warns_if_it_opens_the_story_with_a_given_capacity(tmp_path, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.trace.recent.cache", lambda: tmp_path)
+    for given in ({"capacity": 2}, {}):
+        trace = Cluster(STACKED, control_planes=1, workers=2, **given).save(tmp_path / "story.json")
+        recorded_run(tmp_path / "story.json")
+    for _ in range(2):
+        with pytest.warns(ModelWarning, match="two traces have the id"):
+            assert recorded_run(trace.id).trace.fixed
+
+
 def test_no_built_in_story_is_ambiguous():
     traces = [load(file) for file in named_traces().values()]
     assert [] == [trace.id for trace in traces if open_readings(trace, find_scenario(trace.scenario), ())]
@@ -163,7 +174,7 @@ def test_no_built_in_story_is_ambiguous():
 def test_random_runs_name_an_open_setting(tmp_path, capsys):
     command = ("simulate", STACKED, "--start-from", old_story("proxy_asks_readyz", tmp_path), "--runs", 1)
     options = ("--steps", 5, "--recovery-steps", 0)
-    assert 1 == run_in_process(capsys, *command, *options).err.count("add --health-check readyz")
+    assert 1 == run_in_process(capsys, *command, *options).err.count("as in --health-check readyz")
     assert "" == run_in_process(capsys, *command, *options, "--health-check", "tcp").err
 
 

@@ -24,6 +24,7 @@ def compare(question: Question, known: Known) -> Known:
             other = known.searches.run_once(run)
             if other.property_statuses() != report.property_statuses():
                 verdict = " ".join([other.verdict.upper(), *other.result.violated])
-                consequence = f"With that setting, the verdict is {verdict}"
-                warn_of_reading(case.start.trace, case.scenario, name, value, consequence)
+                warn_of_reading(
+                    case.start.trace, case.scenario, case.parameters, name, value, verdict=verdict
+                )
     return known

@@ -7,6 +7,7 @@ an older file does not say which meaning it has. Newer files say so in `Trace.de
 from collections.abc import Collection
 
 from seatrial.checker.trace.file import Trace
+from seatrial.core.parameter import Values
 from seatrial.core.scenario import Scenario
 from seatrial.core.view import warn_without_raising
 
@@ -19,13 +20,20 @@ def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> d
     return {name: value for name, value in readings.items() if name not in {*trace.defaults, *given}}
 
 
-def warn_of_reading(trace: Trace, scenario: Scenario, name: str, value: int, consequence: str) -> None:
-    """Warn that a trace may have been saved with another value of a parameter, and say how to give it."""
-    shown = scenario.display_values({name: value})[name]
+def warn_of_reading(
+    trace: Trace, scenario: Scenario, values: Values, name: str, value: int, *, verdict: str = ""
+) -> None:
+    """Warn that a trace may have been saved with another `value` of a parameter than `values` has.
+
+    `verdict` is the result with that other value, if it is known.
+    """
+    other = scenario.display_values({name: value})[name]
+    assumed = scenario.display_values(scenario.with_defaults(values))[name]
     keyword = name.replace("-", "_")
+    consequence = f"; with the other, the verdict is {verdict}" if verdict else ""
     warn_without_raising(
-        f"{trace.id} was saved by an earlier release, and does not say whether it had {keyword}={shown!r}. "
-        f"{consequence}. If it had, add --{name} {shown}, or {keyword}={shown!r} in Python. "
-        "For an unambiguous file, run the script that saved it again",
+        f"{trace.id} was saved by an earlier release, and does not say whether it had {keyword}={other!r}. "
+        f"This assumes {keyword}={assumed!r}{consequence}. Give the right one, as in --{name} {other}, or as "
+        f"the parameter {keyword}={other!r} in Python. For an unambiguous file, run its script again",
         2,
     )

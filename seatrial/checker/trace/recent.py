@@ -17,8 +17,8 @@ MAX_BYTES = 50 * 2**20
 def recent_file(identifier: str, *, is_fixed: bool = False) -> Path:
     """Return the file in which a trace is kept, if it is.
 
-    The field ``fixed`` is not part of the id. A trace that has it is also kept in a second file, which a
-    trace without it cannot replace.
+    The field ``fixed`` is not part of the id. A trace that has it is kept in a file of its own, so that
+    neither of the two replaces the other.
     """
     suffix = ".fixed.json" if is_fixed else ".json"
     return cache() / "traces" / f"{identifier}{suffix}"
@@ -38,13 +38,12 @@ def remember(report: Json) -> None:
     with suppress(OSError):
         traces = {}
         for identifier, trace in _traces_in(report):
+            file = recent_file(identifier, is_fixed=bool(trace.get("fixed")))
+            traces[file] = trace
             earlier = recall(identifier)
-            is_ambiguous = earlier and not earlier.get("defaults") and not earlier.get("fixed")
-            # The id may also mean the story of an earlier release, so it must keep that story's warning.
-            kept = {key: value for key, value in trace.items() if key != "defaults" or not is_ambiguous}
-            traces[recent_file(identifier)] = kept
-            if trace.get("fixed"):
-                traces[recent_file(identifier, is_fixed=True)] = trace
+            if earlier and not (earlier.get("defaults") or earlier.get("fixed") or trace.get("fixed")):
+                # The id may also mean the story of an earlier release, so it must keep that story's warning.
+                traces[file] = {key: value for key, value in trace.items() if key != "defaults"}
         for file, trace in traces.items():
             file.parent.mkdir(parents=True, exist_ok=True)
             write_atomically(file, json.dumps(trace).encode())
