@@ -147,6 +147,11 @@ def test_a_run_that_continues_an_old_story_is_still_ambiguous(tmp_path):
     assert [(), ()] == [failure.value.report.trace.defaults, played.trace.defaults]
 
 
+def test_a_given_capacity_leaves_the_health_check_open(tmp_path):
+    trace = evolve(load(old_story("proxy_asks_readyz", tmp_path)), fixed=("capacity",))
+    assert ["health-check"] == list(open_readings(trace, find_scenario(STACKED), ()))
+
+
 def test_a_new_story_with_the_same_id_does_not_end_the_warning(tmp_path, monkeypatch):
     monkeypatch.setattr("seatrial.checker.trace.recent.cache", lambda: tmp_path)
     old = replay(old_story("full_nodes", tmp_path)).trace

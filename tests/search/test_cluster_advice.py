@@ -27,12 +27,12 @@ def a_worker_is_up(cluster):
 @pytest.mark.quick
 def test_a_property_that_is_false_until_the_cluster_has_settled_gets_a_warning():
     with pytest.warns(
-        ModelWarning, match=r"a-pod-runs is false after w\d dies .*DOWN for 5 to 7 min"
+        ModelWarning, match=r"a-pod-runs does not hold after w\d dies .*DOWN for 5 to 7 min"
     ) as caught:
         report = check(STACKED, properties=[a_pod_runs, a_worker_is_up], **ONE_REPLICA)
     assert [__file__] == [warning.filename for warning in caught]
     assert "holds" == report.verdict
-    assert "a-pod-runs is false" in " ".join(str(report).split())
+    assert "a-pod-runs does not hold" in " ".join(str(report).split())
     assert 1 == len(report.as_json()["survival"]["lapses"])
 
 

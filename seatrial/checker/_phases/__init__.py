@@ -54,7 +54,7 @@ PHASES = (
 
 
 def run_check(question: Question, listener: Listener = Listener()) -> Report:  # noqa: B008  # it is immutable
-    """Run the phases within the user's time limit, and return the report. Ctrl-C makes it incomplete."""
+    """Run the phases within the user's time limit. Ctrl-C makes a report without a violation incomplete."""
     started = monotonic()
     deepening_deadline = time_limit(question.limits.seconds or deepened.DEFAULT_SECONDS)
     with time_limit(question.limits.seconds):

@@ -7,7 +7,7 @@ from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Row, Survival
 from seatrial.core._caveat import Caveat, CaveatKind
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, joined, listed, say
 
 
 def survival_of(
@@ -69,16 +69,17 @@ def _lapses(graph: Graph, table: Sequence[Row]) -> Iterator[str]:
         if name in violated:
             continue
         events = [incident.text for _, incident in run.incidents]
-        effects = (effect for row in table if events[-1] in row.events for effect in row.effects.values())
-        waits = [say("{}: {}", effect.heading, effect.text) for effect in effects if effect.seconds]
+        rows = [row for row in table if len(events) == 1 and events[0] in row.events]  # of single failures
+        effects = (effect for row in rows for effect in row.effects.values() if effect.seconds)
+        waits = [say("{}: {}", effect.heading, effect.text) for effect in effects]
         yield say(
-            "{name} is false after {events} ({message}), until the cluster has settled ({waits}). Only "
-            "settled states decide the verdict. To require it throughout, give it the parameters before "
-            "and after, and test after.",
+            "{name} does not hold after {events} ({message}), until the cluster has settled{waits}. Only "
+            "settled states decide the verdict. To require it at every step, let its function take the "
+            "arguments (before, after), and test after.",
             name=Identifier(name),
-            events=joined(", ", events),
+            events=listed(events),
             message=message,
-            waits=joined("; ", waits) or say("the table shows no wait"),
+            waits=say(" ({})", joined("; ", waits)) if waits else "",
         )
 
 

@@ -14,10 +14,10 @@ from seatrial.core.view import warn_without_raising
 
 def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> dict[str, int]:
     """Return the other value that each parameter may have had, unless the trace or the user settles it."""
-    if trace.fixed:  # no release before 0.7 wrote that field
-        return {}
     readings = scenario.former_readings(trace.parameters)
-    return {name: value for name, value in readings.items() if name not in {*trace.defaults, *given}}
+    return {
+        name: value for name, value in readings.items() if name not in {*trace.fixed, *trace.defaults, *given}
+    }
 
 
 def warn_of_reading(

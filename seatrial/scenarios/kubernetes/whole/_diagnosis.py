@@ -58,8 +58,8 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
         return Diagnosis(cause, _zone_remedy(values, view))
     if len(outage) > 1 and not zones and any(incident.category == "partition" for incident in outage):
         remedy = say(
-            "No size survives a partition together with another failure, because one cut can split off half "
-            "of the members. To count only lost hosts, use --categories host."
+            "No size survives a partition together with another failure, because one cut can leave a bare "
+            "majority. To count only lost hosts, use --categories host."
         )
         return Diagnosis(cause, remedy)
     needed = 2 * (members - len(view.etcd.connected)) + 1
@@ -67,7 +67,8 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
         return Diagnosis(cause, say("Repair each failure before the next one occurs."))
     design = _design(values, needed, spreads=len({host.zone for host in view.hosts}) == 2)
     if len(outage) > 1 and values["cuts"]:  # the larger cluster would fail too, after a partition
-        design = Identifier(f"{design} --categories host")
+        categories = ",".join(dict.fromkeys(incident.category for incident in outage))
+        design = Identifier(f"{design} --categories {categories}")
     return Diagnosis(cause, say("To keep a quorum after these failures, use {}.", design))
 
 
