@@ -40,9 +40,8 @@ def trace_pytest(replayed: Replay, name: str | None = None) -> str:
     outcome = f" {describe_outcome(trace.property, replayed.kind, trace.loop)}" if reproduces else ","
     once_fixed = "Once this no longer occurs" if trace.mutant is None else "Once the mutant is corrected"
     # A replay regenerates the step descriptions.
-    content = {**trace.as_json(), "actions": list(trace.actions), "steps": []}
-    if trace.captions:
-        content["captions"] = list(content["captions"])
+    fields = {**trace.as_json(), "actions": trace.actions, "steps": ()}
+    content = {key: list(value) if isinstance(value, tuple) else value for key, value in fields.items()}
     references = (trace.scenario, trace.mutant, trace.property_source)
     modules = [_loader(module) for module in modules_of(*references) if module != MAIN]
     origins = [at_origin(name).partition(":") for name in references if name and name.startswith(f"{MAIN}:")]
