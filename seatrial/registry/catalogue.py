@@ -483,7 +483,7 @@ def _adopt_listed(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, i
     if protocol is None:
         return None
     faults = [item.name for item in scenario.parameters if item.is_fault and test.parameters.get(item.name)]
-    return evolve(test.mutant, protocol=protocol), {fault: test.parameters[fault] for fault in faults}
+    return evolve(test.mutant, protocol=protocol, correct=scenario.protocol), {fault: test.parameters[fault] for fault in faults}
 
 
 def find_protocol(name: str) -> type:
