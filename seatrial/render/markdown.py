@@ -151,8 +151,8 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
     if loop_text is not None:
         yield ""
         yield escaped(phrases.sentence(loop_text, language))
-        prevented = [f"- {escaped(text, language)}" for text in phrases.describe_prevented(narrative)]
-        yield from ("", *prevented) if prevented else ()
+    prevented = [f"- {escaped(text, language)}" for text in phrases.describe_prevented(narrative)]
+    yield from ("", *prevented) if prevented else ()
     divergence = phrases.describe_divergence(narrative)
     if divergence is None or narrative.divergence is None:
         return

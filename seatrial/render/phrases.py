@@ -115,7 +115,7 @@ def describe_loop(loop: int | None, steps: int, shift: str | None, cause: str = 
 
 
 def describe_prevented(narrative: Narrative) -> Iterator[str]:
-    """Describe the actions that the mutated rule disables in a loop."""
+    """Describe the actions that the mutated rule disables in a loop, or in a settled state."""
     if not narrative.prevented:
         return
     first, *more = dict.fromkeys(action.description for action in narrative.prevented)

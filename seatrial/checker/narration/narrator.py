@@ -56,10 +56,11 @@ def narrate(replayed: Replay, *, has_pictures: bool = True) -> Narrative:
                 describer, narrator.describe_run, correct, replayed.run, states, (moments, flights)
             ),
         }
-        if trace.loop is not None and reproduces and monitor is not None:
-            mutant_fields["prevented"] = tuple(
-                prevented_in(correct, mutated, monitor, replayed.run, trace.loop)
-            )
+        loop = trace.loop
+        if trace.settled and not any(moment.deviations for moment in moments):
+            loop = len(replayed.run)  # the bug may be a step that is missing from the settled state
+        if loop is not None and reproduces and monitor is not None:
+            mutant_fields["prevented"] = tuple(prevented_in(correct, mutated, monitor, replayed.run, loop))
     chapters: tuple[Chapter, ...] = ()
     if scenario.description.is_folded and replayed.run:
         divergence = mutant_fields.get("divergence")

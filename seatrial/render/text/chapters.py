@@ -31,6 +31,8 @@ def chapter_lines(narrative: Narrative, language: str) -> Iterator[str]:
     yield ""
     if ending := phrases.describe_ending(narrative):
         yield from wrap(ending, "  ↻ ", "    ")
+    for text in phrases.describe_prevented(narrative) if narrative.loop is None else ():
+        yield from wrap(text, "  ")
     for process in narrative.named:
         state = narrative.moments[-1].state(process).summary
         yield from wrap(say("in the end, {}: {}", Identifier(narrative.name(process)), state), "  ")

@@ -123,8 +123,8 @@ def step_listing(
     if loop_note is not None:
         yield ""
         yield from wrap(loop_note, "  ↻ ", "    ")
-        for text in phrases.describe_prevented(narrative) if narrative is not None else ():
-            yield from wrap(text, "    ", "      ")
+    for text in phrases.describe_prevented(narrative) if narrative is not None else ():
+        yield from wrap(text, "    ", "      ")
 
 
 def _captions(trace: Trace, number: int, language: str) -> Iterator[str]:
