@@ -8,6 +8,7 @@ from typing import Any
 from attrs import Attribute, Factory, field, frozen
 
 from seatrial._compat.stored_names import current_property, with_current_keys
+from seatrial.core._exposure import Exposure
 from seatrial.core.console import Console
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
@@ -424,6 +425,10 @@ class Scenario:
         Raises TypeError, with the reason, if its rule does not apply here.
         """
         return None
+
+    def exposures(self) -> Mapping[str, Exposure]:
+        """Return, by name, how random runs find some mutants. Those of other scenarios are listed too."""
+        return {}
 
     def parameter_hint(self, name: str) -> str | None:
         """Return a remedy for a parameter that the scenario does not have, if there is a specific one."""

@@ -443,9 +443,13 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
     ]
     if modules:
         raise WrongUsage(f"{scenario.name} has no mutant {name!r}; did you mean {modules[0]}:{name}?")
-    raise unknown_name(
-        "mutant", name, (test.mutant.name for test in scenario.mutation_tests), LIST_ALL, owner=scenario.name
-    )
+    raise unknown_name("mutant", name, mutant_names(scenario), LIST_ALL, owner=scenario.name)
+
+
+def mutant_names(scenario: Scenario) -> list[str]:
+    """Return the names of a scenario's own mutants, and of those that it lists from other scenarios."""
+    own = [test.mutant.name for test in scenario.mutation_tests]
+    return [*own, *(name for name in scenario.exposures() if name not in own)]
 
 
 def _users_mutant(scenario: Scenario, name: str) -> Mutant:
@@ -483,7 +487,9 @@ def _adopt_listed(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, i
     if protocol is None:
         return None
     faults = [item.name for item in scenario.parameters if item.is_fault and test.parameters.get(item.name)]
-    return evolve(test.mutant, protocol=protocol, correct=scenario.protocol), {fault: test.parameters[fault] for fault in faults}
+    # The adopted class may derive from the mutant, so its bases are not the correct rules.
+    mutant = evolve(test.mutant, protocol=protocol, correct=scenario.protocol)
+    return mutant, {fault: test.parameters[fault] for fault in faults}
 
 
 def find_protocol(name: str) -> type:

@@ -14,7 +14,7 @@ from seatrial.render.text._answer import Answer, liveness_caveat, scope_of
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import names_of, subject_of, suggest_never
-from seatrial.render.text.survivor import describe_survivor
+from seatrial.render.text.survivor import describe_exposure, describe_survivor
 from seatrial.support.text import Identifier, listed, say
 
 
@@ -26,6 +26,8 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
         findings.insert(0, say("This protocol can stop making progress."))
     if report.rule_calls and not has_failed(report):
         findings.append(describe_survivor(report.rule_calls))
+        if exposure := describe_exposure(report.case):
+            findings.append(exposure)
     step = after_simulation(report, is_saved=is_saved)
     if report.verdict is Verdict.VACUOUS:
         step = say(

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from seatrial._compat.stored_names import stored_names, stored_rule
 from seatrial.core.encoding import Json
 from seatrial.core.rule import rules_of
-from seatrial.core.scenario import Scenario
+from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.render.lines import format_parameters, paragraph, terminal_width
 from seatrial.support.text import listed
@@ -26,8 +26,7 @@ def listing_json(name: str | None = None) -> Json:
     """Return the catalogue as JSON, optionally restricted to one scenario or module."""
     scenarios = _scenarios(name)
     listing = _listing(name, scenarios)
-    tests = _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
-    for entry, (test, _) in zip(listing["mutants"], tests, strict=True):
+    for entry, (test, _) in zip(listing["mutants"], _mutation_tests(scenarios), strict=True):
         entry["rule"] = stored_rule(test.mutant.protocol, test.mutant.rule)
     for entry in (listing, *listing["scenarios"]):
         entry["promises"] = entry["liveness"]  # JSON keys are never removed
@@ -46,7 +45,7 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
                 "parameters": scenario.complete({}),
                 "properties": [prop.name for prop in scenario.properties],
                 "liveness": [prop.name for prop in scenario.liveness],
-                "mutants": [test.mutant.name for test in scenario.mutation_tests],
+                "mutants": catalogue.mutant_names(scenario),
             }
             for reference, scenario in scenarios.items()
         ],
@@ -74,7 +73,7 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
                 "killed_by": test.killed_by,
                 "scenarios": names,
             }
-            for test, names in _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
+            for test, names in _mutation_tests(scenarios)
         ],
         "rules": [] if name is None or len(scenarios) != 1 else _rules(*scenarios.values()),
         "lemmas": [
@@ -91,6 +90,16 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
             for claim in (catalogue.claims() if name is None else ())
         ],
     }
+
+
+def _mutation_tests(scenarios: Mapping[str, Scenario]) -> list[tuple[MutationTest, list[str]]]:
+    """Return the tests of all the scenarios' mutants, each with the scenarios in which it runs."""
+    tests = _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
+    adopted = {name for scenario in scenarios.values() for name in scenario.exposures()}
+    adopted -= {test.mutant.name for test, _ in tests}
+    if adopted:  # loading every scenario is slow
+        tests += [pair for pair in _mutation_tests(_scenarios(None)) if pair[0].mutant.name in adopted]
+    return tests
 
 
 def _scenarios(name: str | None) -> Mapping[str, Scenario]:

@@ -367,6 +367,11 @@ def rule_notes(report: Report) -> Iterator[str]:
         yield say("first difference: {}", phrases.describe_deviation(calls.first))
     if not _survived(report):
         return
+    from seatrial.render.text.survivor import describe_exposure  # noqa: PLC0415  # slow to import
+
+    if exposure := describe_exposure(report.case):
+        yield exposure
+        return
     incomplete = count_unfinished(report) > 0
     yield say("the unvisited states may expose the bug") if incomplete else suggest_bounds(report)
     for test in report.case.scenario.mutation_tests:

@@ -1,6 +1,8 @@
-"""Explain why random runs found no violation in a mutant."""
+"""Explain why a search or random runs found no violation in a mutant."""
 
+from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.reproduction import command_line, options_of
 from seatrial.render.phrases import describe_deviation
 from seatrial.support.text import Identifier, joined, say
 
@@ -23,3 +25,16 @@ def describe_survivor(calls: RuleCalls) -> str:
         rule,
         describe_deviation(calls.first),
     )
+
+
+def describe_exposure(case: Case) -> str | None:
+    """Name a command that finds the case's mutant, or say why there is none, if the scenario knows."""
+    exposure = case.scenario.exposures().get(case.mutant or "")
+    if exposure is None:
+        return None
+    if exposure.obstacle is not None:
+        zoo = Identifier(f"seatrial zoo {case.mutant}")
+        return say("this cluster hides the bug, because {}; to see it, run {}", exposure.obstacle, zoo)
+    options = options_of(case.scenario, exposure.parameters)
+    command = command_line("simulate", case.name, case.mutant, *options, "--runs", str(exposure.runs))
+    return say("to expose the bug, run {}", Identifier(command))

@@ -8,6 +8,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.kubernetes import step_words
+from seatrial.core._exposure import Exposure
 from seatrial.core.incidents import FailureModel
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
@@ -26,6 +27,7 @@ from seatrial.properties.kubernetes.whole.properties import (
 )
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_extras
+from seatrial.scenarios.kubernetes.whole import _exposures
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, with_first_nodes
@@ -120,9 +122,15 @@ class WholeClusterScenario(ClusterScenario):
     def former_description(self, action: Action) -> str | None:
         return step_words.former_description(action)
 
+    @property
+    def _is_stacked(self) -> bool:
+        return all(parameter.name != "members" for parameter in self.parameters)
+
+    def exposures(self) -> Mapping[str, Exposure]:
+        return _exposures.STACKED if self._is_stacked else _exposures.EXTERNAL
+
     def parameter_hint(self, name: str) -> str | None:
-        is_stacked = all(parameter.name != "members" for parameter in self.parameters)
-        if is_stacked and name in {"members", "etcd-members", "member-zones"}:
+        if self._is_stacked and name in {"members", "etcd-members", "member-zones"}:
             option = "--control-plane-zones" if name == "member-zones" else "--control-planes"
             return (
                 f"each control-plane node has one member, so use {option}; "
