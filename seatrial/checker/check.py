@@ -8,7 +8,14 @@ from typing import Any
 from attrs import evolve
 
 from seatrial._compat.later_properties import implied_exemptions
-from seatrial.checker.case import Case, CaseSettings, build_by_name, build_case, unbuilt_case
+from seatrial.checker.case import (
+    Case,
+    CaseSettings,
+    build_by_name,
+    build_case,
+    resolve_scenario,
+    unbuilt_case,
+)
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
@@ -76,6 +83,7 @@ def check(
     """
     deadline = time_limit(limits.seconds)
     settings = CaseSettings(scenario, given or {}, **more)
+    settings = _with_exposing_faults(settings, has_checkpoint=open_checkpoint is not None)
     selection = settings.property
     try:
         budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
@@ -135,6 +143,21 @@ def check(
         unexercised=unexercised,
         primary_verdict=_qualify(case, primary, unexercised).verdict,
     )
+
+
+def _with_exposing_faults(settings: CaseSettings, *, has_checkpoint: bool) -> CaseSettings:
+    """Switch on the faults that an adopted mutant needs, if the user has chosen nothing but the mutant.
+
+    Any other search may finish or find a trace without them, and must keep its verdict and its id. A
+    checkpoint resumes only with the parameters that it began with.
+    """
+    is_specific = (
+        settings.given or settings.property or settings.properties or settings.start_from is not None
+    )
+    if is_specific or has_checkpoint or not isinstance(settings.mutant, str):
+        return settings
+    exposure = resolve_scenario(settings.scenario).exposures().get(settings.mutant)
+    return evolve(settings, given=exposure.parameters) if exposure and exposure.is_default else settings
 
 
 def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result:
