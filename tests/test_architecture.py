@@ -186,8 +186,9 @@ PROTOCOL_WORDS = {
 
 EXEMPT_WORDS = {
     "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
+    "seatrial/checker/_phases/__init__.py": {"raft"},
 }
-"""Words in the examples of public docstrings."""
+"""Words in the examples of docstrings."""
 
 
 def words_of(text: str) -> set[str]:

@@ -213,7 +213,7 @@ mutant_option = click.option(
     metavar="NAME",
     callback=lambda _context, _option, name: name and reference_name(name),
     help="Inject a bug: a built-in mutant, or my_module:MyMutant. A built-in mutant also sets "
-    "default parameters that expose it.",
+    "default parameters that expose it, or the report names them.",
 )
 
 
