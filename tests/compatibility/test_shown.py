@@ -87,7 +87,7 @@ System(1, 2)
 
 def test_each_way_of_showing_a_name_is_found(tmp_path):
     sources = {
-        "docs/guides/page.md": PAGE,
+        "README.md": PAGE,
         "docs/development/engine.md": "`seatrial.internal.Engine`",
         "examples/tour.py": "from seatrial.example import run as go\ngo(fast=True)",
         "seatrial/cli/new.py": "from seatrial.internal import Engine\n'from seatrial.made import a, b'",
