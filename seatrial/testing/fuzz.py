@@ -287,7 +287,8 @@ class _Runner:
         is_timed = self._seconds < inf
         count = ceil(self._seconds * EXAMPLES_PER_SECOND) if is_timed else settings.max_examples
         can_steer = self._can_steer()
-        steers = can_steer and count >= MIN_STEERED and self._generates(settings)
+        generates = self._generates(settings)
+        steers = can_steer and count >= MIN_STEERED and generates
         is_wide_last = is_timed or not steers  # with a time budget, it takes all the time that is left
         if steers:
             self._run_prelude()
@@ -296,15 +297,22 @@ class _Runner:
         if steers:
             steered = Settings(settings, max_examples=ceil(count * STEERED_SHARE))
             self._run_series(wide, steered, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
-        elif can_steer:  # a longer test may have stored a steered example
-            replaying = Settings(settings, phases=set(settings.phases) - {Phase.generate})
-            with suppress(Unsatisfiable):
-                self._run_series(wide, replaying, effort=MAX_STATES)
+        elif can_steer and generates:  # Hypothesis shows the statistics of the last series, so this is early
+            self._replay_steered_series(wide)
         self._run_series(self._models, settings)
         if is_wide_last:
             self._run_wide_series(wide)
+        if can_steer and not generates:  # last, because it would misread the blob of another series
+            self._replay_steered_series(wide)
         if self._no_example and (isinstance(self._no_example, DidNotReproduce) or not self._coverage.sizes):
             raise self._no_example
+
+    def _replay_steered_series(self, wide: Models) -> None:
+        """Replay the steered examples that a longer test may have stored."""
+        __tracebackhide__ = True
+        replaying = Settings(self._settings, phases=set(self._settings.phases) - {Phase.generate})
+        with suppress(Unsatisfiable):
+            self._run_series(wide, replaying, effort=MAX_STATES)
 
     def _run_prelude(self) -> None:
         """Run the first few default examples. They are run again later, so they are not counted."""

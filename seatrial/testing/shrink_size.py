@@ -9,10 +9,11 @@ from contextlib import suppress
 from random import Random
 
 from seatrial.checker._finding import FindingKind
+from seatrial.checker.fuzzing._runs import shrunk
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
 from seatrial.checker.fuzzing.recovery import is_due
-from seatrial.checker.fuzzing.shrink import replayed, shrink
+from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered, failure_of
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.start import follow
@@ -44,9 +45,7 @@ def shrink_run(model: Model, failure: Failure) -> None:
         failure.unmet = model.recovery.shrink(failure.unmet)
         failure.args = (failure.unmet,)
     if isinstance(failure, Violated) and failure.violation.loop is None:
-        case = model.case
-        prop = next(prop for prop in case.checked if prop.name == failure.violation.property)
-        failure.violation = shrink(case.system, prop, failure.violation, case.checked)
+        failure.violation = shrunk(model.case, failure.violation, model.case.checked)
 
 
 def shrink_size(

@@ -1,14 +1,14 @@
 """Choose the bounds of the next search of iterative deepening."""
 
 from collections.abc import Mapping
-from contextlib import suppress
 from operator import le
 
+from seatrial.checker._phases.further_plan import is_valid
 from seatrial.checker.case import Case
 from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._argument import Argument
-from seatrial.core.errors import ModelError, WrongUsage
+from seatrial.core.errors import ModelError
 from seatrial.core.faults import Environment
 from seatrial.core.parameter import Parameter
 from seatrial.core.system import System
@@ -122,9 +122,7 @@ class Frontier:
         return max(estimates) * COST_PENALTY ** max(0, added_faults - 1)
 
     def _is_valid(self, increments: Increments) -> bool:
-        with suppress(WrongUsage):
-            return bool(self.scenario.complete(self.values(increments)))
-        return False
+        return is_valid(self.scenario, self.values(increments))
 
 
 def raised_bounds(case: Case, parameter: Parameter) -> set[str]:

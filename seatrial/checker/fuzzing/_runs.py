@@ -1,6 +1,6 @@
 """Random runs of a case. ``simulate`` and every phase of a check that makes them call these functions."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from typing import Any
 
 from attrs import evolve
@@ -11,6 +11,7 @@ from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.verdict import Violation
+from seatrial.core.property import Property
 
 
 def run_at_random(case: Case, plan: Plan, memory: int | None = None) -> Simulation:
@@ -33,7 +34,7 @@ def walk_case(case: Case, plan: Plan, never: Collection[str] = (), **options: An
     return walk(case.system, case.checked, plan, recovery=recovery, **options)
 
 
-def shrunk(case: Case, violation: Violation) -> Violation:
-    """Return a run that violates the same property, and from which no step can be removed."""
+def shrunk(case: Case, violation: Violation, others: Sequence[Property] = ()) -> Violation:
+    """Return a run that violates the same property or one of the `others`, and has no needless step."""
     violated = next(prop for prop in case.checked if prop.name == violation.property)
-    return shrink(case.system, violated, violation)
+    return shrink(case.system, violated, violation, others)

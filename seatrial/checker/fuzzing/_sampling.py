@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from functools import partial
 
-from attrs import evolve
+from attrs import define, evolve
 
 from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
 from seatrial.checker.case import Case, build_case
@@ -64,10 +64,17 @@ def sample(
         effort *= 0 if is_restricted else UNCHANGED_SHARE
     if effort * STEPS < MIN_STEPS or not can_sample(case):
         return None
-    sampler = _Sampler(case, given, disabled, effort * STEPS, is_restricted=is_restricted, recovers=recovers)
-    sampler.searches = list(earlier.searches)
-    sampler.finding = earlier.finding
-    sampler.failures = earlier.failures
+    sampler = _Sampler(
+        case,
+        given,
+        disabled,
+        effort * STEPS,
+        is_restricted,
+        recovers,
+        [*earlier.searches],
+        earlier.finding,
+        earlier.failures,
+    )
     stop = None
     try:
         with collecting_rarely():
@@ -109,26 +116,19 @@ def sampled_checks(
             yield group, check
 
 
+@define
 class _Sampler:
-    def __init__(
-        self,
-        case: Case,
-        given: Mapping[str, object],
-        disabled: Collection[str],
-        steps: float,
-        *,
-        is_restricted: bool,
-        recovers: bool,
-    ) -> None:
-        self._case = case
-        self._given = given
-        self._disabled = disabled
-        self._steps = steps
-        self._is_restricted = is_restricted
-        self._recovers = recovers
-        self.failures = 0
-        self.finding: Finding | None = None
-        self.searches: list[Sample] = []
+    """Makes `steps` steps at each size. The last three attributes become those of its `Samples`."""
+
+    _case: Case
+    _given: Mapping[str, object]
+    _disabled: Collection[str]
+    _steps: float
+    _is_restricted: bool
+    _recovers: bool
+    searches: list[Sample]
+    finding: Finding | None
+    failures: int
 
     def run(self, budget: Budget) -> None:
         max_failures = 1 if self._is_restricted else MAX_FAILURES
