@@ -108,6 +108,7 @@ class Report:
         total_seconds: The time of all searches together.
         samples: The sampled searches at other sizes, if any. Their ``finding`` is None, or a stall or
             violation with a ``sentence`` and a ``trace``.
+        explored: The search of all states that came before one over events, and ran out of its budget.
 
     Example:
         >>> from seatrial import check
@@ -131,6 +132,7 @@ class Report:
     own_result: Result | None = field(default=None, kw_only=True)
     total_seconds: float | None = field(default=None, kw_only=True, eq=False)
     samples: Samples | None = field(default=None, kw_only=True, eq=False)
+    explored: Result | None = field(default=None, kw_only=True, eq=False)
 
     def __str__(self) -> str:
         return self.as_text()
@@ -292,12 +294,14 @@ class Report:
             **_reduction_keys(result),
         }
         report["answer"] = resolve_name(COMPONENTS["answer"])(self, is_saved=True).as_json()
-        if self.total_seconds is not None and (self.other_searches or self.deepened):
+        if self.total_seconds is not None and (self.other_searches or self.deepened or self.explored):
             report["total_seconds"] = round(self.total_seconds, 3)
         if self.survival:
             report["survival"] = self.survival.as_json()
         if self.samples:
             report["sampled"] = self.samples.as_json()
+        if self.explored:
+            report["explored"] = {"states": self.explored.states, "depth": self.explored.depth}
         if self.cut_short_by:
             report["cut_short_by"] = self.cut_short_by
         if self.skipped_searches:

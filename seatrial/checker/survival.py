@@ -1,6 +1,6 @@
 """The answer of a search over sequences of failures."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 
 from attrs import field, frozen
@@ -141,9 +141,9 @@ class Survival:
         effects = [effect for row in rows for effect in row.effects.values()]
         statuses = {effect.status for effect in effects}
         if len(self.outage) > self.events + 1:
-            yield say("These events cause an outage, and fewer may be enough: {}.", self.outage)
+            yield say("These events cause an outage, and fewer may be enough: {}.", in_order(self.outage))
         elif len(self.outage) > 1:
-            yield say("It takes {} events to cause an outage: {}.", len(self.outage), self.outage)
+            yield say("It takes {} events to cause an outage: {}.", len(self.outage), in_order(self.outage))
         elif any(effect.is_total for effect in effects):
             yield say("One failure stops this cluster: {}.", self.outage)
         elif "fails" in statuses and "down" not in statuses:
@@ -195,7 +195,7 @@ class Survival:
 
     def _interruption_sentences(self) -> Iterator[str]:
         if (found := self._notable_interruption()) is not None:
-            events = found.events or say("no event")
+            events = in_order(found.events) or say("no event")
             if self._recovers_from(found):
                 yield say("The application can still go down for a while: {} ({}).", events, found.cause)
             else:
@@ -283,6 +283,11 @@ class Survival:
             "explanation": self.explanation,
             "remedy": self.remedy,
         }
+
+
+def in_order(events: Iterable[str]) -> str:
+    """Join events so that each has a visible beginning. One of them may contain "and" or a comma."""
+    return joined(say(", then "), events)
 
 
 def _violation(found: Finding) -> str:

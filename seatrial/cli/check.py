@@ -8,7 +8,7 @@ from typing import Any
 import click
 from attrs import evolve
 
-from seatrial.checker._phases import run_check
+from seatrial.checker._phases import modes, run_check
 from seatrial.checker._phases.question import Extent, Listener, Question
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.report import Report
@@ -61,6 +61,12 @@ Exit codes:
 REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"})
 """The options that do not affect the search."""
 
+MODE_OPTIONS = frozenset(
+    {"max_states", "max_depth", "max_memory", "time_limit", "engine", "should_deepen", "cluster"}
+    | {"checkpoint", "resume"}
+)
+"""The options with which a user asks for a search of all states, even of a whole cluster."""
+
 
 @click.command(cls=LimitedCommand, epilog=EXIT_CODES)
 @case_options
@@ -69,12 +75,12 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
     "--events",
     type=COUNT,
     help="For a whole cluster, search every sequence of N failures and repairs, settling after each. "
-    "[default: 1, unless you set a bound or another search option]",
+    "[default: chosen from the other options, unless you set a limit, an engine or a checkpoint]",
 )
 @click.option(
     "--categories",
     metavar="NAMES",
-    help="With --events, try only these failures: host, zone, partition, condition or program.",
+    help="For a whole cluster, try only these failures: host, zone, partition, condition or program.",
 )
 @click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
 @click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
@@ -152,12 +158,14 @@ def check(  # noqa: PLR0917  # click passes every option by name
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
-    SCENARIO is a name from `seatrial list`, or my_module:scenario.
+    SCENARIO is a name from `seatrial list`, or my_module:scenario. A whole cluster has too many states, so
+    its check tries sequences of failures, and random runs for whatever those cannot cover.
     """
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj
-    events = 1 if events is None and _defaults_to_events(model, given) else events
-    if events is None:
+    chooses_mode = events is None and _search_options().keys().isdisjoint(MODE_OPTIONS)
+    chooses_mode = chooses_mode and modes.can_choose(model, given)
+    if events is None and not chooses_mode:
         refuse_events_parameters(given)
         if categories is not None:
             raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
@@ -177,6 +185,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     if events is not None:
         _check_event_options(engine, should_deepen=bool(should_deepen))
         should_deepen = False
+    if chooses_mode and workers > 1:
+        print_error("--workers counts CPUs; for the cluster's size, use --worker-nodes")
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))
     is_own_mutant = mutant is not None and ":" in mutant
@@ -186,7 +196,12 @@ def check(  # noqa: PLR0917  # click passes every option by name
     deepens = extent in {Extent.DEFAULT_DEEPENING, Extent.REQUESTED_DEEPENING}
     has_limit = max_states or max_depth or time_limit
     is_planned = (
-        has_limit or open_checkpoint or cluster or deepens or is_routine(model, given, _search_options())
+        has_limit
+        or open_checkpoint
+        or cluster
+        or deepens
+        or chooses_mode
+        or is_routine(model, given, _search_options())
     )
     advice = quicker_commands(model, given, _search_options())
     with (
@@ -210,6 +225,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
             categories=None if categories is None else read_names(categories),
             fair=not no_fairness,
             open_checkpoint=open_checkpoint,
+            chooses_mode=chooses_mode,
             may_reduce=not (_is_given("engine") or open_checkpoint or cluster or start_from),
             may_reduce_first=not deepens,
             processes=workers if _is_given("workers") else cpu_count(),
@@ -290,19 +306,6 @@ def _search_options() -> dict[str, Any]:
 
 def _is_given(option: str) -> bool:
     return click.get_current_context().get_parameter_source(option) is not click.core.ParameterSource.DEFAULT
-
-
-def _defaults_to_events(scenario: Scenario, given: Mapping[str, object]) -> bool:
-    """Return whether the command names a goal of a built-in whole cluster, or only describes that cluster."""
-    failures = scenario.failure_model()
-    if failures is None or ":" in scenario.name or scenario.is_outdated(given):
-        return False
-    options = _search_options()
-    names = {*read_names(options.get("property_name") or ""), *options.get("never", ())}
-    goals = {*failures.goals, failures.interim_goal.name}
-    if not goals.isdisjoint(name.replace("_", "-") for name in names):  # no other search knows them
-        return True
-    return given.keys().isdisjoint(failures.budgets) and options.keys() <= {"categories"}
 
 
 def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:

@@ -13,7 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
-from seatrial.render.text.next_step import format_option
+from seatrial.render.text.next_step import MAX_QUICK_EVENTS, format_option
 
 PATIENCE = 5.0
 """Seconds that a search may go on beyond `SMALL_STATES` without a warning."""
@@ -21,8 +21,6 @@ PATIENCE = 5.0
 SMALL_STATES = 10_000
 SMALL_PATIENCE = 30.0
 """Seconds before a warning about a smaller search, which may be compiling or have costly states."""
-
-MAX_QUICK_EVENTS = 2
 
 SINGLE_OPTIONS = {"mutant": "--mutant", "property_name": "--property", "start_from": "--start-from"}
 REPEATED_OPTIONS = {"properties": "--add-property", "never": "--never"}

@@ -52,6 +52,19 @@ REAL = (
 )
 
 
+def _show_all_help(ctx: click.Context, _: click.Parameter, is_given: bool) -> None:  # noqa: FBT001  # a callback
+    if is_given and not ctx.resilient_parsing:
+        ctx.meta[SHOWS_ALL] = True
+        click.echo(ctx.get_help())
+        ctx.exit()
+
+
+SHOWS_ALL = "seatrial.shows-all-help"
+HELP_ALL = click.Option(
+    ["--help-all"], is_flag=True, is_eager=True, expose_value=False, hidden=True, callback=_show_all_help
+)
+
+
 def _with_implementation(scenario: str, real: str | None, version: str | None) -> str:
     """Combine a scenario name with ``--real`` and ``--real-version`` into ``scenario@real-version``."""
     if real is None:
@@ -136,7 +149,7 @@ class ScenarioCommand(click.Command):
         # Not every option is reserved: a scenario could have a parameter of that name before it existed.
         taken = {option.opts[0] for option in scenario_options}
         options = [option for option in options if taken.isdisjoint(option.opts)]
-        return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]
+        return [SCENARIO, *options, *REAL, SET, help_option, HELP_ALL, *scenario_options]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse twice: first to find the scenario, then with its parameters added as options."""
@@ -177,6 +190,25 @@ class ScenarioCommand(click.Command):
         }
         return rest
 
+    def format_help(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
+        """Write the help. A scenario with many parameters shows only the main ones, and a few options."""
+        design = help_data()["design"]
+        if ctx.obj is None or ctx.obj.name not in design["scenarios"] or ctx.meta.get(SHOWS_ALL):
+            super().format_help(ctx, formatter)
+            return
+        self.format_usage(ctx, formatter)
+        self.format_help_text(ctx, formatter)
+        rows = _help_rows(ctx.obj)
+        with formatter.section(f"Describe {ctx.obj.name}"):
+            formatter.write_dl([rows[option] for option in design["parameters"] if option in rows])
+        records = {option.opts[-1]: option.get_help_record(ctx) for option in self.params}
+        with formatter.section("Common options"):
+            formatter.write_dl([row for name in design["options"] if (row := records.get(name))], col_max=24)
+        formatter.write_paragraph()
+        formatter.write_text(
+            f"Run `{ctx.command_path} {ctx.obj.name} --help-all` for faults and all other options."
+        )
+
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the parameters of the scenario with their defaults, or how to see them."""
         super().format_epilog(ctx, formatter)
@@ -184,11 +216,8 @@ class ScenarioCommand(click.Command):
             formatter.write_paragraph()
             formatter.write_text(f"Run `{ctx.command_path} SCENARIO --help` for the scenario's parameters.")
         elif ctx.obj.parameters:
-            defaults = ctx.obj.display_values(ctx.obj.with_defaults(ctx.obj.complete({})))
             with formatter.section(f"Parameters of {ctx.obj.name}"):
-                formatter.write_dl(
-                    [_help_row(parameter, defaults[parameter.name]) for parameter in ctx.obj.parameters]
-                )
+                formatter.write_dl(list(_help_rows(ctx.obj).values()))
 
 
 _BOOLEANS = dict.fromkeys(("true", "yes", "on"), "1") | dict.fromkeys(("false", "no", "off"), "0")
@@ -245,6 +274,12 @@ def _with_settings(
 
 def _option_key(parameter: Parameter) -> str:
     return f"given_{parameter.name.replace('-', '_')}"
+
+
+def _help_rows(scenario: Scenario) -> dict[str, tuple[str, str]]:
+    """Return the row of ``--help`` for each parameter of a scenario, by its option."""
+    defaults = scenario.display_values(scenario.with_defaults(scenario.complete({})))
+    return {item.option: _help_row(item, defaults[item.name]) for item in scenario.parameters}
 
 
 def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str]:

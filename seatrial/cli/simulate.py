@@ -39,9 +39,18 @@ STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
 _RANDOM_RUN_OPTIONS = ("runs", "steps", "seed", "weights", "recovery_steps")
 
+COSTLY_RUNS = 200
+"""The default for a scenario with a failure model, in which ten runs take about a second."""
+
 
 @click.command(cls=LimitedCommand)
-@click.option("--runs", type=RUNS, default=10_000, help="Number of runs. [default: 10000]")
+@click.option(
+    "--runs",
+    type=RUNS,
+    default=10_000,
+    help="Number of runs. [default: 10000; for a whole cluster 200, unless you give a time limit, a "
+    "checkpoint, a starting run or code of your own]",
+)
 @click.option("--steps", type=STEPS, default=200, help="Maximum number of steps per run. [default: 200]")
 @click.option("--seed", type=SEED, default=0, metavar="N", help="Random seed. [default: 0]")
 @click.option(
@@ -124,7 +133,19 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
 
-    goals = resolve_scenario(scenario).settled_goals() if recovery_steps == 0 else ()
+    model = resolve_scenario(scenario)
+    has_default_runs = (
+        click.get_current_context().get_parameter_source("runs") is click.core.ParameterSource.DEFAULT
+    )
+    if has_default_runs and model.failure_model() and not (time_limit or open_checkpoint):
+        # Fewer runs could miss a violation by the user's code that an earlier release has found.
+        if properties or start_from or ":" in scenario or ":" in (mutant or ""):
+            print_error(
+                f"{runs:,} runs of a whole cluster take many minutes; for fewer, use --runs {COSTLY_RUNS}"
+            )
+        else:
+            runs = COSTLY_RUNS
+    goals = model.settled_goals() if recovery_steps == 0 else ()
     for goal in goals:
         if goal.name in read_names(property_name or ""):
             raise WrongUsage(f"{goal.name} is checked only in a recovery; remove --recovery-steps 0")

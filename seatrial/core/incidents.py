@@ -84,6 +84,19 @@ class Course(Generic[HealthT]):
     unmet: Mapping[str, str]
 
 
+@frozen
+class Division:
+    """The search over events that comes closest to some parameters.
+
+    Attributes:
+        events: The length of its sequences, or 0 if the parameters allow no event.
+        parameters: The parameters that it can honour. The others are left to random runs.
+    """
+
+    events: int
+    parameters: Mapping[str, object]
+
+
 class FieldKind(Enum):
     """What a field of a view holds. Only the fields of a part can be read, and collections have no order."""
 
@@ -132,6 +145,16 @@ class FailureModel(Protocol):
 
         Only bounds change, unless the system `is_new`, that is, it does not continue a story.
         """
+
+    @staticmethod
+    def divide(given: Mapping[str, object], *, is_new: bool) -> Division:  # noqa: ARG004  # a default
+        """Return the search over events for a user who has given these parameters, but no length."""
+        return Division(1, given)
+
+    @staticmethod
+    def state_budget(_values: Mapping[str, Any], /) -> int:
+        """Return the number of states that a search of all states visits in a few seconds."""
+        return 10_000
 
     @staticmethod
     def room_after(_values: Mapping[str, Any], _given: Collection[str], _states: Any, /) -> dict[str, Any]:

@@ -8,7 +8,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial._compat.reports import spelled_as_asked
-from seatrial.checker._phases import run_check
+from seatrial.checker._phases import modes, run_check
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
@@ -75,7 +75,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         violates: A property, or its exact name. Assert that it is violated instead.
         never: Names of properties and action kinds that need not occur.
         seconds: The time limit. If you omit it, the first search has 60 seconds, and all together 600.
-            A search with ``events`` has 600.
+            The check of a whole cluster has 600.
             If a limit that you pass ends only the further searches, the check passes with a `ModelWarning`.
         symmetry: Whether to use symmetry reduction.
         properties: A list of functions to check besides the scenario's properties. Each takes the view of a
@@ -86,7 +86,8 @@ def check(  # noqa: C901  # validation, the search, and each expectation
             True goes on with growing bounds, like ``--deepen``, until `seconds` have passed.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
-            kinds of failure, such as ``["host"]``.
+            kinds of failure, such as ``["host"]``. Without ``events``, `seconds` or `deepen`, the check of a
+            whole cluster chooses its searches as the command line does.
 
     Returns:
         The `Report` of the search.
@@ -120,7 +121,11 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
         deepen = None if deepen else False
-    events, categories = _pop_event_options(resolved, parameters)
+    has_limit = requested_seconds is not None or deepen is not None
+    chooses_mode = (
+        not has_limit and parameters.get("events") is None and modes.can_choose(resolved, parameters)
+    )
+    events, categories = _pop_event_options(resolved, parameters, chooses_mode=chooses_mode)
     extent = _extent(deepen=deepen, has_one_search=events is not None or start_from is not None)
     try:
         with deadline, parameter_values(resolved, parameters) as values:
@@ -133,6 +138,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
                 never=never,
                 events=events,
                 categories=categories,
+                chooses_mode=chooses_mode,
             )
             report = run_check(question)
     except WrongUsage as error:
@@ -152,17 +158,20 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     return spelled_as_asked(report, violates)
 
 
-def _pop_event_options(resolved: Scenario, parameters: dict[str, Any]) -> tuple[int | None, list[str] | None]:
+def _pop_event_options(
+    resolved: Scenario, parameters: dict[str, Any], *, chooses_mode: bool
+) -> tuple[int | None, list[str] | None]:
     """Remove ``events`` and ``categories`` from the parameters of a whole cluster, and return them."""
     __tracebackhide__ = True
     is_cluster = resolved.failure_model() is not None
     events = parameters.pop("events", None) if is_cluster else None
     categories = parameters.pop("categories", None) if is_cluster else None
-    if events is None:
+    has_events = events is not None or chooses_mode
+    if not has_events:
         refuse_without_events(resolved.parameters, parameters)
     if categories is None:
         return events, None
-    if events is None:
+    if not has_events:
         raise WrongUsage("categories selects the failures of a search with events; add events=1")
     if not isinstance(categories, Iterable):
         raise WrongUsage(f'invalid categories: {categories!r}; pass their names, such as ["host"]')

@@ -21,7 +21,17 @@ from time import monotonic
 
 from attrs import evolve
 
-from seatrial.checker._phases import deepened, first, further, progress, readings, sampled, shortest, smaller
+from seatrial.checker._phases import (
+    deepened,
+    first,
+    further,
+    modes,
+    progress,
+    readings,
+    sampled,
+    shortest,
+    smaller,
+)
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.searches import Searches
@@ -52,6 +62,16 @@ PHASES = (
     progress.check,
 )
 
+PHASES_WITHOUT_MODE = (
+    # All states within a small budget, if the options might let that search finish or find a violation.
+    modes.search_states,
+    # Sequences of failures and repairs, unless that search has an answer.
+    modes.search_events,
+    # Random runs, for the faults and the code that those sequences do not cover.
+    modes.sample,
+)
+"""The phases for a system that is too large to search, such as a whole cluster, if the user sets no limit."""
+
 
 def run_check(question: Question, listener: Listener = Listener()) -> Report:  # noqa: B008  # it is immutable
     """Run the phases within the user's time limit. Ctrl-C makes a report without a violation incomplete."""
@@ -63,13 +83,13 @@ def run_check(question: Question, listener: Listener = Listener()) -> Report:  #
 
 
 def _run_phases(question: Question, known: Known) -> Known:
-    for phase in PHASES:
+    for phase in PHASES_WITHOUT_MODE if question.chooses_mode else PHASES:
         try:
             known = phase(question, known)
         except KeyboardInterrupt:  # an engine catches it by itself, to keep its counts
             if not known.has_report:
                 raise
             known = known.with_report(stopped(known.report, CTRL_C))
-        if known.report.result.interrupted:
+        if known.has_report and known.report.result.interrupted:
             return sampled.with_samples(question, known)  # the early ones may have found something
     return _run_phases(question, known) if known.is_early else known

@@ -1,4 +1,4 @@
-"""The input of a check: what the user asks, and who is told of its progress."""
+"""The input of a check: the user's question, and the functions that show its progress."""
 
 from collections.abc import Callable, Collection, Mapping
 from enum import Enum, auto
@@ -34,6 +34,7 @@ class Question:
         first_limits: The limits of the first search, which may have a default.
         events: The length of the sequences of failures to search, instead of all states.
         categories: With `events`, the categories of those failures, or None for the usual ones.
+        chooses_mode: Whether the check itself chooses between states, events and random runs; see `modes`.
         may_reduce: Whether the scenario's reductions may be used, and the first search postponed.
         may_reduce_first: Whether a reduction may also replace the first search. Deepening needs the engine's.
         processes: How many searches with a reduction may run at once.
@@ -49,6 +50,7 @@ class Question:
     categories: Collection[str] | None = None
     fair: bool = True
     open_checkpoint: CheckpointOpener | None = None
+    chooses_mode: bool = False
     may_reduce: bool = True
     may_reduce_first: bool = True
     processes: int = 1

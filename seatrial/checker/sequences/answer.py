@@ -5,9 +5,9 @@ from collections.abc import Collection, Iterator, Sequence
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
-from seatrial.checker.survival import Finding, Row, Survival
+from seatrial.checker.survival import Finding, Row, Survival, in_order
 from seatrial.core._caveat import Caveat, CaveatKind
-from seatrial.support.text import Identifier, joined, listed, say
+from seatrial.support.text import Identifier, joined, say
 
 
 def survival_of(
@@ -77,7 +77,7 @@ def _lapses(graph: Graph, table: Sequence[Row]) -> Iterator[str]:
             "settled states decide the verdict. To require it at every step, let its function take the "
             "arguments (before, after), and test after.",
             name=Identifier(name),
-            events=listed(events),
+            events=in_order(events),
             message=message,
             waits=say(" ({})", joined("; ", waits)) if waits else "",
         )

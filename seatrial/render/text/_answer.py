@@ -3,10 +3,11 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
 from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
 from seatrial.render.lines import HAN, paragraph
@@ -40,6 +41,8 @@ LABELS = {
 }
 """The row of each kind of caveat. Those without one stand alone, below the rows."""
 
+KINDS_IN_SCOPE_LINES = frozenset({CaveatKind.ASSUMPTION, CaveatKind.SCOPE})
+
 
 @frozen(kw_only=True)
 class Answer:
@@ -54,6 +57,7 @@ class Answer:
         caveats: What was assumed or left out.
         seconds: The time of all searches.
         next_step: What to try next.
+        scope_lines: The model and the caveats about it, as the labelled lines of a pipe.
     """
 
     headline: str
@@ -64,6 +68,14 @@ class Answer:
     caveats: Sequence[Caveat]
     seconds: float
     next_step: str | None
+    scope_lines: Sequence[str] = ()
+
+    @property
+    def suggestions(self) -> list[Suggestion]:
+        """The options and commands that the report advises, each with what it promises."""
+        remedies = (caveat.remedy for caveat in self.caveats)
+        sentences = (*self.findings, *remedies, *self.scope_lines, self.next_step)
+        return list(dict.fromkeys(found for sentence in sentences for found in suggestions_in(sentence)))
 
     def as_json(self) -> Json:
         """Return ``answer`` of the JSON report."""
@@ -77,6 +89,7 @@ class Answer:
                 for caveat in self.caveats
             ],
             "next": self.next_step,
+            "suggestions": [suggestion.as_json() for suggestion in self.suggestions],
         }
 
 
@@ -94,7 +107,7 @@ def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
     caveats: list[Caveat] = []
     for line in omissions:
         if isinstance(line, Identifier) and caveats:
-            caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=line))
+            caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=suggest_command(line)))
         else:
             caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
     return brief(model), caveats
@@ -103,7 +116,11 @@ def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
 def liveness_caveat(case: Case) -> Caveat:
     text = say("liveness, that is, whether anything must eventually happen")
     command = None if case.mutant else case.scenario.liveness_command()
-    return Caveat(CaveatKind.LIVENESS, say("{}. For that, run:", text) if command else text, command)
+    if command is None:
+        return Caveat(CaveatKind.LIVENESS, text)
+    return Caveat(
+        CaveatKind.LIVENESS, say("{}. For that, run:", text), suggest_command(command, Promise.SUCCESS)
+    )
 
 
 def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], language: str) -> list[Line]:
@@ -114,7 +131,14 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     for finding in answer.findings:
         lines += [(line, None) for line in sentence_lines(finding, language)]
     lines += [(line, None) for line in (*exhibits, "")]
-    lines += _rows(answer, language)
+    if statistics and answer.scope_lines:
+        # Programs read these labelled lines, so a pipe has them in place of the rows that say the same.
+        others = [caveat for caveat in answer.caveats if caveat.kind not in KINDS_IN_SCOPE_LINES]
+        lines += [(line, None) for text in answer.scope_lines for line in sentence_lines(text, language)]
+        lines.append(("", None))
+        lines += _rows(evolve(answer, model=None, caveats=others), language)
+    else:
+        lines += _rows(answer, language)
     for caveat in answer.caveats:
         if LABELS[caveat.kind] is None:
             lines += [(line, "yellow") for line in sentence_lines(caveat.text, language)]

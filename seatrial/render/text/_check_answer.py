@@ -6,6 +6,8 @@ from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._suggestion import suggest_options
+from seatrial.render.lines import format_parameters
 from seatrial.render.text import report as sentences
 from seatrial.render.text._answer import Answer, brief, liveness_caveat, scope_of
 from seatrial.render.text.further import (
@@ -19,7 +21,7 @@ from seatrial.render.text.further import (
     method_lines,
     real_bounds,
 )
-from seatrial.render.text.next_step import after_check, restored_defaults
+from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_scope, unfinished_lines
 from seatrial.support.text import Identifier, clauses, joined, say
 
@@ -39,11 +41,25 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
         colour=_colour(report),
         findings=[*_findings(report)],
         model=model,
-        checked=[_first_search(report), *_other_searches(report), *_sampled_searches(report)],
+        checked=[
+            _first_search(report),
+            *_explored(report),
+            *_other_searches(report),
+            *_sampled_searches(report),
+        ],
         caveats=[*_omissions(report), *_method_caveats(report)],
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report, is_saved=is_saved),
+        scope_lines=_scope_lines(report),
     )
+
+
+def _scope_lines(report: Report) -> Sequence[str]:
+    """Say what was modelled and, unless a search of states has a trace, what was not checked."""
+    if report.survival:
+        return [*survival_scope(report), *report.survival.assumptions]
+    lines = report.case.scenario.describe_scope(report.case.parameters)
+    return lines[:1] if report.trace else lines
 
 
 def _colour(report: Report) -> str:
@@ -62,6 +78,8 @@ def _findings(report: Report) -> Iterator[str]:
     if report.survival:
         yield from report.survival.summary
         yield from report.survival.layout
+    if options := " ".join(only_sampled(report)):
+        yield say("Only random runs have tried {}, so the verdict does not cover that.", Identifier(options))
     if report.result.verdict is Verdict.VACUOUS:
         yield say("This is not a pass: too little has happened to test the properties.")
     if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
@@ -89,7 +107,16 @@ def _first_search(report: Report) -> str:
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
     bounds = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
+    if (
+        report.case.scenario.failure_model() is not None
+    ):  # most of its many parameters only describe the model
+        bounds = format_parameters(report.case.scenario, report.case.parameters)
     return say("{}, with {}", size, bounds) if bounds else size
+
+
+def _explored(report: Report) -> Iterator[str]:
+    if report.explored is not None:
+        yield say("not exhaustive: the first {} states of all interleavings", f"{report.explored.states:,}")
 
 
 def _other_searches(report: Report) -> Iterator[str]:
@@ -110,6 +137,8 @@ def _sampled_searches(report: Report) -> Iterator[str]:
         return
     runs = say("{} run" if samples.runs == 1 else "{} runs", f"{samples.runs:,}")
     text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
+    if options := " ".join(only_sampled(report)):
+        text = say("{}, with {}", text, Identifier(options))
     sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
     yield say("{}, with up to {} servers", text, max(sizes)) if sizes else text
 
@@ -161,7 +190,7 @@ def _unsearched(report: Report) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.PROPERTIES, say("your properties in {} of the further searches", count))
     if report.samples and report.samples.stopped_by:
         yield Caveat(CaveatKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
-    if report.samples and report.case.added:
+    if report.samples and report.case.added and report.case.scenario.failure_model() is None:
         yield Caveat(CaveatKind.PROPERTIES, say("your properties in the sampled runs"))
     if report.skipped_searches:
         yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
@@ -193,6 +222,8 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
     lines = [*method_lines(report)]
     if report.trace is None:
         lines += [doubt_line(search.result) for search in report.other_searches if search.result.doubt]
+    elif report.result.engine == RANDOM_RUNS and report.case.witness:
+        lines.append(say("A sampled run has reached this witness, so a shorter trace may exist."))
     elif report.result.engine == RANDOM_RUNS:
         lines.append(say("A sampled run found this violation, so a shorter trace may exist."))
     elif report.deepened and report.result.stopped_by:
@@ -214,7 +245,7 @@ def _next_step(report: Report, *, is_saved: bool) -> str | None:
         return after_check(report, is_saved=is_saved)
     advice: list[str] = []
     if report.survival is None and (options := " ".join(restored_defaults(report.case))):
-        advice.append(say("try a larger model with {}", Identifier(options)))
+        advice.append(say("try a larger model with {}", suggest_options(options)))
     if not report.case.mutant:  # the findings about a mutant suggest bounds
         advice.append(sentences.suggest_bounds(report))
     return joined("; ", [*advice, sentences.suggest_never(report.unexercised)])

@@ -1,6 +1,6 @@
 """The last line of a report: what to try next.
 
-It names options to add rather than a whole command, because a report does not record every option given.
+It usually names options to add rather than a whole command, because a report does not record every option.
 """
 
 from collections.abc import Iterator
@@ -10,15 +10,24 @@ from typing import TYPE_CHECKING
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
+from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import Parameter, Restriction
+from seatrial.core.parameter import EventsParameter, Parameter, Restriction
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.simulate import SimulationReport
 
-SAVE_TRACE = say("add -o trace.json to save the trace for seatrial show, replay and cite")
+SAVE_TRACE = say(
+    "add {} to save the trace for seatrial show, replay and cite", suggest_options("-o trace.json")
+)
+
+MAX_QUICK_EVENTS = 2
+"""Each event multiplies the time of a search, and three can take an hour."""
+
+MORE_RUNS = 400
+"""The random runs to suggest for a whole cluster. They take about a minute."""
 
 
 def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:
@@ -29,11 +38,56 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or report.deepened:
         return None
+    if verdict is Verdict.INCOMPLETE and case.scenario.failure_model() and not report.survival:
+        return say("no search of all states finishes here; raise --max-states, or run seatrial simulate")
     if verdict is Verdict.INCOMPLETE or (count_unfinished(report) and not report.survival):
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
-    return _larger_or_mutant(report, is_brief=is_brief)
+    return after_events(report) if report.survival else _larger_or_mutant(report, is_brief=is_brief)
+
+
+def after_events(report: Report) -> str:
+    """Suggest a longer search over events if that ends in reasonable time, and otherwise random runs."""
+    from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
+
+    case = report.case
+    model = case.scenario.failure_model()
+    assert report.survival is not None
+    assert model is not None
+    events = report.survival.events + 1
+    is_quick = events <= MAX_QUICK_EVENTS and not case.mutant and not case.parameters.get("stops")
+    has_chosen_mode = report.explored is not None or report.samples is not None
+    if is_quick and not has_chosen_mode:
+        return say("try a larger model with {}", suggest_options(f"--events {events}"))
+    if case.added or case.start:  # a whole command would have to repeat those options
+        return say("try random runs with seatrial simulate")
+    # The other options of a check that has chosen its mode may be refused together with --events.
+    design = {
+        name: value for name, value in case.parameters.items() if name not in model.budgets or value == 0
+    }
+    if is_quick and report.samples is None:
+        command = command_line(
+            "check", case.name, None, *options_of(case.scenario, design), "--events", str(events)
+        )
+        return say("try a larger model with {}", suggest_command(command))
+    events_only = {item.name for item in case.scenario.parameters if isinstance(item, EventsParameter)}
+    design = {name: value for name, value in design.items() if name not in events_only}
+    command = command_line("simulate", case.name, case.mutant, *options_of(case.scenario, design))
+    command = " ".join([command, *only_sampled(report), f"--runs {MORE_RUNS}"])
+    return say("try more failures in random runs with {}", suggest_command(command))
+
+
+def only_sampled(report: Report) -> list[str]:
+    """Return the options that the random runs of a check had, but its search over events could not take."""
+    if report.survival is None or report.samples is None:
+        return []
+    group = report.samples.searches[0].group
+    return [
+        format_option(item, group[item.name])
+        for item in report.case.scenario.parameters
+        if item.name in group
+    ]
 
 
 def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
@@ -48,7 +102,7 @@ def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
             for item in sizes
             if values[item.name] != item.default_value(values)
         ]
-        larger = Identifier(" ".join(["seatrial simulate", quote(case.name), *options]))
+        larger = suggest_command(" ".join(["seatrial simulate", quote(case.name), *options]))
     if larger and mutant and not is_brief:
         return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
     if larger:
@@ -86,8 +140,6 @@ def _bounds_at_zero(case: Case) -> list[str]:
 
 def _larger_models(report: Report) -> Iterator[str]:
     """Yield valid options that raise a parameter by one, starting with the bounds that were reached."""
-    if report.survival is not None:
-        yield Identifier(f"--events {report.survival.events + 1}")
     scenario = report.case.scenario
     values = scenario.with_defaults(report.case.parameters)
     # The bound on a field is called process.field, and its parameter usually has the name of the field.
@@ -107,7 +159,7 @@ def _larger_models(report: Report) -> Iterator[str]:
             scenario.complete({**values, parameter.name: value + 1})
         except WrongUsage:
             continue
-        yield format_option(parameter, value + 1)
+        yield suggest_options(format_option(parameter, value + 1))
 
 
 def format_option(parameter: Parameter, value: object) -> str:
@@ -136,4 +188,4 @@ def _mutant(case: Case) -> str | None:
     checked = {prop.name for prop in case.checked} | {prop.name for prop in case.liveness}
     tests = (test for test in case.scenario.mutation_tests if not test.needs_fuzzing)
     names = (test.mutant.name for test in tests if test.killed_by in checked)
-    return next((Identifier(f"--mutant {name}") for name in names), None)
+    return next((suggest_options(f"--mutant {name}", Promise.VIOLATION) for name in names), None)

@@ -8,6 +8,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
+from seatrial.core._suggestion import suggest_options
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
@@ -21,6 +22,7 @@ from seatrial.render.text.further import (
     format_bounds,
     real_bounds,
 )
+from seatrial.render.text.next_step import after_events
 from seatrial.render.text.survival import brief_story, relevant_parameters
 from seatrial.support.text import Identifier, clauses, joined, listed, say
 
@@ -436,7 +438,7 @@ def _conclusion(report: Report, calls: RuleCalls) -> str:
 
 def suggest_never(unexercised: Sequence[str]) -> str:
     """Suggest the options that exempt everything that never occurred."""
-    options = Identifier(" ".join(f"--never {name}" for name in unexercised))
+    options = suggest_options(" ".join(f"--never {name}" for name in unexercised))
     if len(unexercised) == 1:
         return say("if it is not meant to occur, pass {}", options)
     return say("if they are not meant to occur, pass {}", options)
@@ -445,7 +447,7 @@ def suggest_never(unexercised: Sequence[str]) -> str:
 def suggest_bounds(report: Report) -> str:
     """Suggest parameters to raise: bounds that were reached, bounds set to 0, and sizes."""
     if report.survival is not None:
-        return say("try a larger model with {}", Identifier(f"--events {report.survival.events + 1}"))
+        return after_events(report)
     # Only the first search decides whether a check is vacuous, and its witnesses need real runs.
     covered = set() if report.result.verdict is Verdict.VACUOUS else _lifted(report)
     parameters = [item for item in report.case.scenario.parameters if item.name not in covered]

@@ -12,9 +12,9 @@ from seatrial.render.lines import grid_lines, meanings_of, paragraph
 from seatrial.render.text._answer import Answer, Line, as_text, lay_out, sentence_lines
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.further import all_searches, bounds_in_words, further_lines
-from seatrial.render.text.report import counterexample_lines, deepening_lines, scope_lines, statistics
+from seatrial.render.text.report import counterexample_lines, deepening_lines, statistics
 from seatrial.render.text.search_table import search_table
-from seatrial.render.text.survival import survival_scope, table_lines
+from seatrial.render.text.survival import table_lines
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
@@ -63,11 +63,8 @@ def _exhibits(
 
 
 def _labelled_lines(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
-    if report.survival:
-        for line in (*survival_scope(report), *report.survival.assumptions, *report.survival.other_goals()):
-            yield from sentence_lines(line, language)
-    else:
-        yield from scope_lines(report.case, language, has_trace=report.trace is not None)
+    for line in report.survival.other_goals() if report.survival else ():
+        yield from sentence_lines(line, language)
     yield from statistics(report, language, verbose=verbose)
     yield from further_lines(report, language)
     for line in deepening_lines(report):

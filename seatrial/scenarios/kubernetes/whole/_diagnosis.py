@@ -8,6 +8,7 @@ from shlex import quote
 from attrs import evolve
 
 from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.incidents import Diagnosis, Incident
 from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.whole.conditions import KINDS
@@ -16,6 +17,7 @@ from seatrial.model.raft.quorum import tolerated
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
+from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, MAX_HOSTS, ZONES, uses_readyz, zones_in
 from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
@@ -34,6 +36,11 @@ def diagnose(
     if goal == writes_succeed.name or (view.outage and goal != keeps_serving.name):
         return Diagnosis(remedy=_api_remedy(values, view), layout=layout)
     return Diagnosis(remedy=_workload_remedy(values, view, goal), layout=layout)
+
+
+def _remedy(options: str) -> str:
+    """Return options with which the reported outage does not occur."""
+    return suggest_options(options, Promise.NO_SUCH_OUTAGE)
 
 
 def _zones(view: KubernetesView) -> Iterator[str]:
@@ -59,7 +66,8 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
     if len(outage) > 1 and not zones and any(incident.category == "partition" for incident in outage):
         remedy = say(
             "No size survives a partition together with another failure, because one cut can leave a bare "
-            "majority. To count only lost hosts, use --categories host."
+            "majority. To count only lost hosts, use {}.",
+            suggest_options("--categories host"),
         )
         return Diagnosis(cause, remedy)
     needed = 2 * (members - len(view.etcd.connected)) + 1
@@ -68,8 +76,8 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
     design = _design(values, needed, spreads=len({host.zone for host in view.hosts}) == 2)
     if len(outage) > 1 and values["cuts"]:  # the larger cluster would fail too, after a partition
         categories = ",".join(dict.fromkeys(incident.category for incident in outage))
-        design = Identifier(f"{design} --categories {categories}")
-    return Diagnosis(cause, say("To keep a quorum after these failures, use {}.", design))
+        design = f"{design} --categories {categories}"
+    return Diagnosis(cause, say("To keep a quorum after these failures, use {}.", _remedy(design)))
 
 
 def _design(values: Values, members: int, *, spreads: bool = False) -> str:
@@ -85,20 +93,17 @@ def _design(values: Values, members: int, *, spreads: bool = False) -> str:
         options.append(f"--{placement} {quote(write_zones([zones[index % 3] for index in range(members)]))}")
     elif spreads:
         options.insert(0, "--zones 3")
-    return Identifier(" ".join(options))
+    return " ".join(options)
 
 
 def _zone_remedy(values: Values, view: KubernetesView) -> str:
     members = len(view.etcd.members)
     better = _design(values, members if members % 2 and members > 1 else max(3, members - 1), spreads=True)
     if len({host.zone for host in view.hosts}) <= 2:
-        return say(
-            "No placement in two zones survives (seatrial prove two-zones-are-not-enough). Try {}.", better
-        )
-    return say(
-        "No zone may have half of the members or more (seatrial prove zone-tolerance-is-exact). Try {}.",
-        better,
-    )
+        proof = suggest_command("seatrial prove two-zones-are-not-enough", Promise.SUCCESS)
+        return say("No placement in two zones survives ({}). Try {}.", proof, _remedy(better))
+    proof = suggest_command("seatrial prove zone-tolerance-is-exact", Promise.SUCCESS)
+    return say("No zone may have half of the members or more ({}). Try {}.", proof, _remedy(better))
 
 
 def _api_remedy(values: Values, view: KubernetesView) -> str:
@@ -110,7 +115,7 @@ def _api_remedy(values: Values, view: KubernetesView) -> str:
     if not view.serving:
         return say("Run more API servers (--control-planes), on hosts and in zones that fail separately.")
     if view.outage and ENDPOINTS[values["api-endpoint"]] in {Endpoint.BALANCER, Endpoint.FIXED}:
-        return say("Let the API's address move to another host, as with --api-endpoint vip.")
+        return say("Let the API's address move to another host, as with {}.", _remedy("--api-endpoint vip"))
     if view.degraded:
         return say("Stop that member, so that the API servers turn to the others, or use kubernetes-stacked.")
     return _endpoint_remedy(values)
@@ -118,10 +123,12 @@ def _api_remedy(values: Values, view: KubernetesView) -> str:
 
 def _endpoint_remedy(values: Values) -> str:
     if uses_readyz(values):
-        return say("Let each client choose an API server: --api-endpoint per-node --health-check readyz.")
+        options = _remedy("--api-endpoint per-node --health-check readyz")
+        return say("Let each client choose an API server: {}.", options)
+    readyz = _remedy("--health-check readyz")
     if ENDPOINTS[values["api-endpoint"]] is Endpoint.PER_NODE:
-        return say("k3s checks only its tunnel. Stop that server, or use a proxy with --health-check readyz.")
-    return say("Use --health-check readyz, which notices an API server that has lost etcd.")
+        return say("k3s checks only its tunnel. Stop that server, or use a proxy with {}.", readyz)
+    return say("Use {}, which notices an API server that has lost etcd.", readyz)
 
 
 def _workload_remedy(values: Values, view: KubernetesView, goal: str | None) -> str:
@@ -138,8 +145,18 @@ def _workload_remedy(values: Values, view: KubernetesView, goal: str | None) -> 
         )
         if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
             return remedy
-        return say("{} {}", remedy, say("If a majority of the pods is enough, add --stateful-quorum."))
+        return say(
+            "{} {}", remedy, say("If a majority of the pods is enough, add {}.", _remedy("--stateful-quorum"))
+        )
     return say("It lasts until the failure is repaired.")
+
+
+def _spreading(values: Values) -> str | None:
+    """Name the options that spread the pods over zones, if there are enough hosts for two zones."""
+    if layout_of(values).zones:
+        return say("{} changes that", suggest_options("--spread-zones"))
+    zones = min(3, values["workers"] or values["control-planes"])
+    return say("{} changes that", suggest_options(f"--zones {zones} --spread-zones")) if zones > 1 else None
 
 
 def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
@@ -147,15 +164,20 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
     assumed = partial(Caveat, CaveatKind.ASSUMPTION)
     endpoint = ENDPOINTS[values["api-endpoint"]]
     if endpoint is Endpoint.RELIABLE:
-        yield assumed(say("the load balancer never fails"), say("--api-endpoint balancer lets it"))
+        yield assumed(
+            say("the load balancer never fails"),
+            say("{} lets it", suggest_options("--api-endpoint balancer")),
+        )
     if endpoint is Endpoint.BALANCER:
         yield assumed(say("API clients reach the load balancer while it is up"))
     if endpoint is Endpoint.PER_NODE:
         yield assumed(say("users try every API server, as the nodes do"))
     if endpoint is not Endpoint.FIXED and uses_readyz(values):
-        yield assumed(say("health checks use /readyz"), say("--health-check tcp does not"))
+        yield assumed(
+            say("health checks use /readyz"), say("{} does not", suggest_options("--health-check tcp"))
+        )
     if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
-        yield assumed(say("pods start spread over nodes, not zones"), say("--spread-zones changes that"))
+        yield assumed(say("pods start spread over nodes, not zones"), _spreading(values))
     if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
         yield assumed(say("the pods of db start on different nodes, if those have room"))
     yield assumed(say("no new pod is bound to a lost node before it is found unreachable"))

@@ -4,8 +4,9 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, S
 from typing import Any, ClassVar
 
 from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._suggestion import suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import Course, Diagnosis, Effect, FieldKind, Incident, Merging
+from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
@@ -52,6 +53,12 @@ OPTIONAL_FAULTS = {"stops": say("stopped programs"), **{kind.name: kind.omission
 """The parameters that add incidents, each with its phrase under "not checked"."""
 
 CATEGORIES = tuple(dict.fromkeys(fault.category for fault in FAULTS))
+
+STATES = 20_000
+"""The budget of a search of all states. Citations name a command that has found its trace within so many."""
+
+STATES_WITH_ONE_MEMBER = 300_000
+"""Without messages between the members of etcd, a state takes far less time."""
 
 EVENTS_TO_BLOCK_A_POD = 3
 """A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
@@ -108,6 +115,31 @@ class ClusterFailures(StagedVerbs):
         return changed
 
     @staticmethod
+    def divide(given: Mapping[str, object], *, is_new: bool) -> Division:
+        kept = {
+            name: value
+            for name, value in given.items()
+            if name not in ClusterFailures.budgets or (name in SWITCHES and value == 0)
+        }
+        if kept.get("containers", 1) != 1:
+            del kept["containers"]
+        if "stops" in given:  # the number of events limits them, but those of a story count too
+            kept["stops"] = 1 if is_new and given["stops"] else given["stops"]
+        has_failures = kept.get("deaths") != 0 or kept.get("cuts") != 0
+        if not has_failures and not any(kept.get(name) for name in OPTIONAL_FAULTS):
+            return Division(0, kept)
+        # Someone who allows two host failures wants to know what happens after the second. No sequence may
+        # exceed a budget that was given, however, and stops are too many to combine.
+        asked = [given[name] for name in ("deaths", "cuts") if given.get(name)]
+        allows_two = all(isinstance(count, int) and count > 1 for count in asked)
+        return Division(2 if asked and allows_two and not kept.get("stops") else 1, kept)
+
+    @staticmethod
+    def state_budget(values: Mapping[str, Any]) -> int:
+        members = values.get("members", values["control-planes"]) + values["spare-hosts"]
+        return STATES_WITH_ONE_MEMBER if members == 1 else STATES
+
+    @staticmethod
     def room_after(values: Mapping[str, Any], given: Collection[str], states: Locals) -> dict[str, Any]:
         view = view_of(states)
         replicas = values["replicas"] + values["stateful-replicas"]
@@ -142,7 +174,7 @@ class ClusterFailures(StagedVerbs):
         ]
         omissions = list(OMISSIONS)
         omissions += [
-            say("{} ({})", omission, Identifier(f"--{name} 1"))
+            say("{} ({})", omission, suggest_options(f"--{name} 1"))
             for name, omission in OPTIONAL_FAULTS.items()
             if not values[name]
         ]
