@@ -57,7 +57,7 @@ REVIEWED = {
         "overwrite write_file write_file write_text",
     ),
     "cli/play.py": (NAMED, "write_text write_text"),
-    "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text"),
+    "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text write_text"),
     "cli/screen.py": ("the null device", "os.open"),
     "examples/asyncio_raft/raft.py": ("the example's own simulated disk", "open os.open replace"),
     "examples/replicated_store/store.py": ("the example's own simulated disk", "open os.open replace"),

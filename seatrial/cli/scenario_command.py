@@ -52,17 +52,8 @@ REAL = (
 )
 
 
-def _show_all_help(ctx: click.Context, _: click.Parameter, is_given: bool) -> None:  # noqa: FBT001  # a callback
-    if is_given and not ctx.resilient_parsing:
-        ctx.meta[SHOWS_ALL] = True
-        click.echo(ctx.get_help())
-        ctx.exit()
-
-
-SHOWS_ALL = "seatrial.shows-all-help"
-HELP_ALL = click.Option(
-    ["--help-all"], is_flag=True, is_eager=True, expose_value=False, hidden=True, callback=_show_all_help
-)
+IS_VERBOSE = "seatrial.is-verbose"
+"""The key in `click.Context.meta` that lets ``--help``, which ends the parsing, know of ``--verbose``."""
 
 
 def _with_implementation(scenario: str, real: str | None, version: str | None) -> str:
@@ -149,13 +140,14 @@ class ScenarioCommand(click.Command):
         # Not every option is reserved: a scenario could have a parameter of that name before it existed.
         taken = {option.opts[0] for option in scenario_options}
         options = [option for option in options if taken.isdisjoint(option.opts)]
-        return [SCENARIO, *options, *REAL, SET, help_option, HELP_ALL, *scenario_options]
+        return [SCENARIO, *options, *REAL, SET, help_option, *scenario_options]
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         """Parse twice: first to find the scenario, then with its parameters added as options."""
         parser = self.make_parser(ctx)
         parser.ignore_unknown_options = True
         parsed, extra, _ = parser.parse_args([*args])
+        ctx.meta[IS_VERBOSE] = parsed.get("verbose") is True
         words = [word for word in (parsed.get("scenario"), *extra) if isinstance(word, str)]
         reference = _scenario_word(words)
         whole = None
@@ -193,7 +185,8 @@ class ScenarioCommand(click.Command):
     def format_help(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the help. A scenario with many parameters shows only the main ones, and a few options."""
         design = help_data()["design"]
-        if ctx.obj is None or ctx.obj.name not in design["scenarios"] or ctx.meta.get(SHOWS_ALL):
+        is_long = self.name == design["command"] and ctx.obj and ctx.obj.name in design["scenarios"]
+        if not is_long or ctx.meta.get(IS_VERBOSE):
             super().format_help(ctx, formatter)
             return
         self.format_usage(ctx, formatter)
@@ -205,9 +198,7 @@ class ScenarioCommand(click.Command):
         with formatter.section("Common options"):
             formatter.write_dl([row for name in design["options"] if (row := records.get(name))], col_max=24)
         formatter.write_paragraph()
-        formatter.write_text(
-            f"Run `{ctx.command_path} {ctx.obj.name} --help-all` for faults and all other options."
-        )
+        formatter.write_text("Add --verbose to see the faults, the limits and all other options.")
 
     def format_epilog(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:
         """Write the parameters of the scenario with their defaults, or how to see them."""

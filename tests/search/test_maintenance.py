@@ -100,7 +100,7 @@ def test_a_selection_without_effect_is_refused(capsys, options, message):
 
 def test_categories_need_events():
     with pytest.raises(WrongUsage, match="add events=1"):
-        check(STACKED, categories=["host"])
+        check(STACKED, categories=["host"], seconds=60)
 
 
 # Stories

@@ -57,6 +57,7 @@ class _Modes:
         model: The failure model of the scenario.
         division: How the scenario divides the user's parameters among the methods.
         searches_states: Whether the first method runs.
+        has_other_faults: Whether the user has given parameters that the second cannot honour.
         goals: The names that only a search over events knows.
         step_parameters: The user's parameters, without those that only concern events.
     """
@@ -64,6 +65,7 @@ class _Modes:
     model: type[FailureModel]
     division: Division
     searches_states: bool
+    has_other_faults: bool
     goals: frozenset[str]
     step_parameters: Mapping[str, object]
 
@@ -91,7 +93,14 @@ def _modes_of(question: Question) -> _Modes:
         or not question.fair
     )
     division = model.divide(question.given, is_new=settings.start_from is None)
-    return _Modes(model, division, may_end and not asks_for_events, goals, step_parameters)
+    return _Modes(
+        model=model,
+        division=division,
+        searches_states=may_end and not asks_for_events,
+        has_other_faults=division.parameters != question.given,
+        goals=goals,
+        step_parameters=step_parameters,
+    )
 
 
 def _selected(question: Question) -> list[str]:
@@ -101,9 +110,12 @@ def _selected(question: Question) -> list[str]:
 def search_states(question: Question, known: Known) -> Known:
     """Search all states within the scenario's budget."""
     modes = _modes_of(question)
+    if not modes.searches_states and not modes.has_other_faults:
+        return known
+    # This refuses an invalid value now, although an outage may end the check before any method uses it.
+    case = build_case(evolve(question.settings, given=modes.step_parameters, property=None))
     if not modes.searches_states:
         return known
-    case = build_case(question.settings)
     run = Run(question.given, question.limits, is_first=True)
     if case.scenario.is_outdated(case.parameters):  # a story of an early release, whose model has no events
         return known.with_report(known.searches.run_once(run))
@@ -156,8 +168,7 @@ def sample(question: Question, known: Known) -> Known:
         is_due = _is_out_of_states(report) and not question.limits.deadlock
     else:
         has_own_code = question.categories is None and bool(report.case.mutant or report.case.added)
-        has_other_faults = modes.division.parameters != question.given
-        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or has_other_faults)
+        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or modes.has_other_faults)
     if not is_due:
         return known
     from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415  # slow to import

@@ -124,7 +124,7 @@ class ClusterFailures(StagedVerbs):
         if kept.get("containers", 1) != 1:
             del kept["containers"]
         if "stops" in given:  # the number of events limits them, but those of a story count too
-            kept["stops"] = 1 if is_new and given["stops"] else given["stops"]
+            kept["stops"] = 1 if is_new and given["stops"] != 0 else given["stops"]
         has_failures = kept.get("deaths") != 0 or kept.get("cuts") != 0
         if not has_failures and not any(kept.get(name) for name in OPTIONAL_FAULTS):
             return Division(0, kept)

@@ -1,0 +1,119 @@
+"""Follow every suggestion in a report. The command is accepted, ends, and gives what was promised."""
+
+import re
+import shlex
+from itertools import product
+
+import pytest
+from console import run_in_process
+
+from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggest_options, suggestions_in
+from seatrial.render.language import localize
+from seatrial.support.text import say
+
+SIZE_OPTIONS = {"kubernetes-stacked": "--control-planes", "kubernetes-external": "--members"}
+
+DESIGNS = [
+    f"{topology} {option} {members} --zones {zones}"
+    for (topology, option), members, zones in product(SIZE_OPTIONS.items(), range(1, 8), range(1, 4))
+]
+
+OUTAGES = [
+    "kubernetes-stacked --control-planes 3 --worker-nodes 0 --events 2",
+    "kubernetes-stacked --control-planes 5 --worker-nodes 0 --events 2",
+    "kubernetes-stacked --control-plane-zones x,x,y --worker-zones x,y,y",
+    "kubernetes-stacked --api-endpoint balancer",
+    "kubernetes-stacked --api-endpoint fixed",
+    "kubernetes-stacked --api-endpoint per-node",
+    "kubernetes-stacked --health-check tcp",
+    "kubernetes-stacked --stateful-replicas 3",
+    "kubernetes-stacked --worker-nodes 1",
+    "kubernetes-stacked --worker-nodes 2 --replicas 4 --capacity 2",
+]
+
+CHOSEN_MODES = [
+    "kubernetes-stacked --cuts 0 --symmetry",
+    "kubernetes-stacked --host-failures 2",
+    "kubernetes-stacked --restores 1 --toleration 60",
+    "kubernetes-stacked --stops 1",
+    "kubernetes-stacked --deadlock",
+    "kubernetes-stacked --mutant no-authoriser --events 1 --categories host",
+]
+
+FAMILIES = [
+    "raft",
+    "raft --terms 1",
+    "raft-election",
+    "kubernetes",
+    "kubernetes-writes",
+    "lease-lock",
+    "raft-snapshots",
+]
+
+IN_CI = {
+    "kubernetes-stacked --control-planes 1 --zones 1",
+    "kubernetes-stacked --control-planes 2 --zones 2",
+    "kubernetes-stacked --api-endpoint balancer",
+    "kubernetes-stacked --worker-nodes 1",
+    "lease-lock",
+}
+
+VERDICTS = {0, 11, 12, 13, 14}
+INCOMPLETE = 20
+
+
+def is_kept(suggestion, result, before):
+    match Promise(suggestion["promise"]):
+        case Promise.REPORT:  # random runs never give more than INCOMPLETE
+            return result.code in VERDICTS or (
+                result.code == INCOMPLETE and "simulate" in suggestion.get("command", "")
+            )
+        case Promise.SUCCESS:
+            return result.code == 0
+        case Promise.VIOLATION:
+            return result.code in {11, 12, 13}
+        case Promise.NO_SUCH_OUTAGE:
+            if result.code != 12:
+                return result.code == 0
+            after = result.json
+            is_later = len(after["survival"]["outage"]) > len(before["survival"]["outage"])
+            return is_later or after["properties"][before["trace"]["property"]] == "holds"
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        pytest.param(command, marks=[pytest.mark.slow if command in IN_CI else pytest.mark.deep])
+        for command in (*DESIGNS, *OUTAGES, *CHOSEN_MODES, *FAMILIES)
+    ],
+)
+def test_every_suggestion_keeps_its_promise(capsys, command):
+    words = ["check", *command.split(), "--format", "json"]
+    first = run_in_process(capsys, *words)
+    assert first.code != 2, first.err
+    answer = first.json["answer"]
+    assert answer["suggestions"]
+    for suggestion in answer["suggestions"]:
+        if "command" in suggestion:
+            _, *followed = shlex.split(suggestion["command"])
+        else:
+            followed = [*words, *shlex.split(suggestion["options"])]
+        result = run_in_process(capsys, *followed)
+        assert is_kept(suggestion, result, first.json), (suggestion, result.code, result.err)
+
+    # An option with a value that is missing here has been written into a sentence directly.
+    declared = " ".join(word for suggestion in answer["suggestions"] for word in suggestion.values())
+    advice = " ".join([*answer["findings"], answer["next"] or ""])
+    for option in re.findall(r"(?<!tried )--[a-z-]+ \d+|seatrial prove [a-z-]+", advice):
+        assert option in declared
+
+
+def test_a_sentence_keeps_its_suggestions_in_every_language():
+    options = suggest_options("--zones 3", Promise.NO_SUCH_OUTAGE)
+    proof = suggest_command("seatrial prove two-zones-are-not-enough", Promise.SUCCESS)
+    sentence = say("No placement in two zones survives ({}). Try {}.", proof, options)
+    assert [
+        Suggestion(proof, is_command=True, promise=Promise.SUCCESS),
+        Suggestion("--zones 3", is_command=False, promise=Promise.NO_SUCH_OUTAGE),
+    ] == list(suggestions_in(say("next: {}", sentence)))
+    assert "--zones 3" in localize(sentence, "zh-TW")

@@ -1,0 +1,166 @@
+"""Without a mode or a limit, the check of a whole cluster chooses its searches, and says which have run."""
+
+import pytest
+from console import assert_usage_error, run_in_process
+
+from seatrial import CheckFailed, Cluster, check
+from seatrial.checker._phases import modes
+from seatrial.checker.check import check as check_states
+from seatrial.checker.search.verdict import Limits
+from seatrial.scenarios.kubernetes.whole import failure_model
+from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
+
+STACKED = "kubernetes-stacked"
+SMALL = ("--worker-nodes", 0, "--replicas", 1)
+
+
+@pytest.fixture(autouse=True)
+def small_budgets(monkeypatch):
+    monkeypatch.setattr(failure_model, "STATES", 200)
+    monkeypatch.setattr(failure_model, "STATES_WITH_ONE_MEMBER", 200)
+    monkeypatch.setattr(modes, "RUNS", 2)
+
+
+def methods_of(report):
+    keys = {"explored": "states", "survival": "events", "sampled": "runs"}
+    return [method for key, method in keys.items() if key in report]
+
+
+@pytest.mark.parametrize(
+    ("options", "methods"),
+    [
+        ("", ["events"]),
+        ("--property new-pod-runs", ["events"]),
+        ("--cuts 0 --categories host", ["events"]),
+        ("--cuts 0", ["states", "events"]),
+        ("--stops 1", ["states", "events"]),
+        ("--property election-safety", ["states", "events"]),
+        ("--never pod-evicted-after-failover", ["states", "events"]),
+        ("--failures 2", ["states", "events", "runs"]),
+        ("--restores 1", ["states", "events", "runs"]),
+        ("--restores 1 --toleration 60", ["events", "runs"]),
+        ("--containers 2", ["events", "runs"]),
+    ],
+)
+def test_the_options_choose_the_methods(capsys, options, methods):
+    result = run_in_process(capsys, "check", STACKED, *SMALL, *options.split(), "--format", "json")
+    assert (0, methods) == (result.code, methods_of(result.json))
+    assert len(methods) == len(result.json["answer"]["checked"])
+
+
+def test_python_chooses_as_the_command_line_does(capsys):
+    expected = run_in_process(capsys, "check", STACKED, *SMALL, "--intrusions", 1, "--format", "json").json
+    report = check(STACKED, worker_nodes=0, replicas=1, intrusions=1).as_json()
+    assert expected["answer"] == report["answer"]
+
+
+def test_stops_add_rows_to_the_table():
+    table = check(STACKED, worker_nodes=0, replicas=1, stops=1).survival.table
+    assert any("kube-scheduler" in row.failure for row in table)
+
+
+def test_a_pass_does_not_claim_what_was_only_sampled():
+    text = " ".join(str(check(STACKED, worker_nodes=0, replicas=1, restores=1)).split())
+    assert "HOLDS. Every sequence of events up to length 1 was searched." in text
+    assert "Only random runs have tried --restores 1, so the verdict does not cover that." in text
+    assert "sampled, not exhaustive: 2 runs (1 with a recovery), with --restores 1" in text
+
+
+def test_two_host_failures_are_both_tried():
+    with pytest.raises(CheckFailed, match="cp1 dies, then cp2 dies"):
+        check(STACKED, worker_nodes=0, replicas=1, host_failures=2, cuts=0)
+
+
+@pytest.mark.parametrize(
+    ("given", "events"),
+    [
+        ({"deaths": 2}, 2),
+        ({"cuts": 9}, 2),
+        ({"deaths": 1}, 1),
+        ({"deaths": 2, "cuts": 1}, 1),
+        ({"deaths": 2, "stops": 1}, 1),
+        ({"deaths": 0, "cuts": 0, "disk-stalls": 1}, 1),
+        ({"deaths": 0, "cuts": 0}, 0),
+    ],
+)
+def test_no_sequence_exceeds_a_given_budget(given, events):
+    assert events == ClusterFailures.divide(given, is_new=True).events
+
+
+@pytest.mark.parametrize("options", ["--deadlock", "--cuts 0 --host-failures 0"])
+def test_without_a_search_over_events_nothing_holds(capsys, options):
+    assert 20 == run_in_process(capsys, "check", STACKED, *SMALL, *options.split()).code
+
+
+def test_a_shallow_bug_keeps_the_trace_of_the_search_of_all_states():
+    expected = check_states(STACKED, mutant="check-the-port", limits=Limits(states=100_000)).trace
+    with pytest.raises(CheckFailed) as failure:
+        check(STACKED, mutant="check-the-port")
+    assert expected.id == failure.value.report.trace.id
+
+
+def test_random_runs_find_what_neither_search_can(capsys, monkeypatch):
+    monkeypatch.setattr(modes, "RUNS", 100)
+    options = (*SMALL, "--cuts", 0, "--mutant", "no-authoriser", "--format", "json")
+    report = run_in_process(capsys, "check", STACKED, *options).json
+    assert ("violated", "random runs") == (report["verdict"], report["engine"])
+    assert "unauthorised-is-refused" == report["trace"]["property"]
+
+
+def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch):
+    """One lost host leaves a quorum, so only the random runs, which lose several, can violate it."""
+
+    def most_members_are_up(cluster):
+        return sum(member.is_up for member in cluster.etcd.members) > 1
+
+    monkeypatch.setattr(failure_model, "STATES", 1)
+    monkeypatch.setattr(modes, "RUNS", 100)
+    with pytest.raises(CheckFailed, match="A sampled run found this violation"):
+        check(STACKED, worker_nodes=0, replicas=1, properties=[most_members_are_up])
+
+
+def test_a_story_is_continued_with_events():
+    cluster = Cluster(STACKED, worker_nodes=0, replicas=1)
+    cluster.crash("cp3")
+    cluster.settle()
+    with pytest.raises(CheckFailed, match="writes-succeed"):
+        check(STACKED, start_from=cluster)
+
+
+@pytest.mark.parametrize("limit", ["--max-states 5", "--max-depth 1", "--no-deepen --max-states 5"])
+def test_a_limit_still_gives_the_search_of_all_states(capsys, limit):
+    report = run_in_process(capsys, "check", STACKED, *limit.split(), "--format", "json").json
+    assert ("incomplete", []) == (report["verdict"], methods_of(report))
+
+
+@pytest.mark.parametrize("option", ["--restores -1", "--cuts many", "--containers 9", "--stops -1"])
+@pytest.mark.parametrize("mode", ["", "--categories host"])
+def test_an_invalid_value_is_refused_even_if_only_random_runs_would_use_it(capsys, option, mode):
+    result = run_in_process(capsys, "check", STACKED, "--control-planes", 1, *option.split(), *mode.split())
+    assert_usage_error(result, option.split()[0])
+
+
+def test_simulate_makes_few_runs_unless_there_is_a_limit(capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.cli.simulate.COSTLY_RUNS", 3)
+    monkeypatch.setattr("seatrial.checker.check.VACUITY_LIMITS", Limits(states=1))
+    command = ("simulate", STACKED, "--control-planes", 1, *SMALL, "--steps", 5, "--format", "json")
+    assert 3 == run_in_process(capsys, *command).json["runs"]
+    assert 4 == run_in_process(capsys, *command, "--runs", 4).json["runs"]
+
+
+def test_a_pipe_states_the_model_and_its_caveats_once(capsys):
+    text = " ".join(run_in_process(capsys, "check", STACKED, *SMALL).out.split())
+    for fact in ("3 control-plane nodes", "the load balancer never fails", "failures during a recovery"):
+        assert 1 == text.count(fact), fact
+    for label in ("modelled:", "assumed:", "not checked:"):
+        assert label in text
+
+
+def test_the_help_shows_the_design_first_and_the_rest_on_request(capsys):
+    brief = run_in_process(capsys, "check", STACKED, "--help").out
+    full = run_in_process(capsys, "check", STACKED, "--help", "--verbose").out
+    options = [line.split()[0] for line in brief.splitlines() if line.startswith("  -")]
+    assert ["--control-planes", "--worker-nodes", "--zones"] == options[:3]
+    assert len(options) <= 12
+    assert "--batches" not in brief
+    assert "--batches" in full
