@@ -34,6 +34,8 @@ def methods_of(report):
         ("--cuts 0 --categories host", ["events"]),
         ("--cuts 0", ["states", "events"]),
         ("--stops 1", ["states", "events"]),
+        ("--host-failures 1 --failures 0", ["states", "events"]),
+        ("--host-failures 2 --cuts 1", ["states", "events", "runs"]),
         ("--property election-safety", ["states", "events"]),
         ("--never pod-evicted-after-failover", ["states", "events"]),
         ("--failures 2", ["states", "events", "runs"]),
@@ -84,7 +86,7 @@ def test_two_host_failures_are_both_tried():
     ],
 )
 def test_no_sequence_exceeds_a_given_budget(given, events):
-    assert events == ClusterFailures.divide(given, is_new=True).events
+    assert events == ClusterFailures.divide(given, is_new=True, is_slow=False).events
 
 
 @pytest.mark.parametrize("options", ["--deadlock", "--cuts 0 --host-failures 0"])

@@ -57,7 +57,6 @@ class _Modes:
         model: The failure model of the scenario.
         division: How the scenario divides the user's parameters among the methods.
         searches_states: Whether the first method runs.
-        has_other_faults: Whether the user has given parameters that the second cannot honour.
         goals: The names that only a search over events knows.
         step_parameters: The user's parameters, without those that only concern events.
     """
@@ -65,7 +64,6 @@ class _Modes:
     model: type[FailureModel]
     division: Division
     searches_states: bool
-    has_other_faults: bool
     goals: frozenset[str]
     step_parameters: Mapping[str, object]
 
@@ -84,23 +82,18 @@ def _modes_of(question: Question) -> _Modes:
         or step_parameters != question.given
         or any(name.replace("_", "-") in goals for name in names)
     )
+    has_own_code = bool(settings.mutant or settings.properties)
     # With the usual bounds, a search of the correct rules neither finishes nor finds anything.
     may_end = (
         not question.given.keys().isdisjoint(model.budgets)
-        or bool(names or settings.mutant or settings.properties or question.limits.deadlock)
+        or bool(names or has_own_code or question.limits.deadlock)
         or settings.start_from is not None
         or question.engine != Engine()
         or not question.fair
     )
-    division = model.divide(question.given, is_new=settings.start_from is None)
-    return _Modes(
-        model=model,
-        division=division,
-        searches_states=may_end and not asks_for_events,
-        has_other_faults=division.parameters != question.given,
-        goals=goals,
-        step_parameters=step_parameters,
-    )
+    # The user's code prevents most merging of states, so that two events could take hours.
+    division = model.divide(question.given, is_new=settings.start_from is None, is_slow=has_own_code)
+    return _Modes(model, division, may_end and not asks_for_events, goals, step_parameters)
 
 
 def _selected(question: Question) -> list[str]:
@@ -110,7 +103,7 @@ def _selected(question: Question) -> list[str]:
 def search_states(question: Question, known: Known) -> Known:
     """Search all states within the scenario's budget."""
     modes = _modes_of(question)
-    if not modes.searches_states and not modes.has_other_faults:
+    if not modes.searches_states and modes.division.parameters == question.given:
         return known
     # This refuses an invalid value now, although an outage may end the check before any method uses it.
     case = build_case(evolve(question.settings, given=modes.step_parameters, property=None))
@@ -137,8 +130,6 @@ def search_events(question: Question, known: Known) -> Known:
         case = explored.case
         if not _is_out_of_states(explored) or not events or case.witness or question.limits.deadlock:
             return known
-        if case.mutant or case.added:  # states can then hardly be merged, and two events would take hours
-            events = 1
         question = evolve(
             question, engine=Engine(), never=[name for name in question.never if name in case.added]
         )
@@ -152,7 +143,7 @@ def search_events(question: Question, known: Known) -> Known:
     )
     known = evolve(known, searches=Searches(question, known.searches.listener))
     known = readings.compare(question, first.search(question, known))
-    return known.with_report(evolve(known.report, explored=explored and explored.result))
+    return known.with_report(evolve(known.report, explored=explored.result if explored else None))
 
 
 def _is_out_of_states(report: Report) -> bool:
@@ -168,7 +159,7 @@ def sample(question: Question, known: Known) -> Known:
         is_due = _is_out_of_states(report) and not question.limits.deadlock
     else:
         has_own_code = question.categories is None and bool(report.case.mutant or report.case.added)
-        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or modes.has_other_faults)
+        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or bool(modes.division.uncovered))
     if not is_due:
         return known
     from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415  # slow to import
@@ -179,10 +170,10 @@ def sample(question: Question, known: Known) -> Known:
     names = _selected(question)
     selected = ",".join(name for name in names if name.replace("_", "-") not in modes.goals)
     case = build_case(evolve(question.settings, given=given, property=selected or None, is_random=True))
+    added = given.keys() - question.given.keys()
     only_sampled = {
-        name: value
-        for name, value in given.items()
-        if isinstance(value, int) and modes.division.parameters.get(name) != value
+        name: case.scenario.with_defaults(case.parameters)[name]
+        for name in (*modes.division.uncovered, *sorted(added))
     }
     # A recovery has goals of its own, which a user who selects properties has not asked about.
     samples = _run_at_random(case, only_sampled, has_recoveries=not (names or question.never))

@@ -68,6 +68,17 @@ def _stage(choices: Sequence[Any]) -> frozenset[str]:
     return frozenset(part for choice in choices for part in choice if part in STAGES)
 
 
+def _events_for(given: Mapping[str, object], *, may_be_two: bool) -> int:
+    """Return the length of the sequences that suits the budgets which the user has given."""
+    if given.get("deaths") == given.get("cuts") == 0 and not any(given.get(name) for name in OPTIONAL_FAULTS):
+        return 0
+    # Someone who allows two host failures wants to know what happens after the second. No sequence may
+    # exceed a budget that was given, however, and the stops of programs are too many to combine.
+    budgets = [given[name] for name in ("deaths", "cuts") if given.get(name)]
+    allows_two = bool(budgets) and all(isinstance(count, int) and count > 1 for count in budgets)
+    return 2 if may_be_two and allows_two and not given.get("stops") else 1
+
+
 class ClusterFailures(StagedVerbs):
     """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
 
@@ -115,7 +126,7 @@ class ClusterFailures(StagedVerbs):
         return changed
 
     @staticmethod
-    def divide(given: Mapping[str, object], *, is_new: bool) -> Division:
+    def divide(given: Mapping[str, object], *, is_new: bool, is_slow: bool) -> Division:
         kept = {
             name: value
             for name, value in given.items()
@@ -125,14 +136,15 @@ class ClusterFailures(StagedVerbs):
             del kept["containers"]
         if "stops" in given:  # the number of events limits them, but those of a story count too
             kept["stops"] = 1 if is_new and given["stops"] != 0 else given["stops"]
-        has_failures = kept.get("deaths") != 0 or kept.get("cuts") != 0
-        if not has_failures and not any(kept.get(name) for name in OPTIONAL_FAULTS):
-            return Division(0, kept)
-        # Someone who allows two host failures wants to know what happens after the second. No sequence may
-        # exceed a budget that was given, however, and stops are too many to combine.
-        asked = [given[name] for name in ("deaths", "cuts") if given.get(name)]
-        allows_two = all(isinstance(count, int) and count > 1 for count in asked)
-        return Division(2 if asked and allows_two and not kept.get("stops") else 1, kept)
+        events = _events_for(given, may_be_two=is_new and not is_slow)
+        # For each budget, the most that a sequence uses. Every search over events tries all placements.
+        tried = {**dict.fromkeys((*SWITCHES, "stops"), events), "placements": 1}
+        uncovered = [
+            name
+            for name, value in given.items()
+            if value != kept.get(name) and not (isinstance(value, int) and value <= tried.get(name, 0))
+        ]
+        return Division(events, kept, tuple(uncovered))
 
     @staticmethod
     def state_budget(values: Mapping[str, Any]) -> int:
