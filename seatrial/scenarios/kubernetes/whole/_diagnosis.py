@@ -18,7 +18,14 @@ from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, MAX_HOSTS, ZONES, uses_readyz, zones_in
+from seatrial.scenarios.kubernetes.whole.parameters import (
+    ENDPOINTS,
+    MAX_HOSTS,
+    MAX_WORKERS,
+    ZONES,
+    uses_readyz,
+    zones_in,
+)
 from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier, joined, say
@@ -34,13 +41,27 @@ def diagnose(
     if goal != keeps_serving.name and not view.etcd.has_quorum:
         return evolve(_lost_quorum(values, view, outage), layout=layout)
     if goal == writes_succeed.name or (view.outage and goal != keeps_serving.name):
-        return Diagnosis(remedy=_api_remedy(values, view), layout=layout)
-    return Diagnosis(remedy=_workload_remedy(values, view, goal), layout=layout)
+        return Diagnosis(remedy=_api_remedy(values, view, outage), layout=layout)
+    return Diagnosis(remedy=_workload_remedy(values, view, outage, goal), layout=layout)
 
 
 def _remedy(options: str) -> str:
     """Return options with which the reported outage does not occur."""
     return suggest_options(options, Promise.NO_SUCH_OUTAGE)
+
+
+def _better_design(values: Values, options: str, outage: Sequence[Incident]) -> str:
+    """Like `_remedy`, but leave out the partitions that the better design would not survive either."""
+    is_external = "members" in values
+    if not values["cuts"] or not (is_external or len(outage) > 1):
+        return _remedy(options)
+    categories = dict.fromkeys(incident.category for incident in outage)
+    if "partition" in categories:
+        return suggest_options(options)
+    remedy = _remedy(f"{options} --categories {','.join(categories)}")
+    if is_external:
+        return say("{} (an external member that is cut off makes some writes fail in any design)", remedy)
+    return remedy
 
 
 def _zones(view: KubernetesView) -> Iterator[str]:
@@ -62,7 +83,7 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
             members=members,
             quorum=view.etcd.quorum,
         )
-        return Diagnosis(cause, _zone_remedy(values, view))
+        return Diagnosis(cause, _zone_remedy(values, view, outage))
     if len(outage) > 1 and not zones and any(incident.category == "partition" for incident in outage):
         remedy = say(
             "No size survives a partition together with another failure, because one cut can leave a bare "
@@ -74,10 +95,9 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
     if zones or not members < needed <= MAX_HOSTS:
         return Diagnosis(cause, say("Repair each failure before the next one occurs."))
     design = _design(values, needed, spreads=len({host.zone for host in view.hosts}) == 2)
-    if len(outage) > 1 and values["cuts"]:  # the larger cluster would fail too, after a partition
-        categories = ",".join(dict.fromkeys(incident.category for incident in outage))
-        design = f"{design} --categories {categories}"
-    return Diagnosis(cause, say("To keep a quorum after these failures, use {}.", _remedy(design)))
+    return Diagnosis(
+        cause, say("To keep a quorum after these failures, use {}.", _better_design(values, design, outage))
+    )
 
 
 def _design(values: Values, members: int, *, spreads: bool = False) -> str:
@@ -96,17 +116,18 @@ def _design(values: Values, members: int, *, spreads: bool = False) -> str:
     return " ".join(options)
 
 
-def _zone_remedy(values: Values, view: KubernetesView) -> str:
+def _zone_remedy(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> str:
     members = len(view.etcd.members)
-    better = _design(values, members if members % 2 and members > 1 else max(3, members - 1), spreads=True)
+    design = _design(values, members if members % 2 and members > 1 else max(3, members - 1), spreads=True)
+    better = _better_design(values, design, outage)
     if len({host.zone for host in view.hosts}) <= 2:
         proof = suggest_command("seatrial prove two-zones-are-not-enough", Promise.SUCCESS)
-        return say("No placement in two zones survives ({}). Try {}.", proof, _remedy(better))
+        return say("No placement in two zones survives ({}). Try {}.", proof, better)
     proof = suggest_command("seatrial prove zone-tolerance-is-exact", Promise.SUCCESS)
-    return say("No zone may have half of the members or more ({}). Try {}.", proof, _remedy(better))
+    return say("No zone may have half of the members or more ({}). Try {}.", proof, better)
 
 
-def _api_remedy(values: Values, view: KubernetesView) -> str:
+def _api_remedy(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> str:
     for condition in view.conditions:
         if not KINDS[condition.name].is_per_member:
             return say(
@@ -115,9 +136,17 @@ def _api_remedy(values: Values, view: KubernetesView) -> str:
     if not view.serving:
         return say("Run more API servers (--control-planes), on hosts and in zones that fail separately.")
     if view.outage and ENDPOINTS[values["api-endpoint"]] in {Endpoint.BALANCER, Endpoint.FIXED}:
-        return say("Let the API's address move to another host, as with {}.", _remedy("--api-endpoint vip"))
+        return say(
+            "Let the API's address move to another host, as with {}.",
+            _better_design(values, "--api-endpoint vip", outage),
+        )
     if view.degraded:
-        return say("Stop that member, so that the API servers turn to the others, or use kubernetes-stacked.")
+        remedy = say(
+            "Stop that member, so that the API servers turn to the others, or use kubernetes-stacked."
+        )
+        return say(
+            "{} {}", remedy, say("To count only lost hosts, use {}.", suggest_options("--categories host"))
+        )
     return _endpoint_remedy(values)
 
 
@@ -131,14 +160,20 @@ def _endpoint_remedy(values: Values) -> str:
     return say("Use {}, which notices an API server that has lost etcd.", readyz)
 
 
-def _workload_remedy(values: Values, view: KubernetesView, goal: str | None) -> str:
+def _workload_remedy(
+    values: Values, view: KubernetesView, outage: Sequence[Incident], goal: str | None
+) -> str:
     if goal == keeps_serving.name:
         return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
     ready = [node for node in view.nodes if node.is_ready and node.capacity]
+    more_workers = len(outage) + 1
+    if not ready and not layout_of(values).zones and 0 < values["workers"] < more_workers <= MAX_WORKERS:
+        return say("No worker is left. Add more, as with {}.", _remedy(f"--worker-nodes {more_workers}"))
     if not ready:
         return say("No worker is left. Add some that fail separately (--worker-nodes and --worker-zones).")
     if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
-        return say("No Ready node has room. Add workers (--worker-nodes), or raise --capacity.")
+        capacity = _remedy(f"--capacity {values['replicas'] + values['stateful-replicas'] + 1}")
+        return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
     if any(pod.phase == "Terminating" for pod in view.pods):
         remedy = say(
             "A StatefulSet waits until its old pod is gone. Turn its node off, and force the deletion."
