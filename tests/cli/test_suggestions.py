@@ -23,6 +23,7 @@ OUTAGES = [
     "kubernetes-stacked --control-planes 5 --worker-nodes 0 --events 2",
     "kubernetes-stacked --control-plane-zones x,x,y --worker-zones x,y,y",
     "kubernetes-stacked --api-endpoint balancer",
+    "kubernetes-external --api-endpoint balancer",
     "kubernetes-stacked --api-endpoint fixed",
     "kubernetes-stacked --api-endpoint per-node",
     "kubernetes-stacked --health-check tcp",
@@ -52,7 +53,7 @@ FAMILIES = [
 
 IN_CI = {
     "kubernetes-stacked --control-planes 1 --zones 1",
-    "kubernetes-stacked --control-planes 2 --zones 2",
+    "kubernetes-external --members 2 --zones 2",
     "kubernetes-stacked --api-endpoint balancer",
     "kubernetes-stacked --worker-nodes 1",
     "lease-lock",
@@ -64,10 +65,10 @@ INCOMPLETE = 20
 
 def is_kept(suggestion, result, before):
     match Promise(suggestion["promise"]):
-        case Promise.REPORT:  # random runs never give more than INCOMPLETE
-            return result.code in VERDICTS or (
-                result.code == INCOMPLETE and "simulate" in suggestion.get("command", "")
-            )
+        case Promise.REPORT:
+            words = suggestion.get("command") or suggestion["options"]
+            may_be_incomplete = "simulate" in words or "--time-limit" in words
+            return result.code in VERDICTS or (result.code == INCOMPLETE and may_be_incomplete)
         case Promise.SUCCESS:
             return result.code == 0
         case Promise.VIOLATION:

@@ -26,6 +26,9 @@ SAVE_TRACE = say(
 MAX_QUICK_EVENTS = 2
 """Each event multiplies the time of a search, and three can take an hour."""
 
+SMALL_STATES = 10_000
+"""Beyond this, the next larger model may have billions of states, so its suggestion includes a limit."""
+
 MORE_RUNS = 400
 """The random runs to suggest for a whole cluster. They take about a minute."""
 
@@ -147,6 +150,7 @@ def _larger_models(report: Report) -> Iterator[str]:
     finished = [
         real_bounds(report.case, search) for search in all_searches(report) if not search.result.stopped_by
     ]
+    limit = " --time-limit 60" if report.result.states > SMALL_STATES else ""
     for parameter in sorted(scenario.parameters, key=lambda parameter: parameter.name not in reached):
         value = values[parameter.name]
         if parameter.metavar != "N" or not parameter.can_grow(value, values):
@@ -159,7 +163,7 @@ def _larger_models(report: Report) -> Iterator[str]:
             scenario.complete({**values, parameter.name: value + 1})
         except WrongUsage:
             continue
-        yield suggest_options(format_option(parameter, value + 1))
+        yield suggest_options(f"{format_option(parameter, value + 1)}{limit}")
 
 
 def format_option(parameter: Parameter, value: object) -> str:

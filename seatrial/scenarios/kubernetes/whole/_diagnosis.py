@@ -166,11 +166,8 @@ def _workload_remedy(
     if goal == keeps_serving.name:
         return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
     ready = [node for node in view.nodes if node.is_ready and node.capacity]
-    more_workers = len(outage) + 1
-    if not ready and not layout_of(values).zones and 0 < values["workers"] < more_workers <= MAX_WORKERS:
-        return say("No worker is left. Add more, as with {}.", _remedy(f"--worker-nodes {more_workers}"))
     if not ready:
-        return say("No worker is left. Add some that fail separately (--worker-nodes and --worker-zones).")
+        return _more_workers(values, len(outage) + 1)
     if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
         capacity = _remedy(f"--capacity {values['replicas'] + values['stateful-replicas'] + 1}")
         return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
@@ -184,6 +181,12 @@ def _workload_remedy(
             "{} {}", remedy, say("If a majority of the pods is enough, add {}.", _remedy("--stateful-quorum"))
         )
     return say("It lasts until the failure is repaired.")
+
+
+def _more_workers(values: Values, needed: int) -> str:
+    if not layout_of(values).zones and 0 < values["workers"] < needed <= MAX_WORKERS:
+        return say("No worker is left. Add more, as with {}.", _remedy(f"--worker-nodes {needed}"))
+    return say("No worker is left. Add some that fail separately (--worker-nodes and --worker-zones).")
 
 
 def _spreading(values: Values) -> str | None:
