@@ -33,7 +33,7 @@ OUTAGES = [
 ]
 
 CHOSEN_MODES = [
-    "kubernetes-stacked --cuts 0 --symmetry",
+    "kubernetes-stacked --cuts 0 --workers 2",
     "kubernetes-stacked --host-failures 2",
     "kubernetes-stacked --restores 1 --toleration 60",
     "kubernetes-stacked --stops 1",

@@ -24,7 +24,8 @@ SAVE_TRACE = say(
 )
 
 MAX_QUICK_EVENTS = 2
-"""Each event multiplies the time of a search, and three can take an hour."""
+MAX_QUICK_FAILURES = 40
+"""Each event multiplies the time of a search by the number of failures, so more are not suggested."""
 
 SMALL_STATES = 10_000
 """Beyond this, the next larger model may have billions of states, so its suggestion includes a limit."""
@@ -59,7 +60,9 @@ def after_events(report: Report) -> str:
     assert report.survival is not None
     assert model is not None
     events = report.survival.events + 1
-    is_quick = events <= MAX_QUICK_EVENTS and not case.mutant and not case.parameters.get("stops")
+    is_quick = (
+        events <= MAX_QUICK_EVENTS and not case.mutant and report.result.transitions <= MAX_QUICK_FAILURES
+    )
     has_chosen_mode = report.explored is not None or report.samples is not None
     if is_quick and not has_chosen_mode:
         return say("try a larger model with {}", suggest_options(f"--events {events}"))
@@ -150,7 +153,8 @@ def _larger_models(report: Report) -> Iterator[str]:
     finished = [
         real_bounds(report.case, search) for search in all_searches(report) if not search.result.stopped_by
     ]
-    limit = " --time-limit 60" if report.result.states > SMALL_STATES else ""
+    may_explode = report.result.states > SMALL_STATES or None in values.values()  # None is a lifted bound
+    limit = " --time-limit 60" if may_explode else ""
     for parameter in sorted(scenario.parameters, key=lambda parameter: parameter.name not in reached):
         value = values[parameter.name]
         if parameter.metavar != "N" or not parameter.can_grow(value, values):
