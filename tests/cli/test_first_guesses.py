@@ -207,7 +207,7 @@ def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
         ),
         (
             "--events 2",
-            ["It takes 2 events to cause an outage: cp1 dies and cp2 dies."],
+            ["It takes 2 events to cause an outage: cp1 dies, then cp2 dies."],
             "test object",
         ),
     ],
@@ -250,7 +250,11 @@ def test_a_whole_cluster_drops_no_option(run):
 
 @pytest.mark.parametrize(
     ("options", "verdict", "warns"),
-    [("--max-states 3", "INCOMPLETE", False), ("--property host-died", "REACHED", True)],
+    [
+        ("--max-states 3", "INCOMPLETE", False),
+        ("--property host-died", "REACHED", False),
+        ("--property host-died --engine reference", "REACHED", True),
+    ],
 )
 def test_a_search_option_keeps_the_search_of_every_state(run, options, verdict, warns):
     result = run(f"check kubernetes-stacked {TINY} {options}")

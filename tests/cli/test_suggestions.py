@@ -26,6 +26,7 @@ OUTAGES = [
     "kubernetes-external --api-endpoint balancer",
     "kubernetes-stacked --api-endpoint fixed",
     "kubernetes-stacked --api-endpoint per-node",
+    "kubernetes-external --health-check tcp",
     "kubernetes-stacked --health-check tcp",
     "kubernetes-stacked --stateful-replicas 3",
     "kubernetes-stacked --worker-nodes 1",

@@ -147,14 +147,14 @@ def _api_remedy(values: Values, view: KubernetesView, outage: Sequence[Incident]
         return say(
             "{} {}", remedy, say("To count only lost hosts, use {}.", suggest_options("--categories host"))
         )
-    return _endpoint_remedy(values)
+    return _endpoint_remedy(values, outage)
 
 
-def _endpoint_remedy(values: Values) -> str:
+def _endpoint_remedy(values: Values, outage: Sequence[Incident]) -> str:
     if uses_readyz(values):
-        options = _remedy("--api-endpoint per-node --health-check readyz")
+        options = _better_design(values, "--api-endpoint per-node --health-check readyz", outage)
         return say("Let each client choose an API server: {}.", options)
-    readyz = _remedy("--health-check readyz")
+    readyz = _better_design(values, "--health-check readyz", outage)
     if ENDPOINTS[values["api-endpoint"]] is Endpoint.PER_NODE:
         return say("k3s checks only its tunnel. Stop that server, or use a proxy with {}.", readyz)
     return say("Use {}, which notices an API server that has lost etcd.", readyz)

@@ -17,7 +17,7 @@ _STATEFUL_SET = Exposure({"stateful-replicas": 1, "operations": 2})
 _RAFT_DECIDES = Exposure(obstacle=say("its etcd runs on Raft, whose own rules replace the mutated one"))
 _NOT_MODELLED = Exposure(obstacle=say("it leaves out the step that the mutant changes"))
 _NO_PROPERTY = Exposure(obstacle=say("it does not check the property that the mutant violates"))
-_RARE = Exposure(obstacle=say("its searches seldom reach the state in which the mutant does harm"))
+_RARE = Exposure(obstacle=say("its searches rarely reach the state in which the mutant does harm"))
 
 EXTERNAL: Mapping[str, Exposure] = {
     # The default faults expose all that have no entry below.
