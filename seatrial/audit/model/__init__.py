@@ -1,11 +1,16 @@
-"""A pure model of eviction and placement.
+"""A pure model of how Kubernetes evicts pods and places their replacements.
 
-A `problem` holds the constants of one failure. It has no labels or selectors: sets of nodes are bit `masks`,
-and records refer to each other by index. A `state` holds each replica's phase and node, and the progress of
-taints and of the drain's `schedule`. `rules` says which steps are enabled; start there. A state is settled
-when no step that must happen is enabled, and the audit's answers are about settled states.
+- `problem` holds the constants of one failure. It has no labels or selectors: a set of nodes is a bit mask
+  (see `masks`), and records refer to each other by index.
+- `state` holds the phase and node of each replica, the nodes that have been tainted, and the current stage of
+  the drain. `schedule` lists those stages.
+- `rules` decides which steps are enabled in a state. Start reading there.
+- `scheduler` filters nodes but does not score them. The model therefore allows every placement that the real
+  scheduler could choose, and some that it would not.
+- `preemption` chooses victims as the real scheduler does.
 
-The `scheduler` filters nodes but does not score them, so the model allows every placement that the real
-scheduler could choose, and some that it would not. `preemption` chooses victims as the real one does. Traces
-store the problem, so its field names are fixed.
+A *replica* is a pod together with its successive replacements. A state is *settled* when none of its enabled
+steps is required to happen. The answers of the audit describe settled states.
+
+Traces store the problem, so its fields must not be renamed.
 """

@@ -1,7 +1,20 @@
-"""The scheduler's preemption, after ``SelectVictimsOnNode`` and ``pickOneNodeForPreemption``.
+"""Model the scheduler's preemption, following ``SelectVictimsOnNode`` and ``pickOneNodeForPreemption``.
 
-A pod that fits nowhere deletes pods of lower priority from one node, and is nominated for that node. It stays
-pending while they terminate, and its room is reserved against pods that have no higher priority.
+A pod that fits on no node may delete pods of lower priority, its *victims*, from one node. It is then
+*nominated* for that node. It stays pending while the victims terminate, and its room is reserved against pods
+of the same or a lower priority.
+
+To choose the victims on a node, the scheduler removes all pods of lower priority and then puts them back one
+by one. It starts with the pods whose deletion would violate a disruption budget, and continues in order of
+importance: higher priority first, and then earlier start. Each pod that cannot be put back is a victim.
+Finally, the scheduler picks the node whose victims rank lowest (see `_Choice`).
+
+For example, a node with 4 CPUs runs pod A (priority 1) and pod B (priority 2), which request 2 CPUs each. A
+pod of priority 3 needs 2 CPUs. B is put back first and fits. A no longer fits, so it is the only victim.
+
+Equally important pods may be put back in any order. An exhaustive search must not miss an outcome, so
+`Preemption.all_steps` returns the choices for all such orders, or else raises `TooManyTiesError`. A sampled
+run needs only one order, and uses `Preemption.best_steps`.
 """
 
 from collections import defaultdict
@@ -16,10 +29,10 @@ from seatrial.audit.model.scheduler import Scheduler
 from seatrial.audit.model.state import Place, State, Step, Verb
 
 SHORTLIST = 100
-"""The scheduler compares at least this many nodes. Of more, it takes a sample."""
+"""The minimum number of candidate nodes that the scheduler compares. If there are more, it takes a sample."""
 
 _MAX_ORDERS = 2048
-"""The most orders of equally important pods that are tried on one node."""
+"""The maximum number of combinations, such as orders of equally important pods, that `_limited` allows."""
 
 _PRIORITY_OFFSET = 2**31
 """Added to each victim's priority, so that more victims never have a smaller sum."""
@@ -32,7 +45,7 @@ class TooManyTiesError(Exception):
 
 
 class _Occupant(NamedTuple):
-    """A pod that may be preempted. The most important sorts first."""
+    """A pod on a node that may be preempted. Sorting puts the most important pod first."""
 
     minus_priority: int
     started: int
@@ -42,7 +55,14 @@ class _Occupant(NamedTuple):
 
 
 class _Choice(NamedTuple):
-    """Victims on one node. The scheduler prefers the lowest rank."""
+    """The victims that the scheduler would choose on one node.
+
+    Attributes:
+        rank: The cost of the choice. The scheduler prefers the lowest. It compares, in order, the number of
+            victims that violate a budget, the highest priority of a victim, the sum of the priorities, the
+            number of victims, and the start time of the most important victim, where later is better.
+        victims: The indexes of the replicas to delete. Pods that are already terminating are left out.
+    """
 
     rank: tuple[int, ...]
     victims: tuple[int, ...]
@@ -53,7 +73,12 @@ _Allowances: TypeAlias = Sequence[int]
 
 
 class Preemption:
-    """The exposed and the nominated pods of each node. `healthy` has the ready pods of each budget."""
+    """Computes the preemption steps of pending pods.
+
+    It keeps an index of the preemptible pods and the nominated pods on each node, which `move` updates.
+    `healthy` holds the number of ready pods of each disruption budget. It is shared with `Rules`, which keeps
+    it up to date. In the methods, `index` is the index of a replica in the problem.
+    """
 
     def __init__(self, problem: Problem, state: State, scheduler: Scheduler, healthy: Sequence[int]) -> None:
         self._problem, self._scheduler, self._healthy = problem, scheduler, healthy
@@ -76,7 +101,7 @@ class Preemption:
             self._nominees[place.nominated].add(index)
 
     def move(self, index: int, before: Place, after: Place) -> None:
-        """Record that a replica has changed its place."""
+        """Update the indexes after a replica has changed its place, and drop the outdated cached choices."""
         for node, occupant in self._pods(index, before):
             self._occupants[node].remove(occupant)
         self._nominees[before.nominated].discard(index)
@@ -84,13 +109,18 @@ class Preemption:
         changed = {
             node for place in (before, after) for node in (place.node, place.terminating, place.nominated)
         }
+        # The move may change how many disruptions a budget allows, and so the choice of victims on other
+        # nodes that have pods of that budget.
         for budget in self._specs[index].budgets:
             changed |= self._memoized_nodes.pop(budget, set())
         for node in changed:
             self._memo.pop(node, None)
 
     def unreserved(self, state: State, index: int, nodes: Mask) -> Mask:
-        """Narrow the feasible nodes of a pod by the nominations. Its own nominated node is tried first."""
+        """Return `nodes` without those on which a pod no longer fits once the nominated pods are counted.
+
+        If the pod's own nominated node remains, return only that node, because the scheduler tries it first.
+        """
         for node, nominees in self._nominees.items():
             if nominees and contains(nodes, node) and not self._fits(state, index, node, ()):
                 nodes ^= 1 << node
@@ -105,16 +135,24 @@ class Preemption:
         )
 
     def steps(self, state: State, index: int) -> list[Step]:
-        """Return one step, if the scheduler has any, for a pod that may preempt."""
+        """Return a list with one preemption or withdrawal for a pod, or an empty list if it has neither."""
         return self.best_steps(state, index, range(len(self._specs)))[:1]
 
     def best_steps(self, state: State, index: int, ties: Sequence[int]) -> list[Step]:
-        """Return a step for each best node. `ties` orders equally important replicas, and must not change."""
+        """Return a preemption step for each node whose victims have the lowest rank.
+
+        If preemption helps on no node, return the withdrawal of the pod's nomination, if it has one.
+
+        `ties` gives each replica a number that orders equally important pods. It must be the same in every
+        call, because the choices are cached without it.
+        """
         spec, allowances = self._specs[index], self._allowances(self._healthy)
         admitting, key = self._scheduler.admitting(spec, state.stage), (spec.requests, spec.priority)
         related = self._related_nodes(state, index)
         choices: dict[int, _Choice] = {}
         for node in nodes_in(self._reachable(state, index) & (admitting | related)):
+            # On a plain node only resources matter, so pods with equal requests and priority can share a
+            # cached choice.
             is_plain = not contains(related, node)
             if is_plain and key in self._memo[node]:
                 choice = self._memo[node][key]
@@ -137,7 +175,13 @@ class Preemption:
         return steps or self._withdrawal(state, index)
 
     def all_steps(self, state: State, index: int) -> list[Step]:
-        """Return every step that the scheduler can take for a pod. Raises TooManyTiesError."""
+        """Return every preemption that the scheduler could choose for a pod, however ties are broken.
+
+        If there is none, return the withdrawal of the pod's nomination, if it has one.
+
+        Raises:
+            TooManyTiesError: If there are too many combinations to try.
+        """
         steps: dict[Step, None] = {}
         for allowances in self._possible_allowances():
             choices = {
@@ -145,6 +189,8 @@ class Preemption:
                 for node in nodes_in(self._reachable(state, index))
                 if (found := self._choices(state, index, node, allowances))
             }
+            # A choice can win if it is no worse than the worst choice on each node that it is compared with.
+            # With more than SHORTLIST nodes, the scheduler's sample may hold only the worst ones.
             worst = sorted(max(found).rank for found in choices.values())
             for node, found in choices.items():
                 limit = worst[max(len(worst) - SHORTLIST, 0)]
@@ -154,7 +200,10 @@ class Preemption:
         return list(steps) or self._withdrawal(state, index)
 
     def allows(self, state: State, step: Step) -> bool:
-        """Check a step of a trace: its victims must make room. It need not be the scheduler's best choice."""
+        """Return whether a preemption or a withdrawal in a trace is valid in a state.
+
+        The victims of a preemption must make room for the pod, but need not be the scheduler's best choice.
+        """
         if step.verb is Verb.WITHDRAW:
             return step in self.steps(state, step.replica)
         if not contains(self._reachable(state, step.replica), step.node):
@@ -167,7 +216,7 @@ class Preemption:
         )
 
     def _pods(self, index: int, place: Place) -> Iterator[tuple[int, _Occupant]]:
-        """Yield the current and the terminating pod of an exposed replica, each with its node."""
+        """Yield ``(node, occupant)`` for the current and the terminating pod of a preemptible replica."""
         spec, problem = self._specs[index], self._problem
         for node, generation in ((place.node, 0), (place.terminating, 1)):
             if spec.is_exposed and node != NOWHERE:
@@ -177,6 +226,7 @@ class Preemption:
                 yield node, _Occupant(-spec.priority, started, index, bool(generation), requests)
 
     def _lower(self, index: int, node: int) -> list[_Occupant]:
+        """Return the preemptible pods on a node that have a lower priority than a replica."""
         limit = -self._specs[index].priority
         return [occupant for occupant in self._occupants[node] if occupant.minus_priority > limit]
 
@@ -187,7 +237,11 @@ class Preemption:
         return spec.candidates & ~closed & self._scheduler.attracting(spec)
 
     def _related_nodes(self, state: State, index: int) -> Mask:
-        """Return the nodes whose pods matter to a pod in other ways than by their resources."""
+        """Return the nodes on which the choice of victims for a pod depends on more than resources.
+
+        These are the pod's nominated node, and the nodes of the replicas that its affinity, anti-affinity or
+        topology spread counts.
+        """
         counted = {other for tally in self._specs[index].reads for other in self._counted_in[tally]}
         places = [state.places[other] for other in counted]
         nodes = {node for place in places for node in (place.node, place.terminating, place.nominated)}
@@ -203,7 +257,11 @@ class Preemption:
         ]
 
     def _possible_allowances(self) -> Iterable[_Allowances]:
-        """A budget's status may not yet show the latest victims, and an uncertain one may allow nothing."""
+        """Return every combination of allowed disruptions that the scheduler may see in the budgets.
+
+        The status of a budget may be stale, and still count terminating pods as ready. An uncertain budget
+        may also allow no disruption at all.
+        """
         budgets, current, healthy = (
             self._problem.budgets,
             self._allowances(self._healthy),
@@ -230,9 +288,11 @@ class Preemption:
         return sorted(filter(None, found))
 
     def _orders(self, pods: list[_Occupant]) -> list[tuple[_Occupant, ...]]:
-        """Return enough orders of equally important pods to give every choice of victims.
+        """Return enough orders of equally important pods to produce every possible choice of victims.
 
-        An outcome recurs if the pods that are put back come first, and those that a budget protects last.
+        Not every permutation is needed. An order gives the same victims if the pods that are put back are
+        moved to the front, and those that a budget protects to the back. It is therefore enough to sort each
+        pod into one of two ranks, or one of four if it has a budget.
         """
         budgets = [len(self._specs[pod.replica].budgets) for pod in pods]
         if len(pods) <= 3 or max(budgets) > 1:
@@ -255,7 +315,12 @@ class Preemption:
         *,
         is_plain: bool,
     ) -> _Choice | None:
-        """Remove all lower pods, then put back as many as fit: first those that a budget protects."""
+        """Return the victims that make room for a pod on one node, or None if preemption does not help.
+
+        All pods in `lower` are removed and then put back in order, starting with those that a budget
+        protects. The pods that no longer fit are the victims. If `is_plain` is true, only resources are
+        checked.
+        """
         if not lower or self._lacks_attachments(index, node):
             return None
         slack = self._slack(index, node, lower)
@@ -286,6 +351,7 @@ class Preemption:
         return _Choice(rank, tuple(sorted(pod.replica for pod in victims if not pod.is_terminating)))
 
     def _lacks_attachments(self, index: int, node: int) -> bool:
+        """Return whether a node is short of volume attachments for a pod. Preemption cannot free those."""
         attachments = self._problem.nodes.attachments
         return bool(attachments) and any(
             left < 0 for resource, left in self._slack(index, node, ()).items() if resource in attachments
@@ -307,12 +373,16 @@ class Preemption:
         )
 
     def _reserving(self, index: int, node: int) -> list[Spec]:
-        """Return the specs of the other pods whose nomination for a node holds against a pod."""
+        """Return the specs of the other pods nominated for a node that have at least this pod's priority."""
         others = (self._specs[other] for other in self._nominees.get(node, ()) if other != index)
         return [other for other in others if other.priority >= self._specs[index].priority]
 
     def _slack(self, index: int, node: int, removed: Iterable[_Occupant]) -> dict[int, int]:
-        """Return what is left of each resource that a pod requests, if it is added and others are removed."""
+        """Return how much of each requested resource is left on a node after a pod is placed there.
+
+        The `removed` pods give their resources back, and the pods of `_reserving` take theirs. A negative
+        amount means that the pod does not fit.
+        """
         slack = {
             resource: self._scheduler.free(node, resource) - amount
             for resource, amount in self._specs[index].requests
@@ -327,7 +397,10 @@ class Preemption:
         return slack
 
     def _admits(self, state: State, index: int, node: int, removed: Iterable[_Occupant]) -> bool:
-        """Return whether the other filters pass without some pods, both with and without the nominees."""
+        """Return whether a pod passes every filter except resources on a node, without the `removed` pods.
+
+        The filters must pass both with and without the pods that are nominated for the node.
+        """
         spec = self._specs[index]
         ready = Place(Phase.READY, node)
         terminating = Place(Phase.PENDING, terminating=node)
@@ -343,7 +416,7 @@ class Preemption:
 
 
 def _limited(options: Sequence[Sequence[_T]]) -> Iterable[tuple[_T, ...]]:
-    """Return all combinations of some options. Raises TooManyTiesError."""
+    """Return the Cartesian product of `options`, or raise `TooManyTiesError` if it exceeds `_MAX_ORDERS`."""
     if prod(map(len, options)) > _MAX_ORDERS:
         raise TooManyTiesError
     return product(*options)

@@ -1,8 +1,9 @@
-"""The constants of the model: a failure, the replicas that it may move, and the rules that constrain them.
+"""The constants of the model: a failure, the replicas that it may move, and their constraints.
 
-Selectors are already resolved to sets of nodes and to counters, and pods that cannot move are folded into
-those counters. Records refer to each other by index. Traces store a `Problem`, so do not rename its fields,
-and declare any new field with `_optional`.
+Selectors have already been resolved to sets of nodes and to counters of pods (`Tally`). Pods that cannot move
+appear only as fixed amounts in those counters. Records refer to each other by index.
+
+Traces store a `Problem`, so do not rename its fields, and declare any new field with `_optional`.
 """
 
 from collections import Counter
@@ -18,17 +19,20 @@ from seatrial.audit.model.schedule import DrainStage, schedule_of
 from seatrial.core.encoding import OMIT_DEFAULT
 
 NOWHERE = -1
+"""The index that stands for no node, no replica or no domain."""
 
 JUST_STARTED = 2**62
 """The start time of a new pod, or of one whose start time is unknown."""
 
 ATTACHMENTS_PREFIX = "volume attachments of "
-"""Begins the name of the resource for the volumes that a CSI driver can attach to a node."""
+"""The prefix of the resource that counts a CSI driver's attachments on a node. The driver's name follows."""
 
 RACE_LIMIT = 2
 """How many nodes of a zone may be tainted before the node lifecycle controller stops evicting there.
 
-It taints one node every 10 s, and notices nodes that fail together up to 15 s apart.
+The controller taints one node every 10 s, and notices nodes that fail together up to 15 s apart. It may
+therefore taint some nodes before it sees that the zone is unhealthy. The lost nodes of such a zone are called
+*racing* nodes.
 """
 
 Requests: TypeAlias = tuple[tuple[int, int], ...]
@@ -38,7 +42,7 @@ _T = TypeVar("_T")
 
 
 def _optional(default: _T) -> _T:
-    """Declare a field that traces store only if it is set, so that their ids stay the same without it."""
+    """Declare a field that traces omit while it has its default, so that existing trace ids do not change."""
     return field(default=default, metadata={OMIT_DEFAULT: True})
 
 
@@ -81,12 +85,16 @@ class Nodes:
 
     @cached_property
     def attachments(self) -> frozenset[int]:
-        """The resources that no preemption is tried for: the scheduler still counts a victim's volumes."""
+        """The indexes of the resources that count volume attachments.
+
+        Preemption never frees these, because the scheduler still counts the volumes of a victim.
+        """
         return frozenset(
             number for number, name in enumerate(self.resources) if name.startswith(ATTACHMENTS_PREFIX)
         )
 
     def with_room(self, requests: Requests) -> Mask:
+        """Return the nodes whose `free` resources cover the requests. The result is cached."""
         if requests not in self._room:
             self._room[requests] = mask_of(
                 node
@@ -98,7 +106,10 @@ class Nodes:
 
 @frozen(cache_hash=True)
 class Topology:
-    """The domain of each node under one label, or `NOWHERE` for a node without the label."""
+    """The division of the nodes into domains, such as zones, by the value of the label `key`.
+
+    `domains` holds the domain number of each node, or `NOWHERE` if the node lacks the label.
+    """
 
     key: str
     domains: tuple[int, ...]
@@ -118,6 +129,7 @@ class Topology:
 
     @property
     def is_total(self) -> bool:
+        """Whether every node has the label."""
         return self.labelled.bit_count() == len(self.domains)
 
     @property
@@ -128,9 +140,13 @@ class Topology:
 
 @frozen
 class Tally:
-    """Counts the pods that match a selector. `fixed` has ``(node, count)`` for the pods that never leave.
+    """A counter of the pods that match a selector, for an affinity, anti-affinity or spread constraint.
 
-    Affinity and anti-affinity count terminating pods, and topology spread does not.
+    Attributes:
+        topology: The domains by which the pods are counted.
+        fixed: Pairs of a node and the number of matching pods that never leave it.
+        counts_terminating: Whether terminating pods count. They do for affinity and anti-affinity, but not
+            for topology spread.
     """
 
     topology: Topology
@@ -149,11 +165,13 @@ class Spread:
     """A hard topology spread constraint.
 
     Attributes:
-        max_excess: By how many pods a domain may exceed the emptiest one before it takes this pod.
+        tally: The index of the tally that counts the matching pods.
+        max_excess: How many more pods than the emptiest domain a domain may have and still accept this pod.
         counted: The nodes whose pods and domains are counted.
         honors_cordon: Whether a node stops counting when it is cordoned.
-        too_few_from: From this many cordoned nodes on, there are fewer domains than ``minDomains``.
-        min_domains: That setting itself, in a rolling drain, where domains come and go.
+        too_few_from: The number of cordoned nodes at which there are first fewer domains than ``minDomains``.
+        min_domains: The value of ``minDomains`` in a rolling drain, where domains come and go. Otherwise it
+            is 1, and `too_few_from` applies.
     """
 
     tally: int
@@ -166,21 +184,23 @@ class Spread:
 
 @frozen(cache_hash=True)
 class Spec:
-    """The rules for a replica.
+    """The scheduling constraints of a replica, resolved to sets of nodes and to indexes of tallies.
 
     Attributes:
         eligible: The nodes that its selectors, tolerations and volumes allow.
-        candidates: Those of them that have room for it, or could have after a drain or by preemption.
+        candidates: The eligible nodes that have room for it, or could have after a drain or a preemption.
         counted_in: The tallies that count it.
-        avoids: Tallies that must be zero in its domain.
-        needs: Tallies that must be positive in its domain, unless it `may_be_first` and all are zero.
+        avoids: Tallies that must be zero in its domain, for pod anti-affinity.
+        needs: Tallies that must be positive in its domain, for its pod affinity.
+        may_be_first: Whether it matches its own affinity, and so may be placed while all of `needs` are zero.
+        budgets: The indexes of the disruption budgets that cover it.
         lingers: Whether the time that it takes to terminate can affect an outcome, and so is modelled.
         is_optional: Whether something that is not modelled may keep it pending.
         gets_ready: Whether a new pod becomes ready, or None if it may or may not.
         preempts: Whether it could evict pods of lower priority to get their resources.
         preempts_conflicts: Whether it could also do so to satisfy `avoids` or `spreads`.
-        exclusions: For each reason, the nodes that are not `eligible`.
-        priority: Its priority, if the problem has exposed pods.
+        exclusions: Pairs of a filter's name and the nodes that the filter removes from `eligible`.
+        priority: Its priority, or 0 if no pod of the problem may be preempted.
         is_exposed: Whether it may be preempted.
         attached_claim: A claim whose volume stays attached to a lost node, so that the new pod never starts.
     """
@@ -216,8 +236,11 @@ class Budget:
     """A disruption budget.
 
     Attributes:
-        fixed: Its ready pods that are not among the replicas.
-        is_uncertain: Whether it may allow or refuse any eviction.
+        desired: The number of pods that must stay ready.
+        fixed: The number of its ready pods that are not among the replicas.
+        is_broken: Whether Kubernetes cannot compute it, and so allows no disruption.
+        is_uncertain: Whether the audit cannot predict it, so that any eviction may be allowed or refused.
+        evicts_unready: Whether it always allows the eviction of a pod that is not ready.
         deters_preemption: False if its selector is empty, since the scheduler then disregards it.
     """
 
@@ -236,10 +259,11 @@ class Replica:
 
     Attributes:
         is_evictable: Whether the taints of its lost node evict it.
-        is_drained: False for the pod of a DaemonSet.
+        is_drained: Whether a drain evicts it. This is false for the pod of a DaemonSet.
         is_stateful: Whether the old pod must be gone before the new one is created.
         after: Replicas that must be ready before it is created.
-        refused_by: The name of the quota, level or webhook that is its `obstacle`.
+        obstacle: Why its pod is never replaced, or `Obstacle.NONE`.
+        refused_by: The name of the quota, Pod Security level, webhook or other object behind `obstacle`.
         started: When its first pod started, in seconds, if it may be preempted.
         first_requests: The requests of its first pod, if they differ from those of its spec and matter.
     """
@@ -261,7 +285,12 @@ class Replica:
 
 @frozen
 class Target:
-    """A workload recovers if `needed` pods are ready. `fixed` counts those that are not replicas."""
+    """The condition under which a workload has recovered.
+
+    Attributes:
+        needed: The number of pods that must be ready.
+        fixed: The number of its ready pods that are not among the replicas.
+    """
 
     name: str
     needed: int
@@ -274,13 +303,13 @@ class Problem:
 
     Attributes:
         down: The nodes that do not answer.
-        fenced: Those of them that are marked out of service, so that their pods are deleted by force.
+        fenced: The down nodes that are marked out of service, so that their pods are deleted by force.
         racing: For each zone in which evictions stop, its lost nodes. See `RACE_LIMIT`.
         drain: The nodes to drain in turn.
-        stuck: Those of them that are down, and so never finish terminating their pods.
+        stuck: The nodes to drain that are down, and so never finish terminating their pods.
         batch: How many nodes a rolling drain takes at a time, or 0 if no node is uncordoned.
         surge: The node that replaces each drained node, if the rolling drain adds any.
-        has_preemption: Whether some replica is exposed.
+        has_preemption: Whether any replica may be preempted.
     """
 
     nodes: Nodes
@@ -300,7 +329,7 @@ class Problem:
 
     @cached_property
     def schedule(self) -> tuple[DrainStage, ...]:
-        """The stages of the drain, from the one before it begins."""
+        """The stages of the drain. Stage 0 is the time before the drain begins."""
         return schedule_of(self.drain, self.batch, self.surge)
 
     @cached_property
@@ -314,7 +343,7 @@ class Problem:
 
     @property
     def reuses_room(self) -> bool:
-        """Whether pods commonly leave nodes that stay in use, so that others can take their room."""
+        """Whether other pods can take the room that pods leave, as in a rolling drain or a preemption."""
         return bool(self.batch) or self.has_preemption
 
     def requests_of(self, replica: int, *, is_first: bool) -> Requests:
@@ -326,7 +355,10 @@ class Problem:
         return self.specs[self.replicas[replica].spec]
 
     def is_well_formed(self) -> bool:
-        """Return whether all sizes agree and all indexes are in range, which a file cannot be trusted for."""
+        """Return whether all sizes agree and all indexes are in range.
+
+        A problem that is read from a trace file needs this check, because the file may hold anything.
+        """
         size, resources = len(self.nodes.names), len(self.nodes.resources)
         specs, replicas = self.specs, self.replicas
         masks = [self.down, self.fenced, self.stuck, *self.racing, *(spec.eligible for spec in specs)]

@@ -13,7 +13,11 @@ from seatrial.audit.model.state import Place, State, Step, Verb, initial_state, 
 
 
 class Rules:
-    """The enabled steps of a state. `take` moves on to the next state, and updates the indexes in place."""
+    """Holds a current state of a problem, and decides which steps are enabled in it.
+
+    The state defaults to the initial one. `take` advances it in place. In the methods, `index` is the index
+    of a replica in the problem.
+    """
 
     def __init__(self, problem: Problem, state: State | None = None) -> None:
         self.problem, self.scheduler = problem, Scheduler(problem)
@@ -29,12 +33,13 @@ class Rules:
 
     @property
     def preemption(self) -> Preemption | None:
-        """The rules of preemption, if some replica is exposed."""
+        """The preemption rules for the current state, or None if no replica may be preempted."""
         if self._preemption is None and self.problem.has_preemption:
             self._preemption = Preemption(self.problem, self.state, self.scheduler, self._healthy)
         return self._preemption
 
     def take(self, step: Step) -> None:
+        """Apply an enabled step to the current state, and update the indexes."""
         before, self.state = self.state, successor(self.problem, self.state, step)
         if step.verb is Verb.PREEMPT:
             self._move_all(before)
@@ -56,7 +61,11 @@ class Rules:
         return step in self.pod_steps(step.replica)
 
     def node_steps(self) -> Iterator[Step]:
-        """A racing node may be tainted. The drain moves on once its nodes are empty."""
+        """Yield the enabled steps that act on nodes: taints, and the next cordon or uncordon of the drain.
+
+        In a zone where evictions stop, up to `RACE_LIMIT` lost nodes may still be tainted. The drain moves to
+        its next stage only when it is no longer waiting for pods to leave.
+        """
         state, problem = self.state, self.problem
         for zone in problem.racing if self._has_begun else ():
             if (zone & state.tainted).bit_count() < RACE_LIMIT:
@@ -66,7 +75,7 @@ class Rules:
             yield Step(Verb.CORDON if following.draining else Verb.UNCORDON, node=following.batch[0])
 
     def pod_steps(self, index: int) -> Iterator[Step]:
-        """Yield the steps of a replica, except for those of the scheduler."""
+        """Yield the enabled steps of a replica, except for the scheduler's: bind, preempt and withdraw."""
         places, replica = self.state.places, self.problem.replicas[index]
         place = places[index]
         if not self._has_begun:
@@ -105,6 +114,7 @@ class Rules:
     def refuses_eviction(self, index: int) -> bool:
         """Return whether the eviction API refuses to evict a pod now."""
         phase, budgets = self.state.places[index].phase, self.problem.spec_of(index).budgets
+        # To Kubernetes, a pod that has not started is Pending, and budgets do not protect such a pod.
         if not budgets or phase in {Phase.STARTING, Phase.STUCK}:
             return False
         if len(budgets) > 1:
@@ -112,13 +122,19 @@ class Rules:
         budget, healthy = self.problem.budgets[budgets[0]], self._healthy[budgets[0]]
         if budget.is_uncertain or (phase is not Phase.READY and budget.evicts_unready):
             return False
+        # Evicting an unready pod costs no disruption, provided that the budget is currently met.
         is_free = phase is not Phase.READY and healthy >= budget.desired > 0
         return budget.is_broken or not (is_free or healthy > budget.desired)
 
     def must_happen(self, step: Step) -> bool:
-        """Return whether the cluster cannot settle while a step is enabled.
+        """Return whether an enabled step is required, so that the cluster cannot settle before it is taken.
 
-        A drain may wait before its next node, for pods that are not part of this problem.
+        These steps are optional:
+
+        - A taint of a node in a zone where evictions stop.
+        - Any stage of the drain after the first. The drain may be waiting for pods outside this problem.
+        - An eviction by the drain that an uncertain budget may refuse.
+        - The binding of, or a preemption by, a pod that an unmodelled constraint may keep pending.
         """
         if step.replica == NOWHERE:
             return step.verb is Verb.CORDON and not self.state.stage
@@ -129,6 +145,7 @@ class Rules:
 
     @property
     def is_settled(self) -> bool:
+        """Whether no enabled step is required to happen."""
         replicas = range(len(self.problem.replicas))
         steps = [*self.node_steps(), *(step for index in replicas for step in self.pod_steps(index))]
         steps += [Step(Verb.BIND, index) for index in replicas if self.feasible(index)]
@@ -149,13 +166,13 @@ class Rules:
         )
 
     def ready(self) -> tuple[int, ...]:
-        """Return the number of ready replicas of each workload, without its fixed pods."""
+        """Return the number of ready replicas of each workload, without the pods in `Target.fixed`."""
         placed = zip(self.problem.replicas, self.state.places, strict=True)
         counts = Counter(replica.workload for replica, place in placed if place.phase is Phase.READY)
         return tuple(counts[workload] for workload in range(len(self.problem.workloads)))
 
     def shortfalls(self) -> dict[str, tuple[int, int]]:
-        """Return the ready and the needed pods of each workload that has too few."""
+        """Map the name of each workload that has too few ready pods to its ``(ready, needed)`` counts."""
         counts = zip(self.problem.workloads, self.ready(), strict=True)
         return {
             target.name: (target.fixed + moved, target.needed)
@@ -178,6 +195,7 @@ class Rules:
         )
 
     def _move_all(self, start: State) -> None:
+        """Update the indexes for every replica whose place differs between `start` and the current state."""
         for index in compress(count(), map(is_not, start.places, self.state.places)):
             if start.places[index] != self.state.places[index]:
                 self._move(index, start.places[index], self.state.places[index])

@@ -10,9 +10,9 @@ class DrainStage(NamedTuple):
     """The nodes at one stage of a drain.
 
     Attributes:
-        batch: The nodes that were cordoned or uncordoned to begin it.
-        draining: Those that must be empty before the next stage.
-        absent: The surge nodes that have yet to be added, and the nodes that they have replaced.
+        batch: The nodes that were cordoned or uncordoned at the start of this stage.
+        draining: The nodes that must be empty before the next stage begins.
+        absent: The surge nodes that have yet to be added, and the old nodes that have been removed.
         upcoming: The nodes that a later stage drains.
     """
 
@@ -25,7 +25,12 @@ class DrainStage(NamedTuple):
 
 @lru_cache(64)  # every part of a problem has the same schedule
 def schedule_of(drain: tuple[int, ...], batch: int, surge: tuple[int, ...]) -> tuple[DrainStage, ...]:
-    """Return the stages of a drain. A rolling drain has two for each batch: its cordon and its uncordon."""
+    """Return the stages of a drain, starting with the stage before the first cordon.
+
+    If `batch` is 0, each node has one stage and stays cordoned. Otherwise the drain is rolling, and each
+    batch has two stages: its cordon and its uncordon. `surge` is empty, or holds the new node that replaces
+    each drained node.
+    """
     upcoming, absent, cordoned = mask_of(drain), mask_of(surge), 0
     stages = [DrainStage((), 0, 0, absent, upcoming)]
     for start in range(0, len(drain), batch or 1):

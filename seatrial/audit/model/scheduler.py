@@ -36,7 +36,10 @@ def has_too_few_domains(problem: Problem, spread: Spread, stage: DrainStage) -> 
 
 
 class Scheduler:
-    """The scheduler's cache, for the initial state until `move` updates it."""
+    """Tracks pod counts and free resources, and finds the nodes on which a pod can be placed.
+
+    It starts from the initial state of the problem. Call `move` for every change of a replica's place.
+    """
 
     def __init__(self, problem: Problem) -> None:
         self._problem = problem
@@ -77,7 +80,11 @@ class Scheduler:
         yield RESOURCES, self._with_room(spec.requests)
 
     def admitting(self, spec: Spec, stage: int, changes: Sequence[tuple[Spec, Place, int]] = ()) -> Mask:
-        """Return the nodes that pass all filters but resources, with some pods added (1) or removed (-1)."""
+        """Return the nodes that pass every filter except resources, after some hypothetical changes.
+
+        Each change is a spec, a place, and 1 to add that pod or -1 to remove it. The changes are undone
+        before the method returns.
+        """
         for change in changes:
             self._count(*change)
         nodes = spec.eligible
@@ -88,7 +95,7 @@ class Scheduler:
         return nodes
 
     def attracting(self, spec: Spec) -> Mask:
-        """Return the nodes that satisfy a pod's affinity."""
+        """Return the nodes that satisfy a pod's required pod affinity, or -1 (all nodes) if it has none."""
         occupied, nodes = [self._occupied(tally) for tally in spec.needs], -1
         is_first = spec.may_be_first and not any(occupied)
         for tally, with_partner in zip(spec.needs, occupied, strict=True):
@@ -133,6 +140,7 @@ class Scheduler:
         return nodes
 
     def _within_skew(self, spread: Spread, stage: DrainStage) -> Mask:
+        """Return the nodes on which one more pod would not violate a topology spread constraint."""
         topology, counted = self._problem.tallies[spread.tally].topology, counted_nodes(spread, stage)
         totals: dict[int, int] = {}
         for node, count in self._counts[spread.tally].items():

@@ -8,12 +8,16 @@ from seatrial.audit.model.problem import NOWHERE, Phase, Problem
 
 
 class Place(NamedTuple):
-    """The current pod of a replica, and the node on which its previous pod is `terminating`.
+    """The state of one replica: the phase and node of its current pod, and the node of its previous pod.
 
     Attributes:
-        listed: Whether a drain found it on its node. A drain evicts no pod that arrives after the cordon.
-        nominated: The node on which it has preempted pods, and waits for them to end.
-        generation: How many pods came before it, up to 2, if the first differs from the others.
+        listed: Whether the drain found the pod on its node, and so has to evict it. A drain evicts no pod
+            that arrives after the cordon.
+        terminating: The node on which the previous pod is still terminating, or `NOWHERE`.
+        nominated: The node on which the pod has preempted others and waits for them to end, or `NOWHERE`.
+        generation: The number of earlier pods, capped at 2. It tells whether the current or the terminating
+            pod is the replica's first. It stays 0 if the problem has no preemption and the first pod has no
+            requests of its own.
     """
 
     phase: Phase
@@ -25,7 +29,13 @@ class Place(NamedTuple):
 
 
 class State(NamedTuple):
-    """`stage` is an index into the schedule, and `tainted` has the racing nodes that got NoExecute."""
+    """A state of the model.
+
+    Attributes:
+        places: The state of each replica, in the order of `Problem.replicas`.
+        stage: The current stage of the drain, as an index into `Problem.schedule`.
+        tainted: The nodes of `Problem.racing` that have received the NoExecute taint.
+    """
 
     places: tuple[Place, ...]
     stage: int = 0
@@ -48,7 +58,10 @@ class Verb(StrEnum):
 
 
 class Step(NamedTuple):
-    """The `victims` of a preemption leave out pods that are already terminating."""
+    """One step of the model. `replica` and `node` are indexes, or `NOWHERE` if the verb needs none.
+
+    `victims` holds the replicas that a preemption deletes, without pods that are already terminating.
+    """
 
     verb: Verb
     replica: int = NOWHERE
@@ -75,6 +88,7 @@ def successor(problem: Problem, state: State, step: Step) -> State:
         return State(tuple(listed), state.stage + 1, state.tainted)
     changed = list(places)
     if step.verb is Verb.PREEMPT:
+        # Pods of lower priority lose their nomination for this node.
         priority = problem.spec_of(step.replica).priority
         for index, place in enumerate(places):
             if place.nominated == step.node and problem.spec_of(index).priority < priority:
