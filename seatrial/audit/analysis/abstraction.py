@@ -1,7 +1,17 @@
-"""Search a group of replicas alone, on a few representative nodes and without resources.
+"""Search one group of replicas on a few representative nodes, ignoring resources.
 
-The result is the same for many workloads and failures, so it is memoized. It lists every outcome, together
-with the nodes that would have to be full for that outcome to occur.
+A cluster may have thousands of nodes, but a small group of replicas can tell only a few of them apart. This
+module divides the nodes into classes that the group's constraints treat alike, and keeps a few
+representatives of each class. For example, three replicas with an anti-affinity by host name need only four
+of 500 similar nodes: one for each replica, and one that stands for all the others.
+
+The reduced problem has no resources, because those depend on what the other groups do. Instead, the search
+assumes that any node may be full. It records each state in which the group could settle as an `Ending`, with
+the nodes that would have to be full for its pending pods to stay pending. `bounds` then discards the endings
+whose nodes cannot all be full.
+
+Every real outcome of the group is among the endings. Many groups and failures reduce to the same problem, so
+the search is memoized.
 """
 
 from collections import Counter
@@ -26,7 +36,13 @@ Waiting = tuple[int, Mask]
 
 
 class Ending(NamedTuple):
-    """A state that is settled if there is no room for any of the `waiting` pods."""
+    """A state that is settled if there is no room for any of the `waiting` pods.
+
+    Attributes:
+        stage: The stage of the drain, and whether the group blocks it.
+        ready: The number of ready replicas of each workload.
+        waiting: The pending pods that would be bound if one of their nodes had room.
+    """
 
     stage: Stage
     ready: tuple[int, ...]
@@ -35,7 +51,14 @@ class Ending(NamedTuple):
 
 @frozen
 class Endings:
-    """All endings, the largest number of new pods of each spec, and every wait of a pod that can preempt."""
+    """The result of searching a reduced problem.
+
+    Attributes:
+        endings: Every state in which the group may settle.
+        bound: For each spec, the maximum number of its pods that are on nodes outside the drain at the same
+            time, not counting unreachable pods.
+        preemptors: Each case, in any state, of a pending pod that is able to preempt.
+    """
 
     endings: tuple[Ending, ...]
     bound: tuple[int, ...]
@@ -43,7 +66,7 @@ class Endings:
 
 
 class Abstraction:
-    """A problem in which each class of similar nodes is replaced by as few as its replicas can tell apart."""
+    """Reduces a problem to a few representatives of each class of similar nodes, and searches the result."""
 
     def __init__(self, problem: Problem) -> None:
         self._problem = problem
@@ -66,7 +89,11 @@ class Abstraction:
         return _search(self._reduced(), tuple(self._class_numbers))
 
     def real_nodes(self, representatives: Mask) -> Choices:
-        """Return the classes that some representatives stand for, each with how many of its nodes they do."""
+        """Translate a set of representatives back to the nodes of the original problem.
+
+        Return a pair for each class that has a representative in the set: all nodes of the class, and how
+        many of them the given representatives stand for.
+        """
         counts = Counter(self._class_numbers[node] for node in nodes_in(representatives))
         for number in counts:
             if contains(representatives, self._copies[number][-1]):  # it also stands for the omitted nodes
@@ -74,6 +101,11 @@ class Abstraction:
         return tuple((self._classes[number], count) for number, count in counts.items())
 
     def _choose_representatives(self, nodes: Mask) -> list[int]:
+        """Return the nodes that represent a class.
+
+        One node is enough unless pods are counted per node, or the nodes may be tainted one by one. In those
+        cases, keep the nodes on which replicas start, one node for each replica that may arrive, and a spare.
+        """
         problem = self._problem
         if not nodes & sum(problem.racing) and not any(
             tally.topology.is_per_node for tally in problem.tallies
@@ -144,6 +176,7 @@ class Abstraction:
 
 @lru_cache(2048)  # many groups and failures reduce to the same abstract problem
 def _search(problem: Problem, node_classes: tuple[int, ...]) -> Endings | None:
+    """Return the endings of a reduced problem, or None if the search exceeds `MAX_STATES`."""
     endings: dict[Ending, None] = {}
     bound, preemptors = Counter[int](), set[Waiting]()
 

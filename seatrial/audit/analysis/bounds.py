@@ -1,4 +1,9 @@
-"""Bound the outcomes of a group of replicas, whatever the other groups do."""
+"""Bound the outcomes of a group of replicas, whatever the other groups do.
+
+There are two methods. The first searches the group without resources (`abstraction`), and discards the
+endings that the free resources rule out (`room`). The second needs no search (`counting`). It is used if the
+group's pods may be preempted or its search would be too large, and it is tried first for a rolling drain.
+"""
 
 from collections.abc import Collection
 from functools import cached_property
@@ -14,19 +19,24 @@ from seatrial.audit.model.masks import mask_of
 from seatrial.audit.model.problem import Phase, Problem, Spec
 
 _MAX_ROLLING_NODES = 12
-"""The longest rolling drain for which a group is searched. Each of its nodes is a class of its own."""
+"""The most nodes in a rolling drain for which a group is searched. Each drained node adds a node class."""
 
 
 @frozen
 class Bounds:
-    """`possible` includes every outcome of a group. If it `is_contended`, others may take its room."""
+    """An over-approximation of the outcomes of one group.
+
+    Attributes:
+        possible: Every outcome that the group can have, and perhaps some that it cannot.
+        is_contended: Whether the outcome may depend on the resources that other groups take or free.
+    """
 
     possible: Outcomes
     is_contended: bool
 
 
 class Group:
-    """Replicas that are related to each other, and to others only by the resources of the nodes."""
+    """A set of replicas that interacts with other replicas only through the resources of the nodes."""
 
     def __init__(self, problem: Problem) -> None:
         self.problem = problem
@@ -37,7 +47,10 @@ class Group:
 
     @cached_property
     def _endings(self) -> Endings | None:
-        """The result of the group's own search, which knows nothing of preemption."""
+        """The result of searching the group alone, or None if the search is skipped or too large.
+
+        The search does not model preemption, so it is skipped if any of the group's pods may be preempted.
+        """
         problem = self.problem
         is_too_long = problem.batch and len(problem.drain) > _MAX_ROLLING_NODES
         return (
@@ -47,7 +60,7 @@ class Group:
         )
 
     def demand(self) -> Demand:
-        """Return the most pods that the group can add to nodes that stay in use."""
+        """Return an upper bound on the pods that the group can add to the nodes that stay in use."""
         demand = Demand()
         for number, spec in enumerate(self.problem.specs):
             demand[spec.requests, spec.candidates] += (
@@ -56,6 +69,10 @@ class Group:
         return demand
 
     def bounds(self, room: Room, *, enters_cordons: bool) -> Bounds:
+        """Return bounds that include every outcome of the group.
+
+        `enters_cordons` says whether any pod of the whole problem can preempt on a cordoned node.
+        """
         problem = self.problem
         if problem.batch or self._endings is None:
             possible = Counting(problem, room).outcomes(enters_cordons=enters_cordons)
@@ -64,7 +81,10 @@ class Group:
         return self._searched(room, self._endings)
 
     def waits(self, room: Room) -> Collection[tuple[Spec, Options]]:
-        """Return the specs that can preempt, each with its options at some moment."""
+        """Return ``(spec, options)`` for each case in which a pod that can preempt may be pending.
+
+        The options say which nodes must be full for the pod to fit nowhere.
+        """
         problem = self.problem
         if problem.batch or self._endings is None:
             return dict.fromkeys(Counting(problem, room).waits())
@@ -75,7 +95,7 @@ class Group:
         ]
 
     def _searched(self, room: Room, endings: Endings) -> Bounds:
-        """Keep the endings that resources allow."""
+        """Return the bounds that remain after discarding the endings that the free resources rule out."""
         problem = self.problem
 
         def may_be_full(waiting: Waiting) -> bool:

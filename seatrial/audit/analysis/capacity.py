@@ -1,4 +1,21 @@
-"""Prove by counting that a pod always finds room, or that not all pods can."""
+"""Prove by counting resources that a pod always finds room, or that not all pods can.
+
+Whether a pod finds room depends on where all other pods go, and there are too many placements to try. This
+module instead compares two totals: what it would take to fill every node that the pod could use, and what all
+other pods request.
+
+For example, a pod requests 2 units of a resource, and two nodes have 4 units free each. To shut the pod out
+of a node, other pods must take at least 3 units there. This amount is the node's *slack*. Filling both nodes
+takes 6 units, so if the other pods request only 5 in total, the pod finds room in every order.
+
+With several resources, a node is full once its slack in any one of them is taken. To compare them, give each
+resource a price. A node then costs at least its cheapest slack to fill, and a pod is worth at most its most
+expensive request. If the nodes cost more than all pods are worth, some node keeps room. The argument holds
+for any prices, so several sets of prices are tried.
+
+The test errs in only one direction. If `Capacity.may_fill` returns False, the pod certainly finds room. If it
+returns True, nothing has been proved.
+"""
 
 from collections import Counter
 from collections.abc import Sequence
@@ -12,23 +29,27 @@ from seatrial.audit.model.masks import Mask
 from seatrial.audit.model.problem import Nodes, Requests
 
 Demand = Counter[tuple[Requests, Mask]]
-"""How many pods with some requests may be bound to some nodes."""
+"""The number of pods that may need room, keyed by their requests and their candidate nodes."""
 
 Choices: TypeAlias = tuple[tuple[Mask, int], ...]
-"""Disjoint sets of nodes, each with how many of its nodes, at least, a pod could use if they had room."""
+"""The nodes that a pod could use if they had room.
+
+Each pair ``(nodes, count)`` means that at least `count` of `nodes` would accept it. The sets are disjoint.
+"""
 
 _MARGIN = 1 + 1e-9
 """Keeps rounding errors on the safe side."""
 
 
 class Victims(NamedTuple):
-    """Pods that need room only if they are preempted.
+    """Running pods that need room elsewhere only if they are preempted.
 
     Attributes:
-        by_node: The demand of each node's pods.
-        preemptions: From how many of those nodes, at most, they are taken.
-        skips_preempted: Whether to count on no room there. Nothing leaves the other nodes, so these hold
-            neither terminating pods nor reservations, and take only pods that fit from the start.
+        by_node: For each node that has such pods, the demand of their replacements.
+        preemptions: The maximum number of those nodes on which pods are preempted.
+        skips_preempted: Whether to assume that the nodes with a preemption offer no room. No pod leaves the
+            other nodes, so they have no terminating pods or reservations, and accept only pods that fit from
+            the start.
     """
 
     by_node: Sequence[Demand]
@@ -40,9 +61,10 @@ _NO_VICTIMS = Victims((), 0)
 
 
 class Capacity:
-    """Free resources, and the `demand` of all pods that may take them. `may_fill` is memoized.
+    """Compares the free resources of the nodes with the demand of the pods that compete for them.
 
-    `victims` add to that demand.
+    The `unusable` nodes offer no room, and `victims` add to `demand`. The main method is `may_fill`, which is
+    the memoized form of `_may_fill`.
     """
 
     def __init__(self, nodes: Nodes, unusable: Mask, demand: Demand, victims: Victims = _NO_VICTIMS) -> None:
@@ -64,19 +86,18 @@ class Capacity:
         self._competitors = cache(self._competitors_on)
 
     def room_for(self, requests: Requests, nodes: Mask) -> float:
-        """Return how many equal pods fit on those of some nodes that stay in use."""
+        """Return how many pods with these requests fit on the usable nodes among `nodes`."""
         resources, amounts = np.array(requests, dtype=float).T
         free = self._free[self._indexes(nodes & ~self._unusable)][:, resources.astype(int)]
         return float(np.floor(np.maximum(free, 0) / amounts * _MARGIN).min(axis=1).sum())
 
     def _may_fill(self, requests: Requests, offered: Choices, elsewhere: int = 1) -> bool:
-        """Return False only if the other pods can never leave a pod without room.
+        """Return whether other pods may fill all nodes that are `offered` to a pod with these requests.
 
-        `elsewhere` counts the pod, and those with its requests that cannot be on a node that it could use.
+        False is a proof that the pod finds room. The module's docstring explains the argument.
 
-        To fill a node, other pods must take its slack in some resource. Give each resource a price. A pod is
-        then worth at most its dearest request, and a node costs at least its cheapest slack. If the nodes
-        cost more than all pods are worth, some node is left, whatever the prices.
+        `elsewhere` is the number of pods with these requests to leave out of the demand: the pod itself, and
+        any that cannot be on a node that it could use.
         """
         usable = self._nodes.with_room(requests) & ~self._unusable
         choices = [(nodes & usable, count - (nodes & ~usable).bit_count()) for nodes, count in offered]
@@ -89,6 +110,7 @@ class Capacity:
         copies = self._competitors(sum(nodes for nodes, _ in choices)).copy()
         if requests in self._kinds and not self._victims.size:  # victims are not among the copies
             copies[self._kinds[requests]] = max(copies[self._kinds[requests]] - elsewhere, 0)
+        # Each node that has room now takes at least one other pod to fill.
         if needed > self._most(copies, np.ones(len(copies))):
             return False
         costs, worth = self._price(requests, choices, copies)
@@ -97,7 +119,10 @@ class Capacity:
     def _price(
         self, requests: Requests, choices: list[tuple[int, int]], copies: NDArray[np.float64]
     ) -> tuple[NDArray[np.float64], NDArray[np.float64]]:
-        """Return the sorted costs of nodes and the worth of each kind of pod, a row per set of prices."""
+        """Return the cost of filling each node, in ascending order, and the worth of each kind of pod.
+
+        Both arrays have one row for each set of prices. `copies` holds the number of pods of each kind.
+        """
         resources, amounts = map(list, zip(*requests, strict=True))
         taken = self._amounts[:, resources]
         if self._skips_preempted:
@@ -107,6 +132,7 @@ class Capacity:
         slack = [self._free[self._indexes(nodes)][:, resources] - amounts + 1 for nodes, _ in choices]
         prices = _discounts(len(resources)) / np.concatenate(slack).sum(axis=0)  # a row for each attempt
         most = self._most(copies, taken)
+        # A node cannot be filled through a resource whose slack exceeds the requests of all pods together.
         slack = [np.where(part > most * _MARGIN, np.inf, part) for part in slack]
         cheapest = (
             np.sort((part * prices[:, None]).min(axis=2))[:, :count]
@@ -131,7 +157,11 @@ class Capacity:
         )
 
     def _most(self, copies: NDArray[np.float64], values: NDArray[np.float64]) -> NDArray[np.float64]:
-        """Return the highest total of each column of `values`, which has a row for each kind of requests."""
+        """Return an upper bound on the sum of `values` over all competing pods.
+
+        `values` has a row for each kind of pod, and `copies` holds the number of pods of each kind. Victims
+        are added from the nodes where they contribute most, one node for each possible preemption.
+        """
         total = copies @ values
         if self._preemptions:
             descending = -np.sort(-self._victims @ values, axis=0)
@@ -139,7 +169,7 @@ class Capacity:
         return total
 
     def _competitors_on(self, nodes: Mask) -> NDArray[np.float64]:
-        """Return how many pods with each kind of requests may be bound to some nodes."""
+        """Return, for each kind of pod, how many may be bound to at least one of `nodes`."""
         copies = [0] * len(self._kinds)
         for (requests, candidates), count in self._demand.items():
             if candidates & nodes:
@@ -158,9 +188,10 @@ def _as_array(nodes: Nodes) -> NDArray[np.float64]:
 
 @cache
 def _discounts(resources: int) -> NDArray[np.float64]:
-    """Return rows of factors for the prices at which the total slack of each resource costs the same.
+    """Return the factors by which to vary the prices of the resources, one row for each set of prices.
 
-    Any prices give a valid bound. A spread of them, with one resource discounted, finds a tighter one.
+    The first row keeps the base prices, at which the total slack of every resource costs the same. Each other
+    row discounts one resource. Any prices give a valid bound, and trying several can give a tighter one.
     """
     discounted = (np.where(np.eye(resources, dtype=bool), discount, 1) for discount in (0.7, 0.5, 0.3))
     return np.vstack([np.ones(resources), *discounted])

@@ -1,7 +1,16 @@
 """Bound the outcomes of a group without a search, by counting the nodes that are left for a pending pod.
 
-Every argument is about a settled state, however it came about. It therefore holds if pods are preempted, or
-move many times in a rolling drain, where the orders are too many even for one group.
+If pods are preempted, or move many times in a rolling drain, even one group has too many orders to search.
+This module reasons about the settled state alone. A pod is pending in a settled state only if every node
+either violates its constraints or is full. The other pods can rule out only so many nodes by constraints, and
+`room` can often prove that the remaining nodes are not all full.
+
+For example, three replicas have an anti-affinity by host name, and five nodes are usable. The other two
+replicas rule out at most two nodes, so a replica stays pending only if three nodes are full. If the other
+pods cannot fill three nodes, all replicas are placed.
+
+No argument depends on how the state was reached, so the bounds hold for every order. A replica counts towards
+the lower bound only if it is certainly ready, and towards the upper bound unless it is certainly not.
 """
 
 from collections import Counter
@@ -19,20 +28,26 @@ from seatrial.audit.model.scheduler import counted_nodes, has_too_few_domains
 
 
 class Options(NamedTuple):
-    """A pod finds no node only if at least `needed` of the `parts` are full."""
+    """The sets of nodes, such as zones, in which a pod may be placed.
+
+    The pod fits nowhere only if at least `needed` of the `parts` are full. Its constraints may rule out the
+    other parts.
+    """
 
     parts: tuple[Choices, ...]
     needed: int
 
     def may_fail(self, may_fill: Callable[[Choices], bool]) -> bool:
+        """Return whether the pod may fit nowhere, given a test of whether one part may be full."""
         return self.needed <= 0 or sum(map(may_fill, self.parts)) >= self.needed
 
 
 NO_OPTIONS = Options((), 0)
+"""The options of a pod for which no node can be guaranteed, so that it may always stay pending."""
 
 
 class Counting:
-    """The bounds of one group, or of several."""
+    """Computes bounds on the outcomes of a problem, which may have one group of replicas or several."""
 
     def __init__(self, problem: Problem, room: Room) -> None:
         self._problem, self._room = problem, room
@@ -42,7 +57,11 @@ class Counting:
         self._fits = cache(self._always_fits)
 
     def outcomes(self, *, enters_cordons: bool) -> Outcomes:
-        """Only a preemptor that `enters_cordons` can take a pod from a cordoned node."""
+        """Return bounds on the ready pods at each stage that the drain may reach, and whether it blocks.
+
+        `enters_cordons` says whether any pod can preempt on a cordoned node. That could remove a pod that
+        would otherwise block the drain.
+        """
         problem, outcomes = self._problem, Outcomes()
         for number in range(min(problem.last_stage, 1), problem.last_stage + 1):
             stage = problem.schedule[number]
@@ -57,7 +76,11 @@ class Counting:
         return outcomes
 
     def if_preempted(self, replicas: Sequence[int]) -> Outcomes:
-        """Bound whole workloads whose pods are ready, and are not displaced by the failure itself."""
+        """Return bounds on the ready pods of workloads that only preemption can harm.
+
+        `replicas` must hold all replicas of those workloads. Each must be ready, and not be displaced by the
+        failure itself.
+        """
         problem, low, high = self._problem, Counter[int](), Counter[int]()
         stage = problem.schedule[-1]
 
@@ -87,7 +110,10 @@ class Counting:
         return Outcomes({Stage(problem.last_stage, is_blocked=False): ranges})
 
     def waits(self) -> Iterator[tuple[Spec, Options]]:
-        """Yield each spec that can preempt, with its options at each stage while pods still terminate."""
+        """Yield ``(spec, options)`` for each spec that can preempt, at each stage of the drain.
+
+        The options allow for old pods that are still terminating, so they also hold before the state settles.
+        """
         problem = self._problem
         for spec in problem.specs:
             for stage in problem.schedule[min(problem.last_stage, 1) :] if spec.preempts else ():
@@ -100,9 +126,11 @@ class Counting:
                 yield spec, options
 
     def _rivals_with_old_pods(self, spec: Spec, tally: int) -> int:
+        """Return how many other pods a tally may count, if each replica also has a terminating pod."""
         return 2 * self._counted[tally] - (tally in spec.counted_in)
 
     def _ready(self, stage: DrainStage) -> list[Range]:
+        """Return the range of ready replicas of each workload in a settled state at this stage."""
         problem, low, high = self._problem, Counter[int](), Counter[int]()
         sure = self._surely_ready(stage)
         for index, replica in enumerate(problem.replicas):
@@ -124,6 +152,7 @@ class Counting:
         )
 
     def _stays(self, replica: Replica, stage: DrainStage) -> bool:
+        """Return whether a replica is ready, cannot be preempted, and has not been drained by this stage."""
         is_exposed = self._problem.specs[replica.spec].is_exposed
         return replica.phase is Phase.READY and not is_exposed and not self._is_drained(replica, stage)
 
@@ -138,9 +167,13 @@ class Counting:
         )
 
     def _surely_ready(self, stage: DrainStage, listed: int = NOWHERE) -> set[int]:
-        """Return the replicas that are ready in any settled state with `listed` on a draining node."""
+        """Return the replicas that are ready in every settled state at this stage.
+
+        If `listed` is a replica, consider only the states in which it is still on a draining node.
+        """
         replicas, sure, key = self._problem.replicas, set[int](), stage._replace(batch=(), upcoming=0)
         listed_spec = NOWHERE if listed == NOWHERE else replicas[listed].spec
+        # This order decides the predecessors of a StatefulSet's pod before the pod itself.
         for index in sorted(range(len(replicas)), key=lambda index: len(replicas[index].after)):
             replica = replicas[index]
             if index == listed:
@@ -156,7 +189,12 @@ class Counting:
         return sure
 
     def _first_pods(self, stage: DrainStage, sure: set[int]) -> Counter[int]:
-        """Count the pods of each workload that find a node before its own pods have used up the others."""
+        """Return a lower bound on the ready replicas of each workload that has some outside `sure`.
+
+        Replicas that constrain each other may not all fit, but the first few do. For example, of five
+        replicas that repel each other on three nodes with room, none is certain to be placed, but three
+        always are.
+        """
         problem, counts = self._problem, Counter[int]()
         undecided = {replica.workload for index, replica in enumerate(problem.replicas) if index not in sure}
         alike = Counter(
@@ -178,7 +216,11 @@ class Counting:
         return counts
 
     def _always_fits(self, number: int, stage: DrainStage, listed_spec: int, also_pending: int) -> bool:
-        """Return whether a pod cannot stay pending, if some like it are too and one is on a draining node."""
+        """Return whether a pod with the spec `number` is certain to find a node in a settled state.
+
+        `also_pending` other pods with the same spec are assumed to be pending, and so to rule out no node.
+        Unless `listed_spec` is `NOWHERE`, a pod with that spec is assumed to be on a draining node.
+        """
         problem, spec = self._problem, self._problem.specs[number]
         listed = () if listed_spec == NOWHERE else problem.specs[listed_spec].counted_in
         nodes = self._open_nodes(spec, stage)
@@ -199,7 +241,10 @@ class Counting:
         return spec.candidates & ~(self._room.unusable | stage.cordoned | stage.absent)
 
     def _options(self, spec: Spec, stage: DrainStage, rivals: Callable[[int], int]) -> Options:
-        """Return the nodes that a pod's constraints leave. `rivals` counts a tally's other pods."""
+        """Return the nodes that a pod's affinity, anti-affinity and spread are certain to leave open.
+
+        `rivals` takes the index of a tally, and returns how many other moving pods it may count.
+        """
         problem, nodes, blocked = self._problem, self._open_nodes(spec, stage), 0
         by_domain: list[tuple[list[Mask], int]] = []  # domains, and how many of them may be ruled out
         avoided = list(spec.avoids)
@@ -239,7 +284,10 @@ class Counting:
         return Options(parts, len(parts) - max(excluded, 0))
 
     def _must_block(self, number: int, *, enters_cordons: bool) -> bool:
-        """Return whether a ready pod on a draining node has a budget that can never spare it."""
+        """Return whether the drain certainly blocks at the stage `number`, if it gets that far.
+
+        It does if a ready pod on a draining node has several budgets, or one that never allows an eviction.
+        """
         problem, draining = self._problem, self._problem.schedule[number].draining
         for replica in problem.replicas:
             spec = problem.specs[replica.spec]
@@ -256,6 +304,7 @@ class Counting:
         return False
 
     def _may_block(self, number: int) -> bool:
+        """Return whether a budget may block the drain at the stage `number`. False proves that none does."""
         problem, stage, tried = self._problem, self._problem.schedule[number], set[object]()
         for index, replica in enumerate(problem.replicas) if stage.draining else ():
             spec = problem.specs[replica.spec]

@@ -1,4 +1,4 @@
-"""Split a problem into parts that cannot affect each other."""
+"""Split a problem into groups of replicas that interact only through the resources of the nodes."""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Sequence
@@ -9,7 +9,10 @@ from seatrial.audit.model.problem import Problem
 
 
 def connected(links: Sequence[Iterable[Hashable]]) -> list[list[int]]:
-    """Group the indexes of `links`, so that two with a common element are in the same group."""
+    """Return the connected components of the indexes of `links`.
+
+    Two indexes are connected if their entries have an element in common.
+    """
     parents = list(range(len(links)))
 
     def root(index: int) -> int:
@@ -29,7 +32,11 @@ def connected(links: Sequence[Iterable[Hashable]]) -> list[list[int]]:
 
 
 def related_replicas(problem: Problem) -> list[list[int]]:
-    """Group replicas by workload, budget and tally. Different groups compete only for resources."""
+    """Return groups of replica indexes, joining replicas that share a workload, a budget or a tally.
+
+    Replicas in different groups compete only for resources.
+    """
+    # A tally that counts no replica is constant, so reading it does not connect two replicas.
     changing = {tally for spec in problem.specs for tally in spec.counted_in}
     links = [
         [
@@ -42,7 +49,10 @@ def related_replicas(problem: Problem) -> list[list[int]]:
 
 
 def restrict(problem: Problem, replicas: Sequence[int]) -> Problem:
-    """Return the problem of some whole groups of replicas, as if the others stayed where they are."""
+    """Return a smaller problem with only the given replicas, as if all others stayed where they are.
+
+    `replicas` must consist of whole groups of `related_replicas`. All records except nodes are renumbered.
+    """
     chosen = [problem.replicas[index] for index in replicas]
     numbers = _renumbered(replicas)
     specs = _renumbered(replica.spec for replica in chosen)

@@ -1,18 +1,25 @@
-"""Bound how often the pods of the highest priority preempt.
+"""Bound the number of preemptions by the pods of the highest priority.
 
-A preemptor fits on its nominated node once the victims have ended, and does not preempt before then. It
+Each preemption takes its victims from one node. A bound on the preemptions therefore limits the number of
+nodes that lose pods, which lets `room` assume that most pods stay where they are.
+
+A preemptor fits on its nominated node once the victims have ended, and does not preempt again before then. It
 preempts again only if one of these happens:
 
 1. It loses the reserved room. Only a pod of higher priority can take that.
-2. It is bound and then replaced: as a victim, on a lost node, or by a later stage of a drain.
-3. The node is cordoned, also by a later stage.
+2. It is bound and then replaced, because it is preempted, its node is lost, or a later stage drains its node.
+3. A later stage of the drain cordons the nominated node.
 4. Something that is not modelled rejects the node.
-5. A pod that its placement rules count comes or goes.
+5. A pod that its affinity, anti-affinity or topology spread counts arrives or leaves.
 
-There is a bound only if the first four are impossible, and all counted replicas have the preemptor's spec.
-Each of those leaves once and is bound once, and each such change costs it one nomination at most. Their
-nominations cost it none: these count only on the same node, where the later nominee has passed the same
-filters together with the earlier ones.
+A bound is given only if the first four are impossible, and all replicas counted in the fifth have the
+preemptor's own spec. Each of those replicas leaves once and is bound once, and each such change costs the
+preemptor at most one nomination. Their nominations cost it none: a nomination counts only on its own node,
+where the later nominee has passed the same filters together with the earlier ones.
+
+For example, three such replicas without placement constraints preempt at most three times in total. If they
+have an anti-affinity for each other, each may lose its node when either of the other two is bound, so the
+bound is nine.
 """
 
 from collections.abc import Iterable
@@ -22,7 +29,7 @@ from seatrial.audit.model.problem import NOWHERE, Phase, Problem
 
 
 def max_preemptions(problem: Problem, preemptors: Iterable[int]) -> int | None:
-    """Return the most preemptions by some replicas in any run, or None if no bound is known."""
+    """Return an upper bound on the preemptions by these replicas in any run, or None if none is known."""
     if problem.batch or problem.last_stage > 1:
         return None
     total = 0
@@ -36,7 +43,7 @@ def max_preemptions(problem: Problem, preemptors: Iterable[int]) -> int | None:
 
 
 def _may_be_disturbed(problem: Problem, number: int) -> bool:
-    """Return whether anything but its own replicas can make the pod of a spec preempt again."""
+    """Return whether anything but the replicas of the spec `number` can make one of them preempt again."""
     spec = problem.specs[number]
     if spec.is_exposed or spec.is_optional or spec.candidates & problem.down:
         return True
@@ -49,7 +56,7 @@ def _may_be_disturbed(problem: Problem, number: int) -> bool:
 
 
 def _harmful_changes(problem: Problem, number: int) -> int:
-    """Count the steps of a spec's replicas that can make its rules reject a node for one of them."""
+    """Count the steps by replicas of the spec `number` that can cost one of them its nominated node."""
     spec = problem.specs[number]
     nodes = [replica.node for replica in problem.replicas if replica.spec == number]
     replicas = len(nodes)

@@ -1,4 +1,4 @@
-"""The settled states of a part of a problem, and how those of independent parts combine."""
+"""Record the settled states of a part of a problem, and combine the records of independent parts."""
 
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
@@ -11,7 +11,10 @@ from seatrial.audit.model.state import State, Step
 
 
 class Stage(NamedTuple):
-    """An index into the schedule of the drain, and whether this part keeps it from going on."""
+    """The point of the drain at which a part of a problem has settled.
+
+    `number` is an index into `Problem.schedule`. `is_blocked` says whether this part keeps the drain there.
+    """
 
     number: int
     is_blocked: bool
@@ -29,7 +32,7 @@ class Range(NamedTuple):
 
 @frozen(eq=False)
 class Run:
-    """Steps from the initial state to a settled one."""
+    """A sequence of steps from the initial state of a problem, and the settled state that it ends in."""
 
     problem: Problem
     steps: tuple[Step, ...]
@@ -38,16 +41,22 @@ class Run:
 
 @define
 class Outcomes:
-    """For each stage at which a part can settle, the ready pods of its workloads.
+    """The numbers of ready pods with which a part of a problem can settle, at each stage of the drain.
 
-    `worst` has a run with the fewest ready pods of a workload or, under the name "", any run.
+    Attributes:
+        ranges: For each stage, the range of ready pods of each workload, by name.
+        worst: For each stage and workload name, the recorded run with the fewest ready pods. The name ""
+            holds the first run that was recorded for the stage.
     """
 
     ranges: dict[Stage, dict[str, Range]] = Factory(dict)
     worst: dict[tuple[Stage, str], Run] = Factory(dict)
 
     def add(self, problem: Problem, stage: Stage, ready: Iterable[Range], run: Run | None = None) -> None:
-        """Include an outcome. `ready` does not count the fixed pods."""
+        """Widen the ranges of a stage to include an outcome, and keep `run` if it is the worst so far.
+
+        `ready` has a range for each workload of the problem. This method adds the pods in `Target.fixed`.
+        """
         ranges = self.ranges.setdefault(stage, {})
         for target, (low, high) in zip(problem.workloads, ready, strict=True):
             new, old = Range(target.fixed + low, target.fixed + high), ranges.get(target.name)
@@ -58,7 +67,7 @@ class Outcomes:
             self.worst.setdefault((stage, ""), run)
 
     def add_run(self, rules: Rules, steps: Iterable[Step]) -> None:
-        """Include the settled state that some steps have led to."""
+        """Record the current state of `rules`, which must be settled, and the steps that led to it."""
         run = Run(rules.problem, tuple(steps), rules.state)
         self.add(rules.problem, stage_of(rules), (Range(count, count) for count in rules.ready()), run)
 
@@ -84,7 +93,15 @@ def stage_of(rules: Rules) -> Stage:
 
 @define
 class Summary:
-    """The outcomes of a whole problem. `blocked` has a run for each part and node that blocks the drain."""
+    """The outcomes of a whole problem, wherever the drain ends.
+
+    Attributes:
+        ranges: The range of ready pods of each workload, by name.
+        worst: A run that attains the low end of each range, or None if none was recorded.
+        can_complete: Whether the drain can get through its last stage.
+        can_block: Whether the drain can block at some stage.
+        blocked: A run for each part and stage at which the drain blocks, if one was recorded.
+    """
 
     ranges: dict[str, Range] = Factory(dict)
     worst: dict[str, Run | None] = Factory(dict)
@@ -94,7 +111,10 @@ class Summary:
 
 
 def combine(parts: Sequence[Outcomes], last_stage: int) -> Summary:
-    """Combine independent parts. They share only the drain, which stops where any of them blocks it."""
+    """Combine the outcomes of independent parts of a problem into one summary.
+
+    The parts share only the drain. It stops at the first stage at which any part blocks it.
+    """
     summary = Summary()
     for number in range(min(last_stage, 1), last_stage + 1):
         blocked, passed = Stage(number, is_blocked=True), Stage(number, is_blocked=False)
@@ -104,6 +124,7 @@ def combine(parts: Sequence[Outcomes], last_stage: int) -> Summary:
         summary.can_block |= bool(blockers)
         summary.blocked += [part.worst[blocked, ""] for part in blockers if (blocked, "") in part.worst]
         for part in parts:
+            # A part that lets the drain pass ends here only at the last stage, or if another part blocks.
             is_final = number == last_stage or any(other is not part for other in blockers)
             for stage in (blocked, passed) if is_final else (blocked,):
                 for name, new in part.ranges.get(stage, {}).items():

@@ -1,4 +1,21 @@
-"""Decide which pods compete for which resources, if pods have priorities or nodes come back."""
+"""Decide which pods compete for which resources, allowing for preemption and for rolling drains.
+
+`capacity` proves that a pod finds room by comparing free resources with demand. That is simple if pods only
+arrive on the nodes that stay in use. With preemption or a rolling drain, pods also leave those nodes, and it
+is not known in advance which pods do.
+
+This module therefore counts in up to three ways, each of which gives a `Capacity`:
+
+- All stay: the old pods keep their resources, and their replacements need resources too.
+- All leave: the old pods give their resources back, and all of them compete for room again.
+- Few leave: if `nominations` bounds the preemptions, only the pods of that many nodes need room again.
+
+For example, take a pod that uses 2 of a node's 4 CPUs and may be preempted. The first way sees 2 free CPUs
+and the second sees 4. Both count a replacement that needs room.
+
+Each way is pessimistic, and sound on its own. A pod is therefore certain to find room if any one of them
+proves it. A pod that can preempt competes only with pods of the same or a higher priority, its *rivals*.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -10,14 +27,23 @@ from seatrial.audit.model.masks import Mask, contains, mask_of
 from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Problem, Replica, Spec
 
 _MANY_NODES, _MANY_PODS = 16, 300
-"""The sizes from which shortcuts are used. They affect speed and precision, but not soundness."""
+"""The numbers of nodes and pods at which shortcuts begin. They affect speed and precision, not soundness."""
 
 
 class Room:
-    """Proves that pods find room, for as long as only the `preemptors` have preempted.
+    """Proves that pods find room on the nodes of a problem.
 
-    `demand` is that of the whole problem, and unused if it reuses room. `keeps_partners` says that no pod
-    has an affinity for a lower one. `preemptions` is the most that can happen, or None if that is unknown.
+    Args:
+        problem: The whole problem, with all groups of replicas.
+        demand: The demand of all groups. It is ignored if `Problem.reuses_room` is true.
+        preemptors: The replicas that are assumed to preempt. The proofs hold as long as no other replica has
+            preempted. The default is every replica that can.
+        keeps_partners: Whether no pod has an affinity for a pod of lower priority.
+
+    Attributes:
+        preemptions: An upper bound on the number of preemptions, or None if none is known.
+        unusable: The nodes that offer no room: those that are down, or drained and never uncordoned.
+        plain: The only `Capacity` that is needed if the problem does not reuse room, or else None.
     """
 
     def __init__(
@@ -39,7 +65,10 @@ class Room:
         self._above = cache(self._capacities_above)
 
     def may_stay_full(self, group: Problem, number: int, choices: Choices) -> bool:
-        """Return False only if a pod of a group's spec finds room in the end, by preemption if necessary."""
+        """Return whether a pod may find no room among `choices` in a settled state, even by preemption.
+
+        The pod has the spec ``group.specs[number]``. False is a proof that it finds room.
+        """
         spec, elsewhere = group.specs[number], 1
         if not self.plain and any(
             tally in spec.counted_in and group.tallies[tally].topology.is_total for tally in spec.avoids
@@ -60,12 +89,16 @@ class Room:
         return all(capacity.may_fill(spec.requests, choices, elsewhere) for capacity in capacities)
 
     def may_be_full(self, spec: Spec, choices: Choices) -> bool:
-        """Return False only if a pod has room at every moment, and so never preempts."""
+        """Return whether a pod may lack room among `choices` at some moment.
+
+        False is a proof that it has room at every moment, and so never needs to preempt.
+        """
         return all(
             capacity.may_fill(spec.requests, choices) for capacity in self._above(None, is_settled=False)
         )
 
     def _capacities_above(self, priority: int | None, *, is_settled: bool) -> list[Capacity]:
+        """Return the capacities in which only pods of at least `priority` compete, or all pods for None."""
         if self.plain:
             return [self.plain]
         problem = self._problem
@@ -75,7 +108,10 @@ class Room:
         return self.capacities(released(problem, problem.nodes, lower), rivals, is_settled=is_settled)
 
     def capacities(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool = False) -> list[Capacity]:
-        """Return accounts in which only some replicas compete. They hold at every moment, or once settled."""
+        """Return a `Capacity` for each applicable way to count the demand of the replicas in `rivals`.
+
+        Each is sound on its own. They hold at every moment or, if `is_settled` is true, in settled states.
+        """
         accounts = list(self._if_few_leave(nodes, rivals, is_settled=is_settled))
         if self._problem.reuses_room:
             demand = self._if_all_leave(rivals, is_settled=is_settled)
@@ -85,10 +121,10 @@ class Room:
         return accounts
 
     def can_displace(self, spec: Spec) -> bool:
-        """Return whether a pod can count on the room of lower pods.
+        """Return whether a pod can rely on preemption to get the resources of pods of lower priority.
 
-        The scheduler's trial removes them all, but not their volumes. It fails if the pod needs one of them
-        nearby, or needs an attachment.
+        The scheduler tests a node by removing all such pods, but it still counts their volumes. The test can
+        therefore fail if the pod has an affinity for one of them, or needs a scarce volume attachment.
         """
         return (
             spec.preempts
@@ -113,10 +149,11 @@ class Room:
         return not (self._problem.batch or (self._problem.has_preemption and len(rivals) > _MANY_PODS))
 
     def _if_few_leave(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool) -> Iterator[Capacity]:
-        """Yield accounts that hold if the preemptions that can move the rivals are few.
+        """Yield the capacities that rely on a bound on the number of preemptions, if there is one.
 
-        A preemption takes its victims from one node. The rivals that the failure spares therefore stay where
-        they are, except on that many nodes. A rival ends with one new pod at most, however often it moves.
+        A preemption takes its victims from one node. The rivals that the failure does not displace therefore
+        stay where they are, except on that many nodes. A rival ends with at most one new pod, however often
+        it moves.
         """
         problem = self._problem
         if not problem.has_preemption:
@@ -146,7 +183,7 @@ class Room:
             )
 
     def _if_all_stay(self, rivals: Sequence[int], *, is_settled: bool) -> Demand:
-        """Return the demand of the new pods of some replicas."""
+        """Return the demand of the replacements of `rivals`, without that of their first pods."""
         problem, demand = self._problem, Demand()
         for number, count in Counter(problem.replicas[index].spec for index in rivals).items():
             spec = problem.specs[number]
@@ -155,7 +192,11 @@ class Room:
         return demand
 
     def _if_all_leave(self, rivals: Sequence[int], *, is_settled: bool) -> Demand:
-        """Return the demand of all their pods. A first pod is extra only if it is unlike the new ones."""
+        """Return the demand of `rivals`, for use if the resources of their old pods count as free.
+
+        An old pod is counted in addition to its replacement only if it has different requests, or is on a
+        node that the replacement cannot use.
+        """
         problem, demand = self._problem, self._if_all_stay(rivals, is_settled=is_settled)
         for replica in map(problem.replicas.__getitem__, rivals):
             spec, node = problem.specs[replica.spec], replica.node
@@ -169,7 +210,10 @@ def stays_unless_preempted(problem: Problem, replica: Replica) -> bool:
 
 
 def released(problem: Problem, nodes: Nodes, replicas: Iterable[int]) -> Nodes:
-    """Return the free resources without the first pods of some replicas."""
+    """Return a copy of `nodes` in which the first pods of `replicas` have given their resources back.
+
+    Pods on nodes that are down give nothing back.
+    """
     free = [list(row) for row in nodes.free]
     for index in replicas:
         node = problem.replicas[index].node

@@ -1,4 +1,12 @@
-"""Try single orders of a problem that is too large to search, steering towards outcomes not yet seen."""
+"""Run single orders of a problem that is too large to search, aiming at outcomes not yet seen.
+
+The runs need to find the best and the worst outcomes, so each run follows a `Plan`. To show that a
+workload can recover, the plan binds its pods first. To show that it can fail, the plan binds one of its pods
+last, and lets the other pods fill the nodes that this pod needs.
+
+A plan only chooses among enabled steps, so every run is a valid run of the model. A run shows that an outcome
+is possible, but never that another one is impossible.
+"""
 
 from collections.abc import Collection, Iterable
 from itertools import islice
@@ -15,16 +23,16 @@ from seatrial.audit.model.state import Step, Verb
 
 @frozen
 class Plan:
-    """How to steer a run.
+    """The preferences by which one sampled run chooses among the enabled steps.
 
     Attributes:
         first: Replicas to bind before the others.
         last: Replicas to bind when no others can be.
-        victim: A replica whose feasible nodes the others fill first.
-        is_hasty: Whether the drain moves on as soon as it can, rather than when the cluster has settled,
-            and the scheduler while victims are still terminating.
+        victim: A replica to crowd out: the others prefer its feasible nodes. It is not a preemption victim.
+        is_hasty: Whether the drain moves on without waiting for the cluster to settle, and the scheduler
+            places other pods while victims are still terminating.
         is_interleaved: Whether a pod is replaced before the next is evicted.
-        races: Whether racing nodes are tainted.
+        races: Whether lost nodes are tainted in the zones where evictions then stop.
         targets: Replicas to preempt, if the scheduler has a choice.
     """
 
@@ -38,12 +46,16 @@ class Plan:
 
 
 def sample(problem: Problem, plan: Plan, random: Random, seen: Outcomes) -> None:
-    """Add the settled states of one run to `seen`."""
+    """Perform one run according to a plan, and add the settled states that it reaches to `seen`."""
     _Sampler(problem, plan, random).run(seen)
 
 
 def steer(problem: Problem, random: Random, number: int, up: Collection[int], down: Collection[int]) -> Plan:
-    """Return the plan of a run in which the workloads in `up` may do well, or those in `down` badly."""
+    """Return a random plan that favours some workloads in `up`, or hinders some in `down`.
+
+    Both hold indexes of workloads. `number` counts the runs so far. It alternates between the two aims, and
+    varies how many workloads are chosen.
+    """
     replicas: dict[int, list[int]] = {}
     for index, replica in enumerate(problem.replicas):
         replicas.setdefault(replica.workload, []).append(index)
@@ -70,7 +82,7 @@ def steer(problem: Problem, random: Random, number: int, up: Collection[int], do
 
 
 def _crowding(problem: Problem, random: Random, plan: Plan) -> Plan:
-    """Let other pods take the room first, so that those of high priority must preempt."""
+    """Return a plan that binds the preemptors last, so that other pods take the free room before them."""
     lowest = min(problem.spec_of(index).priority for index in plan.targets or range(len(problem.replicas)))
     specs = map(problem.spec_of, range(len(problem.replicas)))
     late = [index for index, spec in enumerate(specs) if spec.preempts and spec.priority > lowest]
@@ -78,7 +90,7 @@ def _crowding(problem: Problem, random: Random, plan: Plan) -> Plan:
 
 
 def _some(random: Random, workloads: Collection[int], round_number: int) -> list[int]:
-    """Return all workloads in the first round, then a quarter, then one, and so on in turn."""
+    """Choose workloads at random: all of them, a quarter or one, in turn as `round_number` increases."""
     count = (len(workloads), len(workloads) // 4, 1)[round_number % 3]
     return random.sample(sorted(workloads), min(max(count, 1), len(workloads)))
 
@@ -98,6 +110,7 @@ class _Sampler:
         self._deferred = [{*optional, *plan.last}, set(optional), set[int]()]
 
     def run(self, seen: Outcomes) -> None:
+        """Take steps until the run ends, and add the settled states on the way to `seen`."""
         rules = self._rules
         while self._plan.races and (taints := self._node_steps(Verb.TAINT)):
             occupied = {place.node for place in rules.state.places}
@@ -108,6 +121,8 @@ class _Sampler:
             is_last = rules.state.stage == rules.problem.last_stage
             if not self._plan.is_interleaved:
                 self._advance_all(deferred=range(len(self._order)))
+            # Bind in three rounds, each of which holds back fewer replicas. A hasty drain may leave early.
+            # The state is then not known to be settled, and is not recorded.
             for earlier, deferred in zip([None, *self._deferred], self._deferred, strict=False):
                 if self._plan.is_hasty and not is_last and not rules.is_draining:
                     break
@@ -160,6 +175,7 @@ class _Sampler:
         return self._random.choice(aimed or steps) if steps else None
 
     def _choose(self, index: int, feasible: Mask) -> int:
+        """Return a feasible node for a replica: one that crowds out `Plan.victim`, or else a random one."""
         rules, plan = self._rules, self._plan
         if plan.victim is not None and index not in plan.first:
             wanted = rules.scheduler.feasible(rules.problem.spec_of(plan.victim), rules.state.stage)
@@ -169,7 +185,7 @@ class _Sampler:
         return next(islice(nodes_in(feasible), self._random.randrange(feasible.bit_count()), None))
 
     def _fullest(self, index: int, nodes: Iterable[int]) -> int:
-        """Return the node that a replica brings closest to having no room for the victim, without waste."""
+        """Return the node where a replica's requests best match the amount that shuts out `Plan.victim`."""
         rules = self._rules
         assert self._plan.victim is not None
         taken, victim = dict(rules.problem.spec_of(index).requests), rules.problem.spec_of(self._plan.victim)

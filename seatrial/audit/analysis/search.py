@@ -1,4 +1,15 @@
-"""Search a problem with the reference engine, up to symmetry and the order of independent steps."""
+"""Search all orders of a problem with the reference engine, skipping those that add no outcome.
+
+A plain search would visit many states that differ only in names. Two reductions avoid that:
+
+- Symmetry. States that differ only by a swap of interchangeable replicas or nodes have the same key, and only
+  one of them is expanded. For example, binding a pod to any of 50 identical empty nodes is one step.
+- Partial order. If an enabled eviction can disable no other step, it is taken at once, and no other step is
+  tried in that state.
+
+Neither reduction loses an outcome, that is, a combination of a stage of the drain and the numbers of ready
+pods in a settled state.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterator, Sequence
@@ -24,10 +35,15 @@ _EXPAND = ActionKind("step", "any step of the model", (Action("step", ((_CLUSTER
 
 
 class Visit:
-    """A state, and the first path to it. Visits of symmetric states are equal.
+    """A state of the search, with a link to the visit from which it was first reached.
 
-    Once it is expanded, `rules` describes the state, `waiting` has the feasible nodes of its pending pods by
-    spec, and `is_busy` tells whether some step other than a binding must still happen.
+    Visits of symmetric states compare equal. The attributes below are valid only during the `on_visit`
+    callback of `explore`.
+
+    Attributes:
+        rules: The rules, positioned at this state.
+        waiting: The feasible nodes of the pending pods, by the index of their spec.
+        is_busy: Whether some step other than a binding is still required to happen.
     """
 
     __slots__ = ("_hash", "contents", "is_busy", "key", "parent", "rules", "state", "step", "waiting")
@@ -56,7 +72,10 @@ class Visit:
 
 
 class Symmetry:
-    """Interchangeable replicas and nodes. `node_classes` has equal numbers for interchangeable nodes."""
+    """Identifies states that differ only by a swap of interchangeable replicas or nodes.
+
+    `node_classes` has a number for each node. Nodes with equal numbers are interchangeable.
+    """
 
     def __init__(self, problem: Problem, node_classes: Sequence[int]) -> None:
         self.node_classes, self._has_preemption = node_classes, problem.has_preemption
@@ -92,7 +111,7 @@ class Symmetry:
         return (state.stage, *sorted(contents.values())), contents
 
     def distinct(self, visit: Visit, nodes: Mask) -> Iterator[int]:
-        """Yield the first of each set of interchangeable nodes."""
+        """Yield one node from each subset of `nodes` that has the same class and the same pods in a state."""
         seen = set[Hashable]()
         for node in nodes_in(nodes):
             description = visit.contents.get(node, self.node_classes[node])
@@ -104,7 +123,11 @@ class Symmetry:
 def explore(
     problem: Problem, node_classes: Sequence[int], on_visit: Callable[[Visit], None], max_states: int
 ) -> bool:
-    """Call `on_visit` for enough states to include every outcome. Return False if there are too many."""
+    """Search a problem, and call `on_visit` for enough states to include every outcome.
+
+    Return True if the search was complete. Return False if it exceeded `max_states`, or if there were too
+    many orders of preemption victims to try.
+    """
     symmetry = Symmetry(problem, node_classes)
     independent, is_complete, orders = _independent_evictions(problem), True, 0
 
@@ -122,6 +145,7 @@ def explore(
         orders += visit.rules.preemption.orders_tried if visit.rules.preemption else 0
         is_complete = orders <= _ORDERS_PER_STATE * max_states
         on_visit(visit)
+        # The search keeps every visit, so release the parts that only the expansion needs.
         del visit.rules, visit.waiting, visit.contents
         first = [step for step in steps if step.verb is Verb.EVICT and step.replica in independent][:1]
         return Branching(
@@ -138,7 +162,7 @@ def explore(
 
 
 def _expand(problem: Problem, visit: Visit, symmetry: Symmetry) -> list[Step]:
-    """Fill in the description of a visit, and return one of each set of symmetric steps."""
+    """Set `rules`, `waiting` and `is_busy` on a visit, and return its steps without symmetric duplicates."""
     rules = visit.rules = Rules(problem, visit.state)
     occupied = {place.node for place in visit.state.places}
     steps = [step for step in rules.node_steps() if step.verb is not Verb.TAINT or step.node in occupied]
@@ -183,7 +207,7 @@ def _independent_evictions(problem: Problem) -> set[int]:
 
 
 def interchangeable_nodes(problem: Problem) -> list[int]:
-    """Number the nodes so that those with equal numbers are interchangeable."""
+    """Return a class number for each node. Nodes with equal numbers are interchangeable in a search."""
     if problem.has_preemption:
         return list(range(len(problem.nodes.names)))
     demand: dict[int, int] = defaultdict(int)
@@ -200,6 +224,7 @@ def interchangeable_nodes(problem: Problem) -> list[int]:
         if node in origins and contains(usable, node):
             return node
         free = problem.nodes.free[node]
+        # Free resources beyond the total demand make no difference, so capping them merges more nodes.
         room = [min(free[resource], amount) for resource, amount in demand.items() if contains(usable, node)]
         return *(contains(mask, node) for mask in masks), *room
 
@@ -207,7 +232,10 @@ def interchangeable_nodes(problem: Problem) -> list[int]:
 
 
 def distinguishing_masks(problem: Problem) -> list[Mask]:
-    """Return sets of nodes such that two nodes in the same sets differ only in their free resources."""
+    """Return the sets of nodes that the failure and the constraints distinguish.
+
+    Two nodes that belong to exactly the same sets differ only in their free resources.
+    """
     masks = [
         *(1 << node for node in (*problem.drain, *problem.surge)),
         problem.down,

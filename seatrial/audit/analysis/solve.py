@@ -1,11 +1,16 @@
-"""Find the outcomes of a problem, by the cheapest method that decides them.
+"""Find the outcomes of a problem by the cheapest method that decides them.
 
 1. `groups` splits the replicas into groups that share only the resources of the nodes.
-2. `bounds` searches each group without resources, or else uses `counting`. `room` rules out most shortages.
-3. A group that is left with several outcomes is joined with those that compete for its nodes. `sampling`
-   tries some of their orders, and `search` all of them if there are few enough.
+2. `bounds` computes the possible outcomes of each group, by a search without resources or by `counting`.
+   `room` rules out most shortages of resources.
+3. If a group still has several possible outcomes, it is joined with the groups that compete for its nodes.
+   `sampling` tries some orders of the joined part, and `search` tries all of them if there are few enough.
 
-Bounds say what cannot happen, and runs show what can. An answer is exact where the two meet.
+Bounds show what cannot happen, and runs show what can. For example, suppose that the bounds allow a workload
+2 or 3 ready pods. If one run ends with 2 and another with 3, the answer is exact and needs no search. If all
+runs end with 3, only a complete search can rule out 2.
+
+`Solution.possible` always includes every outcome of the model, however low the limits are.
 """
 
 from collections import Counter
@@ -40,19 +45,25 @@ _PRACTICAL_STATES = 1_000_000
 """The largest search that is worth suggesting."""
 
 _ESTIMATE_SLACK = 300
-"""`_seems_larger` ignores all constraints, so a search is tried up to this multiple of its limit."""
+"""The factor by which the estimated size of a search may exceed its limit before it is skipped or cut.
+
+`_seems_larger` ignores the constraints between pods, so its estimate can be far too high.
+"""
 
 
 @frozen
 class Solution:
-    """Bounds on all runs, and the runs that were found.
+    """The result of an analysis: bounds on all outcomes, and the outcomes that are known to occur.
 
     Attributes:
-        examples: A run for each workload, even if `seen` does not tell how far the drain gets.
-        blocked: Runs in which the drain blocks, likewise.
-        blockers: The workloads of the groups that may block it.
-        doubtful: The workloads whose runs may be impossible for reasons that are not modelled, each with
-            the workloads of its group.
+        possible: Bounds that include every outcome.
+        seen: The outcomes that are known to occur. It omits those that depend on how far the drain gets, if
+            something unmodelled may block the drain.
+        examples: A run for each workload, by name, even if `seen` omits the workload.
+        blocked: Runs in which the drain blocks, even if `seen` omits them.
+        blockers: The names of the workloads in the groups that may block the drain.
+        doubtful: The workloads whose runs may be impossible for reasons that are not modelled. Each name maps
+            to the names of all workloads in its group.
         searchable: The workloads whose search was cut short, and is small enough for a higher limit.
     """
 
@@ -67,10 +78,10 @@ class Solution:
 
 @frozen
 class Effort:
-    """How hard to look.
+    """The limits and the aim of an analysis.
 
     Attributes:
-        max_states: About the most states to spend on each search, and on its samples.
+        max_states: The approximate number of states to spend on each search, and on the sampling for it.
         seeks_outages: Whether to go on sampling until it is known if a workload can lose all ready pods.
     """
 
@@ -86,10 +97,10 @@ class _Parts:
 
 
 class Analysis:
-    """The groups of a problem and their bounds. `solve` narrows them.
+    """Splits a problem into groups of replicas. Call `solve` to find their outcomes.
 
-    If it `is_coarse`, the many groups that only preemption can harm get quick, looser bounds. `Room` explains
-    `keeps_partners`.
+    If `is_coarse` is true, the groups that only preemption can harm may get quicker but looser bounds.
+    `keeps_partners` says that no pod has an affinity for a pod of lower priority.
     """
 
     def __init__(self, problem: Problem, *, is_coarse: bool = False, keeps_partners: bool = False) -> None:
@@ -113,7 +124,12 @@ class Analysis:
             self._narrow_preemptors()
 
     def _narrow_preemptors(self) -> None:
-        """Find a set of replicas such that, while only they have preempted, all others have room."""
+        """Rebuild `room` with only the replicas that may actually have to preempt.
+
+        Start with none, and add each replica that may lack room while only the known ones have preempted.
+        When nothing is added, no other replica can be the first to preempt, so none ever does. If the number
+        of preemptions has no bound, fall back to all replicas that can preempt.
+        """
         preemptors = frozenset[int]()
         while True:
             self.room = self._room_if(preemptors)
@@ -126,7 +142,10 @@ class Analysis:
             preemptors = found
 
     def waits(self) -> Iterator[tuple[list[int], Options]]:
-        """Yield sets of like replicas that may fit nowhere at some moment and preempt, with their options."""
+        """Yield ``(replicas, options)`` for the replicas that may fit nowhere at some moment, and preempt.
+
+        The replicas in one list have the same spec. The options say which nodes must be full for that.
+        """
         for replicas, group in zip(self._members, self._groups, strict=True):
             for spec, options in group.waits(self.room):
                 if not options.may_fail(partial(self.room.may_be_full, spec)):
@@ -141,7 +160,10 @@ class Analysis:
                 )
 
     def solve(self, effort: Effort, may_stop: Collection[int] = ()) -> Solution:
-        """Return the solution. The drain `may_stop` at some stages, for reasons outside the problem."""
+        """Return bounds on the outcomes of the problem, and the runs that were found.
+
+        `may_stop` lists the stages at which something outside the model may block the drain.
+        """
         problem = self._problem
         groups = self._groups
         enters_cordons = any(spec.preempts and spec.tolerates_cordon for spec in problem.specs)
@@ -158,6 +180,7 @@ class Analysis:
                 part = restrict(problem, replicas) if len(competitors) > 1 else groups[competitors[0]].problem
                 _Refinement(part, [bounds[number].possible for number in competitors], effort).add_to(parts)
         if may_stop:
+            # Represent the outside causes as one more part, which has no workloads but may block the drain.
             stages = [Stage(number, is_blocked=False) for number in range(problem.last_stage + 1)]
             stages += [Stage(number, is_blocked=True) for number in may_stop]
             parts.possible.append(Outcomes({stage: {} for stage in stages}))
@@ -198,6 +221,7 @@ class Analysis:
 
 
 def _is_bystander(problem: Problem, replica: Replica) -> bool:
+    """Return whether only preemption can move a replica, and nothing about it is uncertain."""
     spec = problem.specs[replica.spec]
     is_certain = not (
         spec.is_optional or any(problem.budgets[budget].is_uncertain for budget in spec.budgets)
@@ -206,13 +230,18 @@ def _is_bystander(problem: Problem, replica: Replica) -> bool:
 
 
 def _has_doubt(problem: Problem) -> bool:
+    """Return whether a problem has a pod with unmodelled constraints, or an uncertain budget."""
     return any(spec.is_optional for spec in problem.specs) or any(
         budget.is_uncertain for budget in problem.budgets
     )
 
 
 def _competitors(problem: Problem, groups: Sequence[Group], bounds: Sequence[Bounds]) -> list[list[int]]:
-    """Join each undecided group that may lack room with all groups that can reach its nodes, transitively."""
+    """Partition the indexes of the groups into parts that can be solved independently.
+
+    A group that has several possible outcomes and may lack room is joined with all groups that can use its
+    nodes, directly or through other groups. Each remaining group is a part of its own.
+    """
     undecided = {
         number for number, bound in enumerate(bounds) if bound.is_contended and not bound.possible.is_single
     }
@@ -243,6 +272,7 @@ class _Refinement:
         self._bounds = combine(possible, problem.last_stage)
 
     def add_to(self, parts: _Parts) -> None:
+        """Sample and search as far as necessary, and append the bounds and the seen outcomes to `parts`."""
         problem = self._problem
         if self._is_harmless:
             parts.seen += self._possible  # some run exists, and none is needed as an explanation
@@ -273,6 +303,7 @@ class _Refinement:
 
     @property
     def _is_harmless(self) -> bool:
+        """Whether the bounds alone give an exact answer in which all workloads recover and nothing blocks."""
         problem, (first, *others), ranges = self._problem, self._possible, self._bounds.ranges
         if not problem.reuses_room:
             return not others and first.is_single and first.is_harmless(problem)
@@ -283,7 +314,10 @@ class _Refinement:
 
     @property
     def _is_exact(self) -> bool:
-        """Whether the runs attain every bound, wherever another part may stop the drain."""
+        """Whether the runs found so far attain every bound.
+
+        Unless the problem reuses room, this must hold at every stage, since another part may stop the drain.
+        """
         last = self._problem.last_stage
         for number in (last,) if self._problem.reuses_room else range(min(last, 1), last + 1):
             possible = self._bounds if number == last else combine(self._possible, number)
@@ -298,7 +332,10 @@ class _Refinement:
 
     @property
     def _is_only_in_doubt(self) -> bool:
-        """Whether a costly problem is open only for workloads about which no run proves anything."""
+        """Whether the problem reuses room, and only workloads with unmodelled constraints are undecided.
+
+        The search of such a problem is expensive, and its runs would prove nothing about those workloads.
+        """
         problem, ranges = self._problem, self._bounds.ranges
         doubted = {
             replica.workload for replica in problem.replicas if problem.specs[replica.spec].is_optional
@@ -314,6 +351,7 @@ class _Refinement:
         )
 
     def _sample(self, runs: int) -> None:
+        """Sample until all recoveries and the drain are decided, up to a total of `runs` steered runs."""
         problem, bounds = self._problem, self._bounds
         while self._runs < runs and not self._is_exact:
             seen = combine([self._seen], problem.last_stage)
@@ -361,7 +399,10 @@ class _Refinement:
 
 
 def _seems_larger(problem: Problem, classes: Sequence[int], limit: int) -> bool:
-    """Return whether there are more ways to distribute the replicas, if they did not constrain each other."""
+    """Return whether the estimated number of ways to place the moving replicas exceeds `limit`.
+
+    The estimate ignores resources and the constraints between replicas.
+    """
     moving = (
         replica
         for replica in problem.replicas
