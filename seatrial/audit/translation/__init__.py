@@ -1,10 +1,13 @@
 """Translate a cluster and a failure into a `seatrial.audit.model.problem.Problem`.
 
-An audit answers many failures of one cluster, so `index` computes what they share once. For each failure, a
-`situation` finds the state of the nodes and the pods that must move. `replicas.translate` is the entry point:
-it makes a replica of each such pod, and `specs` resolves their constraints to node masks and counters.
+An audit examines many failures of one cluster, so `index` computes the facts that they share only once. For
+each failure, `situation` finds the state of the nodes and the *movers*: the pods that may be evicted, created
+or bound. The entry point is `replicas.translate`. It makes a replica of each mover, and uses `specs` to
+resolve their constraints to sets of nodes and to counters.
 
-Pods that cannot move are folded into the counters and the free resources, so the number of replicas depends
-on the failure, not on the cluster. `admission` decides which new pods are refused, and `doubts` records what
-is unsupported or missing from the dump.
+Pods that cannot move appear only in the counters and the free resources. The number of replicas therefore
+depends on the failure, not on the size of the cluster.
+
+`admission` and `webhooks` decide which new pods are refused. `doubts` finds what is unsupported or missing
+from the dump.
 """

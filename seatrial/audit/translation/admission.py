@@ -1,4 +1,4 @@
-"""Decide which new pods admission refuses."""
+"""Decide which replacement pods are refused by quotas, webhooks and the other admission plugins."""
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -22,7 +22,10 @@ _NEW_PRIORITY = Doubt(
 
 
 def refusals(situation: Situation) -> Mapping[Pod, Refusal | Doubt]:
-    """Return why the replacement of a mover is refused, or may be. A certain refusal outweighs a doubt."""
+    """Map each moving pod whose replacement is refused to a `Refusal`, or to a `Doubt` if it only may be.
+
+    Doubts that the user has accepted are left out.
+    """
     admission = situation.index.cluster.admission
     findings: list[_Finding] = []
     if situation.complications.exposed:
@@ -37,11 +40,12 @@ def refusals(situation: Situation) -> Mapping[Pod, Refusal | Doubt]:
             if charged := [pod for pod in created if pod in quota.charged]:
                 findings += _by_quota(quota, charged, *_freed(situation, quota, set(charged)))
         findings += WebhookOutages(situation).refusals(created, starting)
+    # The last entry for a pod wins, and refusals sort last, so a certain refusal overrides a doubt.
     return dict(sorted(_unaccepted(situation, findings), key=lambda finding: isinstance(finding[1], Refusal)))
 
 
 def refused_daemons(situation: Situation) -> dict[str, Doubt]:
-    """Return the DaemonSets that may be unable to create their pods on surge nodes, by name."""
+    """Map the name of each DaemonSet whose pod on a surge node may be refused to the reason."""
     if not situation.surge:
         return {}
     index = situation.index
@@ -80,6 +84,7 @@ def _on_surge_node(cause: Refusal | Doubt) -> Doubt:
 
 
 def _is_recreated(situation: Situation, pod: Pod) -> bool:
+    """Return whether the controller of a pod may try to create a replacement for it."""
     assert pod.workload is not None
     is_awaited = pod.workload.waits_for_old_pod and situation.is_cut_off(situation.index.node_of(pod))
     return pod.workload.kind != Kind.POD and not is_awaited and situation.may_be_replaced(pod)
@@ -88,7 +93,11 @@ def _is_recreated(situation: Situation, pod: Pod) -> bool:
 def _by_quota(
     quota: Quota, created: Sequence[Pod], surely_freed: Counter[str], maybe_freed: Counter[str]
 ) -> Iterator[_Finding]:
-    """A refused pod is tried again, so only the use after all old pods have ended matters."""
+    """Yield ``(pod, refusal or doubt)`` for each pod in `created` whose replacement a quota may refuse.
+
+    A controller retries a refused pod, so only the usage after the old pods have ended matters.
+    `surely_freed` and `maybe_freed` are the least and the most that the old pods give back.
+    """
     charged = Counter[str]()
     for pod in created:
         charged.update(quota.charged[pod])
@@ -115,6 +124,8 @@ def _by_quota(
         for resource, hard in quota.hard.items():
             amount, (least, most) = quota.charged[pod].get(resource, 0), quota.used[resource]
             name = f"{quota.name} ({resource})"
+            # The refusal is certain if this pod alone exceeds the quota in the best case. It is possible if
+            # all new pods together exceed the quota in the worst case.
             if amount and is_sure and least - maybe_freed[resource] + amount > hard:
                 yield pod, Refusal(Obstacle.QUOTA, name)
             elif amount and most - surely_freed[resource] + charged[resource] > hard:

@@ -11,7 +11,7 @@ from seatrial.support.text import Identifier, say
 
 
 def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
-    """Yield the reasons why a mover may stay pending or unready although the model finds a node for it."""
+    """Yield the reasons why a moving pod may stay pending or unready although the model finds it a node."""
     spec, index, workload = pod.replacement, situation.index, pod.workload
     assert workload is not None
     if workload.doubt:
@@ -52,6 +52,7 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
 
 
 def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
+    """Yield the doubts that arise from the nodes to which a pod's replacement may be bound."""
     spec, index = pod.replacement, situation.index
     if not (spec.tolerations or spec.drivers or spec.system or index.doubted):
         return
@@ -80,7 +81,7 @@ def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
 
 
 def stranded_daemons(situation: Situation) -> dict[str, Doubt]:
-    """Return the DaemonSets that may get no ready pod on a surge node, by name."""
+    """Map the name of each DaemonSet that may get no ready pod on a surge node to the reason."""
     index = situation.index
     stranded = {}
     for old, new in zip(situation.drain, situation.surge, strict=False):
@@ -93,6 +94,7 @@ def stranded_daemons(situation: Situation) -> dict[str, Doubt]:
 
 
 def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
+    """Yield the reasons why the DaemonSet of `pod` may get no ready pod on the surge node `node`."""
     assert pod.workload is not None
     index = situation.index
     template = pod.workload.template
@@ -139,7 +141,11 @@ def stuck_terminating(pod: Pod) -> Doubt:
 
 
 def attached_claim(pod: Pod, situation: Situation) -> str:
-    """Return a claim whose volume a lost node keeps attached, so that the new pod never starts, or ""."""
+    """Return the name of a pod's claim whose volume stays attached to its lost node, or "" if none does.
+
+    Such a volume keeps the replacement from starting. The result is also "" if the controller waits for the
+    old pod to end, because it then creates no replacement.
+    """
     is_replaced = pod.workload and not pod.workload.waits_for_old_pod
     if not (is_replaced and situation.is_cut_off(situation.index.node_of(pod))):
         return ""

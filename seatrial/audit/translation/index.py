@@ -23,7 +23,21 @@ from seatrial.audit.selectors import NodeSelector, Taint, matches
 
 
 class ClusterIndex:
-    """Indexes of a cluster. The constructor wraps some private methods in public, memoized ones."""
+    """Lookup tables for a cluster, shared by the analyses of its failures.
+
+    Nodes are identified by their index in `Cluster.nodes`. The attributes `topology`, `matching`, `requests`,
+    `lacking`, `after_preemption` and `without_unprotected` are memoized forms of the private methods with the
+    same names.
+
+    Attributes:
+        number: The index of each node, by name.
+        doubted: The nodes to which each doubt about nodes applies.
+        unsettled: The pods that have no node, are starting or are terminating.
+        avoided: For each pod, pairs of a topology key and the pods with which it must not share a domain.
+        maybe_repelled: The pods that an anti-affinity may affect, depending on namespace labels that are not
+            in the dump.
+        placement_labels: The label keys that any pod affinity, anti-affinity or spread constraint selects by.
+    """
 
     def __init__(self, cluster: Cluster) -> None:
         self.cluster, self.pods = cluster, PodIndex(cluster.pods)
@@ -87,7 +101,10 @@ class ClusterIndex:
         return tuple(sorted((self._resource[name], amount) for name, amount in named))
 
     def _index_anti_affinity(self) -> None:
-        """Anti-affinity works both ways: a pod also avoids the pods whose terms match it."""
+        """Fill in `avoided` and `maybe_repelled`.
+
+        Anti-affinity works both ways: a pod also avoids the pods whose terms match it.
+        """
         having: dict[PodTerm, set[Pod]] = defaultdict(set)
         for pod in self.cluster.pods:
             for term in pod.spec.anti_affinity | pod.replacement.anti_affinity:
@@ -123,14 +140,14 @@ class ClusterIndex:
         )
 
     def _after_preemption(self, priority: int) -> tuple[Mask, Nodes]:
-        """Return the nodes that have pods of lower priority, and the resources without those pods."""
+        """Return the nodes that have pods below a priority, and the free resources without those pods."""
         lower = (pod for pod in self.cluster.pods if pod.node and pod.spec.priority < priority)
         return mask_of(map(self.node_of, lower)), evolve(
             self.nodes, free=self._free(lambda pod: pod.spec.priority < priority)
         )
 
     def _without_unprotected(self, priority: int) -> Nodes:
-        """Return the resources without the pods of lower priority that have no budget."""
+        """Return the free resources after removing every pod for which `is_unprotected` is true."""
         return evolve(self.nodes, free=self._free(lambda pod: self.is_unprotected(pod, priority)))
 
     def is_unprotected(self, pod: Pod, priority: int) -> bool:

@@ -1,4 +1,4 @@
-"""State the problem of one situation."""
+"""Build the model's `Problem` from a `Situation`, with one replica for each pod that may move."""
 
 from collections import defaultdict
 from collections.abc import Collection, Mapping
@@ -34,7 +34,13 @@ _NO_OBSTACLE = Refusal(Obstacle.NONE, "")
 
 @frozen
 class Translation:
-    """A problem, and the doubts about its workloads, by name. The `endangered` may lose all pods."""
+    """A problem, and the doubts that the model cannot express.
+
+    Attributes:
+        doubts: For each workload name, the first reason why its new pods may not become ready.
+        endangered: For each workload name, a reason why it may lose all of its pods, even those that do not
+            move. These are Jobs that may fail, and DaemonSets that may not run on surge nodes.
+    """
 
     problem: Problem
     doubts: Mapping[str, Doubt]
@@ -42,7 +48,11 @@ class Translation:
 
 
 def translate(situation: Situation, unexplained: Collection[Workload | None] = ()) -> Translation:
-    """Return the problem of a situation. Its replicas are in the order of `Situation.movers`."""
+    """Return the problem of a situation, and the doubts about its workloads.
+
+    The replicas are in the order of `Situation.movers`. `unexplained` holds the workloads of which the real
+    scheduler has refused a pod that the model would place. Their pods may stay pending.
+    """
     movers, index = situation.movers, situation.index
     doubts: dict[str, Doubt] = {}
     optional = set[Pod]()
@@ -106,7 +116,10 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
 
 
 def _may_fail(situation: Situation, job: Workload, moving: Collection[Pod]) -> Doubt | None:
-    """Return a doubt if a Job can lose more pods than it may, unless the first loss simply ends it."""
+    """Return a doubt if a Job may lose more pods than it has retries left, or else None.
+
+    A Job with one pod and no retry gets no doubt, because `_obstacle` models its failure exactly.
+    """
     if job.retries is None or _is_on_last_try(job):
         return None
     losses = 0
@@ -134,7 +147,10 @@ def _predecessors(pod: Pod, siblings: Collection[Pod]) -> list[Pod]:
 def _obstacle(
     situation: Situation, pod: Pod, earlier: Collection[Pod], refusal: Refusal | Doubt | None
 ) -> Refusal:
-    """Return what keeps a pod from being replaced. `earlier` has its predecessors that do not move."""
+    """Return what keeps a pod from ever being replaced, or `_NO_OBSTACLE`.
+
+    `earlier` holds the pods that precede it in an ordered StatefulSet and do not move.
+    """
     workload = pod.workload
     assert workload is not None
     if workload.kind == Kind.POD:

@@ -24,13 +24,17 @@ from seatrial.audit.translation.index import ClusterIndex
 
 @frozen
 class Complications:
-    """What an earlier analysis of the same failure could not rule out.
+    """The side effects of a failure that an earlier round of its analysis could not rule out.
+
+    The auditor starts with none, and repeats the analysis until they no longer change.
 
     Attributes:
         exposed: The pods that may be preempted, or whose replacements may.
-        is_coarse: Whether that is simply every pod below some priority, since there are too many to tell.
-        ceiling: That priority, if the scheduler's ranking is expected to spare the others below a preemptor.
-        hindered: The pods that may preempt one that never ends, and so wait for ever.
+        is_coarse: Whether `exposed` simply holds every pod below some priority, because there were too many
+            possible victims to identify one by one.
+        ceiling: That priority, if the scheduler is expected to choose all victims below it. If it is None, a
+            coarse `exposed` holds every pod below the highest preemptor.
+        hindered: The pods that may preempt a pod that never finishes terminating, and so wait for ever.
         relaxed: The names of the budgets that would block the drain, unless their operators step in.
         failing: The webhooks whose pods may not recover.
     """
@@ -44,12 +48,15 @@ class Complications:
 
 
 class Situation:
-    """A cluster after a failure. The sets of nodes are those of `seatrial.audit.model.problem.Problem`.
+    """The state of the nodes once a failure has been noticed, and the pods that may move as a result.
+
+    The sets of nodes, such as `down`, `fenced` and `racing`, have the same meaning as in
+    `seatrial.audit.model.problem.Problem`.
 
     Attributes:
         movers: The pods that may be evicted, created or bound.
-        untolerated: Returns the nodes that do not admit a pod with some tolerations. Memoized.
-        evicting: Returns the nodes that evict it sooner or later. Memoized.
+        untolerated: A memoized function from tolerations to the nodes with a taint that they do not tolerate.
+        evicting: A memoized function from tolerations to the nodes whose taints eventually evict such a pod.
     """
 
     def __init__(self, index: ClusterIndex, failure: Failure, complications: Complications) -> None:
@@ -86,7 +93,7 @@ class Situation:
         self.untolerated = cache(self._untolerated)
 
     def is_cut_off(self, node: int) -> bool:
-        """Return whether the pods of a node never finish terminating."""
+        """Return whether a node is down but not marked out of service, so that its pods never end."""
         return contains(self.down & ~self.fenced, node)
 
     def is_lifted(self, budget: DisruptionBudget) -> bool:
@@ -97,15 +104,16 @@ class Situation:
         return pod.phase is Phase.READY and not contains(self.down, self.index.node_of(pod))
 
     def is_displaced(self, pod: Pod) -> bool:
-        """Return whether the failure itself evicts a pod."""
+        """Return whether a pod is evicted by the drain or by the taints of a down node, not by preemption."""
         return not pod.is_node_bound and (
             contains(self.drained, self.index.node_of(pod)) or self.is_evicted(pod)
         )
 
     def may_be_replaced(self, pod: Pod) -> bool:
-        """Return whether a new pod may be created for a mover."""
+        """Return whether a new pod may have to be created for one of the `movers`."""
         if pod.phase in {Phase.MISSING, Phase.TERMINATING} or pod in self.complications.exposed:
             return True
+        # A pending pod may be bound to a node that is drained later.
         return self.is_displaced(pod) or (pod.node is None and bool(self.drain))
 
     def is_evicted(self, pod: Pod) -> bool:

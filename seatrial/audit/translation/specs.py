@@ -16,7 +16,7 @@ from seatrial.audit.translation.situation import Situation
 
 
 class SpecBuilder:
-    """Builds the specs of a situation's movers, and collects the `tallies` and `budgets` that they use."""
+    """Builds a `Spec` for each moving pod, and collects the `tallies` and `budgets` that they refer to."""
 
     def __init__(self, situation: Situation) -> None:
         self._situation, self._index = situation, situation.index
@@ -38,7 +38,10 @@ class SpecBuilder:
         self.budgets: list[Budget] = []
 
     def build(self, optional: set[Pod]) -> list[Spec]:
-        """Return a spec for each mover. Those in `optional` may stay pending."""
+        """Return a spec for each pod in `Situation.movers`, in order.
+
+        The pods in `optional` are marked as having unmodelled constraints that may keep them pending.
+        """
         movers, index = self._situation.movers, self._index
         drafts: dict[Hashable, Spec] = {}
         specs = []
@@ -80,6 +83,7 @@ class SpecBuilder:
         return pod.is_per_node or bool(pod.replacement.exclusive_claims)
 
     def _spec(self, pod: Pod) -> Spec:
+        """Return a draft of a pod's spec. `_finished` adds the fields that depend on the other specs."""
         spec, index = pod.replacement, self._index
         exclusions = tuple((reason, nodes) for reason, nodes in self._exclusions(pod) if nodes)
         eligible = index.all_nodes
@@ -121,6 +125,7 @@ class SpecBuilder:
         )
 
     def _exclusions(self, pod: Pod) -> Iterator[tuple[str, Mask]]:
+        """Yield the name of each filter that no step changes, and the nodes that it rules out for a pod."""
         spec, index, situation = pod.replacement, self._index, self._situation
         barred = situation.untolerated(spec.tolerations)
         yield DOWN, barred & situation.down
@@ -136,8 +141,12 @@ class SpecBuilder:
         )
 
     def _needed(self, pod: Pod) -> tuple[tuple[int, ...], bool]:
-        """Return the tallies of a pod's affinity, which count pods that match all terms, and if it is one."""
+        """Return the tallies of a pod's required affinity, and whether they count the pod itself.
+
+        There is one tally for each topology key. Each counts the pods that match all of the affinity's terms.
+        """
         terms, select = pod.replacement.affinity, self._index.pods.select
+        # If the matching pods are uncertain, the affinity is left out, and `doubts_about` reports a doubt.
         if not terms or any(select(term.uncertain, term.selector) for term in terms):
             return (), False
         partners = frozenset.intersection(*(select(term.namespaces, term.selector) for term in terms))
@@ -177,6 +186,7 @@ class SpecBuilder:
         )
 
     def _tally(self, key: str, pods: frozenset[Pod], *, counts_terminating: bool = True) -> int:
+        """Return the index of the tally that counts `pods` by a topology key, creating it if necessary."""
         number = self._tally_numbers.setdefault((key, pods, counts_terminating), len(self.tallies))
         if number == len(self.tallies):
             # A mover is also fixed if it may never finish terminating.
@@ -205,6 +215,7 @@ class SpecBuilder:
         return not (contains(self._situation.fenced, node) and self._situation.is_evicted(pod))
 
     def _budget(self, budget: DisruptionBudget) -> int:
+        """Return the index of a disruption budget in `budgets`, adding it if necessary."""
         number = self._budget_numbers.setdefault(budget, len(self.budgets))
         if number == len(self.budgets) and self._situation.is_lifted(budget):
             self.budgets.append(Budget(budget.name, desired=0, fixed=0, is_broken=False, evicts_unready=True))
@@ -227,7 +238,11 @@ class SpecBuilder:
         return number
 
     def _may_shrink(self, budget: DisruptionBudget) -> bool:
-        """Return whether a budget can lose sight of one of its controllers, which has no pod for a moment."""
+        """Return whether the number of pods that a budget expects may drop for a moment.
+
+        A relative budget sums the scales of the controllers of its existing pods. If it covers several
+        controllers, a StatefulSet whose pods all move may briefly have no pod, and drop out of the sum.
+        """
         owners = {pod.workload for pod in budget.pods if pod.workload and pod.workload.kind != Kind.POD}
         staying = {pod.workload for pod in budget.pods if pod not in self._movers}
         may_vanish = any(owner.kind == Kind.STATEFUL_SET for owner in owners - staying if owner)
@@ -243,6 +258,11 @@ def _finished(  # what is known once all specs are drafted
     is_optional: bool,
     is_exposed: bool,
 ) -> Spec:
+    """Complete a draft spec with the fields that are known only when all specs have been drafted.
+
+    The termination of its pod is modelled as a separate step if one of the `timed` tallies counts it, or if
+    there are `contested` nodes, on which a terminating pod may take the room of a preemptor.
+    """
     lingers = bool(contested) or any(tally in timed for tally in counted_in)
     return evolve(
         spec, counted_in=counted_in, lingers=lingers, is_optional=is_optional, is_exposed=is_exposed

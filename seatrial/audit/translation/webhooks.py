@@ -1,4 +1,16 @@
-"""Decide which steps of a recovery or a drain an unreachable webhook refuses."""
+"""Decide which steps of a recovery or a drain are refused because an admission webhook is down.
+
+A webhook that fails closed refuses requests while none of its pods is ready. Most requests are retried, so
+only a lasting outage stops them. A cordon, an eviction and the deletion of a pod from a tainted node are not
+retried, so even a short outage can stop those.
+
+An outage can last because the webhook's own pods need a webhook. For example, a webhook that checks all new
+pods and loses its only pod refuses the replacement of that pod.
+
+Dependencies can be indirect, so every webhook that may be interrupted is first assumed to stay down. A
+webhook is cleared if its pods can return despite the outages that remain, and this repeats until nothing
+changes. Webhooks that wait for each other in a cycle are therefore never cleared.
+"""
 
 from collections.abc import Collection, Iterator
 
@@ -12,11 +24,7 @@ from seatrial.support.text import Identifier, say
 
 
 class WebhookOutages:
-    """The webhooks that a failure may interrupt.
-
-    Most requests are tried again, so only a webhook that may stay down stops them. A cordon, an eviction and
-    the deletion of a pod from a tainted node are not, so any interruption can.
-    """
+    """Finds the webhooks that a failure may interrupt, and the requests that they may then refuse."""
 
     def __init__(self, situation: Situation) -> None:
         self._situation = situation
@@ -31,7 +39,10 @@ class WebhookOutages:
     def refusals(
         self, created: Collection[Pod], others: Collection[Pod] = ()
     ) -> Iterator[tuple[Pod, Refusal | Doubt]]:
-        """Yield what keeps the replacements of `created`, or `others` themselves, from becoming ready."""
+        """Yield ``(pod, refusal or doubt)`` for each pod that a webhook outage may keep from being ready.
+
+        The pods in `created` need a replacement. Those in `others` exist, and only need to be bound or start.
+        """
         for webhook in self._interrupted:
             is_lasting = webhook in self._lasting
             is_dead = all(self._never_serves(webhook, pod) for pod in webhook.backends)
@@ -71,7 +82,11 @@ class WebhookOutages:
         return [webhook for webhook in self._interrupted if self._doubt(webhook, "").name not in accepted]
 
     def _doubt(self, webhook: Webhook, request: str) -> Doubt:
-        """An outage that may last has no name to accept, unless conditions may spare the request."""
+        """Return the doubt that a webhook may refuse a request.
+
+        The user can accept a short outage. A doubt about a lasting outage gets no name for ``--accept``,
+        unless the webhook has match conditions that may exempt the request.
+        """
         if webhook.is_unserved:
             return Doubt(
                 say(
@@ -95,7 +110,10 @@ class WebhookOutages:
         return Doubt(reason, remedy, name=name)
 
     def _returns(self, webhook: Webhook) -> bool:
-        """A webhook comes back, unless its own pods need one that may not be there."""
+        """Return whether an interrupted webhook is certain to get a ready pod again.
+
+        Its pods must be expected to recover, and must not need a request that a webhook outage may refuse.
+        """
         return (
             webhook.is_replaceable
             and webhook not in self._situation.complications.failing
@@ -104,7 +122,7 @@ class WebhookOutages:
         )
 
     def _refused(self, webhook: Webhook, pod: Pod) -> str:
-        """Return a request that the replacement of a pod needs, and that may never pass a webhook."""
+        """Return a request that a pod's replacement needs and that the webhook may never admit, or ""."""
         is_lost = self._situation.is_evicted(pod)
         needs = [Need.EXPEL] if is_lost else []
         if webhook in self._lasting:
@@ -129,13 +147,13 @@ class WebhookOutages:
         )
 
     def _never_serves(self, webhook: Webhook, pod: Pod) -> bool:
-        """Return whether a backend is down for good, and the webhook itself refuses its replacement."""
+        """Return whether a webhook's pod is lost or gone, and its replacement needs that same webhook."""
         is_down = contains(self._situation.down, self._situation.index.node_of(pod))
         return bool(webhook.covered.get(pod)) and (is_down or pod.phase in {Phase.MISSING, Phase.TERMINATING})
 
 
 def _request(webhook: Webhook, pod: Pod, *needs: Need) -> str:
-    """Return a request that one of these steps sends to a webhook for a pod, or ""."""
+    """Return the first request that one of `needs` sends to a webhook on behalf of a pod, or ""."""
     return next((webhook.needs[need][pod] for need in needs if pod in webhook.needs.get(need, ())), "")
 
 
@@ -144,6 +162,7 @@ def may_lose_all_backends(situation: Situation, webhook: Webhook) -> bool:
     exposed, backends = situation.complications.exposed, set(webhook.backends)
 
     def keeps_one(budget: DisruptionBudget) -> bool:
+        """Return whether a budget guarantees that a drain leaves one of the webhook's pods ready."""
         is_firm = budget.name not in situation.complications.relaxed and exposed.isdisjoint(budget.pods)
         return bool(budget.desired) and is_firm and backends.issuperset(budget.pods)
 
