@@ -15,7 +15,7 @@ from seatrial.audit.dump.volumes import CSI_PREFIX, DISKS, disk_name
 from seatrial.audit.model.problem import ATTACHMENTS_PREFIX
 
 _UNLIMITED = 10**6
-"""The attachments of a node whose driver states no limit."""
+"""The number of attachments that stands for no limit."""
 
 _MIGRATED = DISKS | {
     "azureFile": ("shareName", "file.csi.azure.com"),
@@ -33,9 +33,11 @@ class _Volume(NamedTuple):
 def with_attachments(
     objects: Objects, nodes: Iterable[Node], pods: Sequence[Pod]
 ) -> tuple[list[Node], list[Pod]]:
-    """Add each driver's limit to the resources of the nodes, and its volumes to the requests of the pods.
+    """Return the nodes and pods with volume attachments added as a resource, one for each CSI driver.
 
-    A volume counts once on a node. A new pod is charged for all of its volumes, even if it shares them.
+    A driver's limit becomes an allocatable amount of the node, and a pod's volumes become requests. A volume
+    that running pods share counts once on their node. A new pod is charged for all of its volumes, even if it
+    shares them.
     """
     limits = driver_limits(objects)
     if not limits:
@@ -106,7 +108,10 @@ def _volumes_of(objects: Objects, pod: Pod) -> Iterator[_Volume]:
 
 
 def _attached(objects: Objects) -> Iterator[tuple[str, _Volume]]:
-    """Yield the volumes on each node by the VolumeAttachments, or in a dump without any by its status."""
+    """Yield ``(node name, volume)`` for each attached volume.
+
+    The source is the VolumeAttachments or, if the dump has none, the status of the nodes.
+    """
     for (_, name), attachment in objects["VolumeAttachment"].items():
         spec = attachment["spec"]
         bound = objects["PersistentVolume"].get(("", spec["source"].text("persistentVolumeName")))
@@ -119,7 +124,10 @@ def _attached(objects: Objects) -> Iterator[tuple[str, _Volume]]:
 
 
 def _identify(source: Fields) -> _Volume:
-    """Identify a CSI volume, or an in-tree one that a driver has taken over. Others have no driver."""
+    """Return the CSI driver and handle of a volume source.
+
+    An in-tree volume gets the driver that it has been migrated to. For other volumes, the driver is "".
+    """
     for kind, (field, driver) in _MIGRATED.items():
         if kind in source:
             return _volume(driver, source[kind].text(field))

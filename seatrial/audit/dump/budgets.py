@@ -53,7 +53,10 @@ def read_budgets(
 
 
 def _doubts(name: str, budget: Fields) -> Iterator[Doubt]:
-    """The API server decides evictions by the status, and the dump cannot show that it will catch up."""
+    """Yield the doubts about a budget: a status that is out of date, and fields that are not modelled.
+
+    The API server decides evictions by the status, and the dump cannot show whether the status will catch up.
+    """
     is_stale = budget["status"].integer("observedGeneration") < budget["metadata"].integer("generation")
     if is_stale or _has_failed(budget):
         sign = "observedGeneration is behind" if is_stale else "SyncFailed"
@@ -71,7 +74,7 @@ def _has_failed(budget: Fields) -> bool:
 
 
 def _operator(budget: Fields, pods: Sequence[Pod]) -> str:
-    """Return the name of what manages a budget, or "" if it only changes when someone edits it."""
+    """Return the name of the operator that may relax a budget during a drain, or "" if there is none."""
     has_managers = {pod.workload and pod.workload.kind for pod in pods} == {Kind.INSTANCE_MANAGER}
     if has_managers or "longhorn.io/component" in budget["spec"]["selector"]["matchLabels"]:
         return "Longhorn"  # its budgets have no owner
@@ -85,7 +88,10 @@ def _operator(budget: Fields, pods: Sequence[Pod]) -> str:
 
 
 def _expected_pods(budget: Fields, owners: Collection[Workload | None]) -> int | None:
-    """Sum the scales of the pods' controllers: 0 if Kubernetes cannot tell, None if the dump cannot."""
+    """Return the number of pods that a budget expects, which is the total scale of their controllers.
+
+    Return 0 if Kubernetes cannot compute the number, and None if the dump does not show it.
+    """
     if _has_failed(budget) or any(
         owner is None or owner.kind in {Kind.DAEMON_SET, Kind.JOB} for owner in owners
     ):
@@ -97,6 +103,7 @@ def _expected_pods(budget: Fields, owners: Collection[Workload | None]) -> int |
 
 
 def _desired(spec: Fields, expected: int) -> int:
+    """Return the number of pods that a budget keeps ready, given the number that it expects."""
     name = "maxUnavailable" if "maxUnavailable" in spec else "minAvailable"
     if percentage := _PERCENTAGE.fullmatch(spec.text(name)):
         amount = -(-int(percentage[1]) * expected // 100)  # both kinds round up

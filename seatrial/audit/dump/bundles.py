@@ -1,4 +1,4 @@
-"""List the files of a directory, or of a ``.tar.gz`` archive without unpacking it."""
+"""List the files of a *bundle*: a directory, or a ``.tar.gz`` archive, which is not unpacked to disk."""
 
 import gzip
 import os
@@ -28,9 +28,11 @@ class BundleFile(NamedTuple):
 
     Attributes:
         name: Its path within the bundle.
-        path: Its path with the directories around the bundle, whose names may tell its kind.
+        path: Its full path, including any directories above the bundle. Their names may indicate the kind of
+            its objects.
         label: Its name in error messages.
-        open: Opens it, until the next entry is listed. Returns None if it is no regular file.
+        open: Returns a binary stream, or None if the entry is not a regular file. It may be called only until
+            the next entry is listed.
     """
 
     name: str
@@ -40,7 +42,7 @@ class BundleFile(NamedTuple):
     open: Callable[[], IO[bytes] | None]
 
     def read(self) -> str:
-        """Return its text. Raises WrongUsage if it is no regular file, or too large."""
+        """Return the file's text. Raises WrongUsage unless it is a regular text file within the limit."""
         if self.size > documents.MAX_BYTES:
             raise documents.too_large(self.label)
         if (stream := self.open()) is None:
@@ -86,7 +88,10 @@ def is_compressed(source: Source) -> bool:
 
 
 class _LimitedGzip(gzip.GzipFile):
-    """Refuses an extended header of any size, which `tarfile` would read into memory."""
+    """A gzip file that refuses a single read of more than about `documents.MAX_BYTES`.
+
+    `tarfile` reads an extended header into memory in one call, whatever size the archive claims for it.
+    """
 
     def read(self, size: int | None = -1) -> bytes:
         if size is None or not 0 <= size <= documents.MAX_BYTES + tarfile.RECORDSIZE:
@@ -96,7 +101,10 @@ class _LimitedGzip(gzip.GzipFile):
 
 @contextmanager
 def archive_files(source: Source) -> Iterator[Iterator[BundleFile]]:
-    """Open an archive and give its entries. Raises WrongUsage if any part of it is damaged."""
+    """Open a ``.tar.gz`` archive as a context manager that provides an iterator over its entries.
+
+    Raises WrongUsage if any part of the archive is damaged, which may be detected only on exit.
+    """
     name = name_of(source)
     try:
         with (

@@ -1,9 +1,9 @@
-"""The table of what the audit understands. Whatever is not in it counts as not modelled.
+"""The table of the Kubernetes fields that the audit understands. Any other field counts as not modelled.
 
 Each row lists fields of one Kubernetes type, separated by spaces:
 
 - ``name`` covers the field and everything within it.
-- ``name:Type`` leaves the fields within it to the rows of that type.
+- ``name:Type`` means that the rows of ``Type`` classify the fields within it.
 - ``name=A|B`` covers only these values. Another row may cover others.
 """
 
@@ -439,7 +439,13 @@ TABLE: dict[str, tuple[Row, ...]] = {
 
 @define
 class Entry:
-    """What the table says about a field: its `type`, the rows of some `values`, and the `row` of the rest."""
+    """The classification of one field.
+
+    Attributes:
+        type: The type whose rows classify the fields within it, or "".
+        values: The row for each value that the table lists.
+        row: The row for any other value, or None if there is none.
+    """
 
     type: str = ""
     values: dict[str, Row] = Factory(dict)

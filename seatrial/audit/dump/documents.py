@@ -29,7 +29,7 @@ KUBECTL_ERROR = re.compile(
     r"|The connection to the server|Unable to connect to the server)",
     re.MULTILINE,
 )
-"""What kubectl prints if it fails. Beside a list in YAML, such a line would parse as one more key."""
+"""Matches an error message of kubectl. Next to a YAML list, such a line would parse as one more key."""
 
 _LOADER = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
 _NULLS = frozenset({"", "~", "null", "Null", "NULL"})
@@ -85,7 +85,10 @@ def decode(data: bytes, name: str) -> str:
 
 
 def without_logs(text: str) -> tuple[str, bool]:
-    """Blank the logs in ``kubectl cluster-info dump``. Also return whether it ends inside one."""
+    """Remove the container logs from the output of ``kubectl cluster-info dump``.
+
+    Return the remaining text, and whether the output ends inside a log, which means that it was cut short.
+    """
     parts, position = [], 0
     while _LOG_BANNER in text and (start := _LOG_START.search(text, position)):
         parts.append(text[position : start.start()])

@@ -1,4 +1,4 @@
-"""Look the fields of an object up in the table of what the audit understands."""
+"""Find the fields of an object that the audit does not model, using the table in `classification`."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -17,7 +17,11 @@ class Unread(NamedTuple):
 
 
 def unread_fields(item: Fields, type_name: str, path: str) -> Iterator[Unread]:
-    """Yield the fields within an object that are not modelled. A pod and its template share their names."""
+    """Yield each field of an object, at any depth, that is set and is unknown or not modelled.
+
+    `type_name` is the object's type in the table. `path` is the prefix of the names that ``--accept`` takes.
+    It restarts as ``pod`` in any PodSpec, so that a field has the same name in a pod and in its template.
+    """
     known = entries(type_name)
     for field, value in item.content.items():
         if value in (None, "", []):

@@ -33,7 +33,7 @@ class Fields:
         return self._object(name, self.content.get(name))
 
     def invalid(self, name: str, expected: str) -> WrongUsage:
-        """Return the error for a field."""
+        """Return, without raising it, an error that says that the field `name` must be `expected`."""
         return WrongUsage(f"{self.path}{name} must be {expected}; correct it, or dump the cluster again")
 
     def objects(self, name: str) -> list["Fields"]:
@@ -79,14 +79,14 @@ class Fields:
             raise self.invalid(name, "a time, such as 2025-01-31T12:00:00Z") from None
 
     def choice(self, name: str, *choices: str) -> str:
-        """Return one of `choices`. The first is the default."""
+        """Return the value of a field, which must be one of `choices`. It defaults to the first of them."""
         value = self.text(name, choices[0])
         if value not in choices:
             raise self.invalid(name, f"one of {', '.join(filter(None, choices))}")
         return value
 
     def quantities(self, name: str) -> dict[str, int]:
-        """Return a mapping of resources, in thousandths."""
+        """Return a field that maps resource names to quantities, with each amount in thousandths."""
         amounts = {}
         for resource, quantity in self.text_map(name).items():
             amount = thousandths(quantity)

@@ -1,4 +1,4 @@
-"""Read how a Job answers the loss of a pod."""
+"""Read how a Job reacts to the loss of a pod."""
 
 from collections.abc import Iterator, Sequence
 
@@ -58,7 +58,10 @@ def job_doubts(job: Fields, active: int) -> Iterator[Doubt]:
 
 
 def has_earlier_rule(job: Fields) -> bool:
-    """Return whether another rule may fail the Job before one about disruptions is reached."""
+    """Return whether a Job's ``podFailurePolicy`` may count or fail a disrupted pod by an unrelated rule.
+
+    This is so if a rule whose action is not ``Ignore`` comes before any rule for ``DisruptionTarget``.
+    """
     for rule in job["spec"]["podFailurePolicy"].objects("rules"):
         if _is_about_disruptions(rule):
             break

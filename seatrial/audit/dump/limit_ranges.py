@@ -33,7 +33,10 @@ def with_defaults(spec: Fields, ranges: Sequence[Fields]) -> Fields:
 
 
 def range_violations(spec: Fields, ranges: Sequence[Fields]) -> Iterator[str]:
-    """Yield the name of a LimitRange, and one of its rules, that refuses a pod which has its defaults."""
+    """Yield ``"name (rule)"`` for each rule of a LimitRange that a pod violates.
+
+    `with_defaults` must already have been applied to `spec`.
+    """
     for limit_range in ranges:
         for rule in _broken_rules(spec, limit_range):
             yield f"{limit_range['metadata'].text('name')} ({rule})"

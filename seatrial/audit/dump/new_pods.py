@@ -1,4 +1,4 @@
-"""Predict what admission makes of the template from which a pod would be replaced."""
+"""Predict how admission changes or refuses the pod that a controller creates as a replacement."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -20,7 +20,7 @@ from seatrial.audit.model.problem import Obstacle, Phase
 from seatrial.support.text import Identifier, say
 
 _MAX_RANGES = 4
-"""The LimitRanges of a namespace apply in no fixed order. All orders of this many are tried."""
+"""The most LimitRanges of a namespace for which all orders are tried. They apply in no fixed order."""
 
 _PLUGINS = {
     Obstacle.POD_SECURITY: ("PodSecurity", "the Pod Security level {} may refuse the new pod"),
@@ -46,9 +46,10 @@ class NewPod:
     """The replacement of a pod, as admission sees it.
 
     Attributes:
-        labels: The labels that it may have.
-        specs: The specs that it may have. The first comes from its template.
+        labels: The sets of labels that it may have.
+        specs: The specs that it may have. The first comes from its template, if the dump has one.
         is_certain: Whether the dump shows everything that could change it.
+        refusal: Why admission refuses it or may refuse it, or None.
     """
 
     labels: tuple[Mapping[str, str], ...]
@@ -71,10 +72,10 @@ def controller_of(objects: Objects, pod: Pod) -> Fields:
 
 
 class NewPodReader:
-    """Runs templates through the built-in admission plugins.
+    """Predicts the replacements of pods by running their templates through the built-in admission plugins.
 
-    A mutating webhook may change the new pod as it changed the running one. If there may be one, both the
-    template and the running pod are judged, and the answer is certain only if they agree.
+    A mutating webhook may change the new pod as it changed the running one. If there may be such a webhook,
+    both the template and the running pod are checked, and a refusal is certain only if both are refused.
     """
 
     def __init__(self, objects: Objects, hooks: Sequence[Hook]) -> None:
@@ -94,7 +95,11 @@ class NewPodReader:
         )
 
     def read(self, pod: Pod) -> tuple[Pod, NewPod]:
-        """Return a pod with the requests and priority that its replacement gets, and that replacement."""
+        """Return an updated pod, and the prediction of its replacement.
+
+        In the updated pod, `Pod.replacement` has the requests, priority and doubts that result from
+        admission.
+        """
         if not self._has_rules:
             return pod, NewPod((pod.labels,), (), is_certain=False, refusal=None)
         running = self._objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
@@ -132,7 +137,11 @@ class NewPodReader:
         return self._updated(pod, new, doubts), new
 
     def _submitted(self, spec: Fields, running: Fields, *, is_running: bool) -> Fields:
-        """Remove what admission computes again, and add what it takes from objects that are not dumped."""
+        """Return a spec as it should be submitted to the simulated admission plugins.
+
+        A running pod's spec loses its priority and preemption policy, which admission computes again. A
+        template gets the running pod's overhead and, if the dump has no PriorityClasses, its class name.
+        """
         if is_running:
             return Fields({**spec.content, "priority": None, "preemptionPolicy": None}, spec.path)
         names = ("overhead",) if self._priorities.are_dumped else ("overhead", "priorityClassName")
@@ -140,7 +149,10 @@ class NewPodReader:
         return Fields({**added, **spec.content}, spec.path) if added else spec
 
     def _admit(self, namespace: str, spec: Fields, secured: Fields) -> Iterator[tuple[Fields, list[Refusal]]]:
-        """Yield a spec with its defaults, and what refuses it, for each order of the LimitRanges."""
+        """Yield the spec with defaults applied, and its refusals, for each order of the LimitRanges.
+
+        Pod Security is checked against `secured`. With more than `_MAX_RANGES` ranges, two orders are tried.
+        """
         spec, bad_class = self._priorities.resolve(spec)
         insecure = security_violation(self._namespace(namespace), secured)
         ranges = self._ranges[namespace]
@@ -162,7 +174,7 @@ class NewPodReader:
     def _doubts(
         self, namespace: str, specs: Sequence[Fields], verdicts: Sequence[Sequence[Refusal]]
     ) -> Iterator[Doubt]:
-        """Yield what may stop a pod of which some possible specs are admitted."""
+        """Yield the doubts about a new pod that is admitted with at least one of its possible specs."""
         for obstacle, name in dict.fromkeys(refusal for refusals in verdicts for refusal in refusals):
             plugin, reason = _PLUGINS[obstacle]
             yield Doubt(say(reason, Identifier(name)), _TRY_IT, name=f"plugin:{plugin}")

@@ -69,7 +69,7 @@ SIGNS = {
     "value": "PriorityClass",
     **dict.fromkeys(("secrets", "imagePullSecrets", "automountServiceAccountToken"), "ServiceAccount"),
 }
-"""The fields that give away an object without a kind, and the kinds that have them."""
+"""The fields by which an object without a ``kind`` is recognized, each with the kinds that have it."""
 
 COMMON_KEYS = frozenset({"apiVersion", "kind", "items", "metadata", "spec", "status"})
 
@@ -96,7 +96,10 @@ class NotObjectsError(WrongUsage):
 
 
 def is_built_in(reference: Fields, kind: str) -> bool:
-    """Return whether an object or an owner reference has one of the kinds that are read."""
+    """Return whether the audit reads `kind`, and the ``apiVersion`` of `reference` is in that kind's group.
+
+    `reference` is an object or an owner reference. A missing ``apiVersion`` is accepted.
+    """
     version = reference.text("apiVersion")
     groups = {GROUPS.get(kind), "extensions" if GROUPS.get(kind) == "apps" else None}  # before 1.16
     return kind in GROUPS and (not version or version.rpartition("/")[0] in groups)
@@ -119,7 +122,13 @@ def add_objects(objects: Objects, items: Iterable[tuple[str, Fields]], file: str
 def built_in_items(  # noqa: C901  # one branch for each thing that a file may hold
     documents: list[Any], file: str, listed: set[str], implied_kind: str = ""
 ) -> Iterator[tuple[str, Fields]]:
-    """Yield each object that is read, with its kind. A list such as ``PodList`` adds its kind to `listed`."""
+    """Yield ``(kind, object)`` for each object in the documents whose kind the audit reads.
+
+    Lists are flattened, and a typed list such as ``PodList`` adds the kind of its items to `listed`.
+    `implied_kind` applies to objects that state no kind.
+
+    Raises WrongUsage if the documents are empty, are cut short, or hold something other than objects.
+    """
     if all(document is None for document in documents):
         raise WrongUsage(f"{file} is empty; create it with {DUMP_COMMAND}")
     stack = [(document, implied_kind) for document in reversed(documents) if document is not None]
@@ -159,6 +168,7 @@ def _is_wrapper(value: dict[str, Any]) -> bool:
 
 
 def _check_whole(listing: Fields, inner: str, file: str) -> None:
+    """Raise WrongUsage if a list was cut short, or is only one page of a longer list."""
     if "apiVersion" in listing and not listing.text("kind").endswith("List"):  # it follows the items
         raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
     # A list that does not show its kind may be one of pods.
@@ -171,7 +181,11 @@ def _is_page(listing: object) -> bool:
 
 
 def held_kinds(documents: list[Any], default: str) -> Iterator[str]:
-    """Yield the kinds that are read and that some data may hold, at any depth outside other objects."""
+    """Yield the kinds that the audit reads and that the parsed documents may contain.
+
+    The search goes to any depth, so it finds objects that are wrapped in other data, but it does not look
+    inside an object. `default` is the kind to assume for an object that states none.
+    """
     stack = [(document, default) for document in documents]
     while stack:
         value, implied = stack.pop()
@@ -188,7 +202,10 @@ def held_kinds(documents: list[Any], default: str) -> Iterator[str]:
 
 
 def _kinds_of(value: dict[str, Any], stated: str, implied: str) -> list[str]:
-    """Return the kind that an object states, or else those that its fields allow. A reference has none."""
+    """Return the kind that a mapping states, or else the kinds that its fields suggest.
+
+    A mere reference to an object, such as an owner reference, gives an empty list.
+    """
     if stated and value.keys() & {"metadata", "spec", "items"}:
         version = Fields({"apiVersion": str(value.get("apiVersion") or "")}, "")
         return [stated] if is_built_in(version, stated) else []
@@ -207,7 +224,7 @@ def _field(value: object, path: str) -> object:
 
 
 def kind_named(plural: str) -> str:
-    """Return the kind that a file name or a URL calls by its plural, or "" if it is not one that is read."""
+    """Return the kind for a plural from a file name or a URL, or "" if the audit does not read that kind."""
     return PLURALS.get(plural.replace("-", "").replace("_", "").lower(), "")
 
 

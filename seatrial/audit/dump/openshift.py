@@ -1,4 +1,4 @@
-"""Infer from a running pod what OpenShift's security context constraints (SCCs) make of its template."""
+"""Infer from a running pod how OpenShift's security context constraints (SCCs) treat its template."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -57,7 +57,10 @@ def _filled(item: Fields, running: Fields) -> dict[str, Any]:
 
 
 def _settings(pod: Fields) -> Iterator[tuple[str, object]]:
-    """Yield the fields that decide which SCC admits a pod, with their values. One SCC admits all of it."""
+    """Yield ``(field, value)`` for each setting that decides which SCC admits a pod.
+
+    The settings of all containers are pooled, because a single SCC must admit the whole pod.
+    """
     spec = pod["spec"]
     yield "serviceAccountName", spec.text("serviceAccountName") or spec.text("serviceAccount", "default")
     yield "openshift.io/required-scc", pod["metadata"]["annotations"].text("openshift.io/required-scc")

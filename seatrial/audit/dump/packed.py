@@ -36,7 +36,11 @@ def is_packed(data: bytes) -> bool:
 
 
 def may_hold_objects(data: bytes, *, is_compressed: bool, name: str = "") -> bool:
-    """Return whether a file shows objects once it is unpacked, or cannot be unpacked."""
+    """Return whether a compressed or binary file may contain Kubernetes objects.
+
+    The result is also True if the file cannot be unpacked or is too large, since objects cannot be ruled out.
+    `is_compressed` says that the file's name indicates compression.
+    """
     size = 0
     directory = PurePosixPath(name).name.partition(".")[0]
     try:
@@ -75,7 +79,7 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
 
 
 def _unpacked(name: str, data: bytes, depth: int) -> Iterator[tuple[str, bytes]]:
-    """Yield the name and content of a file, and of those at any depth in it, except for logs."""
+    """Yield ``(name, content)`` for a file and, recursively, for each file packed in it that is not a log."""
     if depth > _MAX_DEPTH or data.startswith(_UNSUPPORTED):
         raise ValueError("cannot be unpacked")
     yield name, data

@@ -67,7 +67,10 @@ def _keys(node: Fields) -> Iterable[str]:
 
 
 def lacks_network(node: Fields) -> bool:
-    """Return whether a node is unready for want of a network plugin, which a control plane does not need."""
+    """Return whether a node is not ready because its network plugin is not, while its runtime is up.
+
+    The control plane does not need that plugin, so its components may still run on such a node.
+    """
     ready = node.condition("Ready")
     message = ready.text("message").lower().replace(" ", "")
     return ready.text("status") == "False" and "networkplugin" in message and "runtimeisdown" not in message

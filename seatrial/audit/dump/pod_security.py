@@ -46,7 +46,7 @@ _PROFILES = frozenset({"RuntimeDefault", "Localhost"})
 
 
 def security_violation(namespace: Fields, pod: Fields) -> str:
-    """Return the level and the first field of a pod or template that violates it, or ""."""
+    """Return ``"level (field)"`` for the first Pod Security check that a pod or template fails, or ""."""
     labels = namespace["metadata"]["labels"]
     level = labels.text(_ENFORCE, "privileged")
     if level == "privileged":
@@ -71,7 +71,7 @@ def _has_user_namespace(spec: Fields, minor: int) -> bool:
 
 
 def _baseline(spec: Fields, minor: int) -> Iterator[tuple[str, bool]]:
-    """Yield the field of each check, and whether the pod fails it."""
+    """Yield ``(field, is_violated)`` for each check of the baseline level in Kubernetes 1.`minor`."""
     for name in ("hostNetwork", "hostPID", "hostIPC"):
         yield name, spec.flag(name)
     yield "hostPath", any("hostPath" in volume for volume in spec.objects("volumes"))

@@ -28,7 +28,7 @@ _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 _NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 PACKING_SCHEDULER = "gke.io/optimize-utilization-scheduler"
-"""GKE's profile that prefers full nodes. Scoring is not modelled, so it counts as the default one."""
+"""GKE's scheduler profile that prefers full nodes. Scoring is not modelled, so it counts as the default."""
 
 
 class SpecReader:
@@ -97,7 +97,11 @@ class SpecReader:
 
 
 def replacement_of(pod: PodSpec, template: PodSpec) -> PodSpec:
-    """Predict the next pod from an existing one, which shows what admission adds, and from its template."""
+    """Predict the spec of a pod's replacement from the pod and its controller's template.
+
+    The running pod shows what admission adds to the template. If one of the two has all constraints of the
+    other, it is used, with the larger of each request. Otherwise the template is used, with a doubt.
+    """
     defaults = tuple(toleration for toleration in pod.tolerations if _is_default(toleration))
     template = evolve(
         template,
@@ -119,7 +123,7 @@ def _is_default(toleration: Toleration) -> bool:
 
 
 def _extends(spec: PodSpec, base: PodSpec) -> bool:
-    """Return whether `spec` is `base` with further constraints."""
+    """Return whether `spec` has all the placement constraints, tolerations and doubts of `base`."""
     sets = (
         "node_selectors",
         "tolerations",

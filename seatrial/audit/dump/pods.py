@@ -40,7 +40,7 @@ def claims_of(controller: Fields, pod_name: str) -> list[str]:
 
 
 class PodReader:
-    """Reads the pods of a dump. `sources` has the dumped spec of each, by namespace and name."""
+    """Reads the pods of a dump. `sources` collects the raw spec of each pod, by namespace and name."""
 
     def __init__(self, objects: Objects, nodes: Mapping[str, Node]) -> None:
         self.specs, self.sources = SpecReader(objects), dict[tuple[str, str], Fields]()
@@ -95,7 +95,7 @@ class PodReader:
 
     @cached_property
     def _time_of_dump(self) -> int:
-        """The latest time that the dump records. It was made then or later."""
+        """The latest time that any node or pod records. The dump was made at that time or later."""
         items = [*self._objects["Node"].values(), *self._objects["Pod"].values()]
         times = [item["metadata"].time("creationTimestamp") for item in items]
         for condition in (entry for item in items for entry in item["status"].objects("conditions")):
@@ -124,7 +124,12 @@ def _phase(pod: Fields, node: Node | None) -> Phase:
 
 
 def with_predicted_readiness(pods: list[Pod]) -> list[Pod]:
-    """Predict that new pods fail if all running ones do, and may fail if they follow one that does."""
+    """Return the pods of one workload, with `Pod.gets_ready` set to a prediction for each replacement.
+
+    New pods become ready unless some pods are failing and none is ready. The prediction is None, for either
+    outcome, if the pod is still starting, or if it is not ready and the workload has both ready and failing
+    pods.
+    """
     has_ready = any(pod.phase is Phase.READY for pod in pods)
     has_failing = any(pod.phase in {Phase.UNREADY, Phase.STUCK} for pod in pods)
 

@@ -1,6 +1,7 @@
-"""Read admission policies, and webhooks with unknown fields.
+"""Read admission policies, and webhooks that have unknown fields.
 
-Either may refuse any request that it matches, so each counts as a webhook whose pods are not known.
+The audit cannot evaluate either, so it assumes that they may refuse any request that they match. Each is
+therefore represented as a webhook whose pods are not known.
 """
 
 import re
@@ -46,7 +47,10 @@ def read_policies(
 
 
 def uncollected_policies(dump: Dump) -> Iterator[_Match]:
-    """A cluster in which mutating policies were turned on probably has some, which may match any request."""
+    """Yield a doubt for all requests if mutating admission policies are enabled but were not dumped.
+
+    A cluster in which they were turned on probably has some, and they may match any request.
+    """
     if dump.has("MutatingAdmissionPolicy") or dump.has("MutatingAdmissionPolicyBinding"):
         return
     commands = (
@@ -65,7 +69,11 @@ def uncollected_policies(dump: Dump) -> Iterator[_Match]:
 
 
 def _bindings(objects: Objects) -> Iterator[_Match]:
-    """A request must match both the policy and its binding, so either gives an upper bound."""
+    """Yield a doubt for each policy binding that may change or deny requests, and the requests it matches.
+
+    A request must match both the policy and its binding. Taking each rule or selector from either one may
+    therefore match too many requests, but never too few.
+    """
     for kind in POLICY_KINDS:
         for (_, name), binding in sorted(
             (objects[f"{kind}Binding"] or _assumed_bindings(objects, kind)).items()
@@ -91,7 +99,10 @@ def _bindings(objects: Objects) -> Iterator[_Match]:
 
 
 def _assumed_bindings(objects: Objects, kind: str) -> dict[Name, Fields]:
-    """A dump with policies but no binding at all has probably left the bindings out."""
+    """Return a stand-in binding for each policy of a kind.
+
+    A dump that has policies but no binding at all has probably left the bindings out.
+    """
     return {
         (namespace, name): Fields({"spec": {"policyName": name}}, policy.path)
         for (namespace, name), policy in objects[kind].items()

@@ -8,7 +8,7 @@ _DEFAULT_POLICY = "PreemptLowerPriority"
 
 
 class Priorities:
-    """The PriorityClasses. Every cluster has some, so a dump without any has left them out."""
+    """The PriorityClasses of a dump. Every cluster has some, so a dump without any has left them out."""
 
     def __init__(self, objects: Objects) -> None:
         dumped = {name: item for (_, name), item in objects["PriorityClass"].items()}
@@ -19,7 +19,10 @@ class Priorities:
         self._default = min(defaults, key=lambda name: dumped[name].integer("value"), default="")
 
     def resolve(self, spec: Fields) -> tuple[Fields, str]:
-        """Return a pod with the priority of its class, and why it is refused, if it is."""
+        """Return a pod spec with the priority of its class filled in, and the reason for a refusal or "".
+
+        The spec is returned unchanged if it is refused, or if the dump has no PriorityClasses.
+        """
         if not self.are_dumped:
             return spec, ""
         name = spec.text("priorityClassName", self._default)

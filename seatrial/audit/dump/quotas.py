@@ -1,4 +1,4 @@
-"""Read ResourceQuotas, and what each pod takes of them, as the quota evaluator for pods does."""
+"""Read ResourceQuotas, and compute each pod's usage as Kubernetes' quota evaluator for pods does."""
 
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
@@ -19,7 +19,10 @@ _MUST_BE_STATED = ("cpu", "memory")
 def read_quotas(
     objects: Objects, new: Mapping[Pod, NewPod], specs: Mapping[tuple[str, str], Fields]
 ) -> Iterator[Quota]:
-    """Yield the quotas. `specs` has the dumped spec of each pod."""
+    """Yield each ResourceQuota with the usage of the pods in its scope, and of their replacements.
+
+    `new` holds the predicted replacement of each pod. `specs` holds its raw spec, by namespace and name.
+    """
     by_namespace: dict[str, list[Pod]] = defaultdict(list)
     for pod in new:
         by_namespace[pod.namespace].append(pod)
@@ -96,7 +99,7 @@ def _container_resources(spec: Fields) -> list[Fields]:
 
 
 def _unspecified(hard: Mapping[str, int], spec: Fields) -> str:
-    """Return a request or limit that a quota names, and some container lacks."""
+    """Return the name of a request or limit that a quota requires and some container lacks, or ""."""
     for name in () if spec["resources"] else _MUST_BE_STATED:
         for part in ("requests", "limits"):
             if f"{part}.{name}" in hard and not all(

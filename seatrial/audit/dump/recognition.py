@@ -1,4 +1,12 @@
-"""Tell whether a file without readable objects may have replaced some, as an error message does."""
+"""Decide whether a file without readable objects is the output of a failed attempt to dump some.
+
+If ``kubectl get pdb -o json > pdb.json`` fails, the file is empty or holds an error. Skipping it would make
+the cluster seem to have no disruption budgets, and a drain that blocks would seem to complete.
+
+Error messages have no fixed form, so they cannot all be recognized. The test is therefore reversed: a file
+that may have been meant as a dump counts as a failed one unless its content is recognizably something else,
+such as objects of other kinds, a table, or plain settings. A failed dump keeps the audit from passing.
+"""
 
 import json
 import re
@@ -20,7 +28,7 @@ _SETTING = re.compile(r"[a-z\d][\w./:@-]{0,80}|", re.ASCII)
 
 
 def may_replace_objects(file: BundleFile, text: str) -> bool:
-    """Errors have no fixed form, so a file that may be a dump must show what it has instead."""
+    """Return whether a file without readable objects may hold an error, or nothing, in place of objects."""
     is_promised = relevance.promises_objects(file)
     if _is_summary(file, text):
         return bool(KUBECTL_ERROR.search(text)) and not relevance.is_of_other_kind(file, text)
@@ -38,7 +46,10 @@ def may_replace_objects(file: BundleFile, text: str) -> bool:
 
 
 def may_replace_sibling(file: BundleFile, text: str) -> bool:
-    """Return whether a file counts as a failed dump if other dumps are beside it, whatever its name."""
+    """Return whether a file would count as a failed dump if it had a generic name such as ``all.json``.
+
+    `siblings.failed_siblings` makes the final decision, based on the files next to it.
+    """
     general = file._replace(name="all.json", path=PurePath("all.json"))
     return relevance.may_be_sibling_dump(file, text) and may_replace_objects(general, text)
 
@@ -53,7 +64,10 @@ def _is_summary(file: BundleFile, text: str) -> bool:
 
 
 def _is_message(document: Any, *, is_alone: bool) -> bool:
-    """Return whether a document is mere text, a stub or an error. A log may have records of errors."""
+    """Return whether a parsed document is plain text, a truncated object or an error, rather than data.
+
+    A mapping with an error field counts only if it `is_alone`, because a log may contain records of errors.
+    """
     if isinstance(document, list):
         return any(_is_message(item, is_alone=False) for item in document if isinstance(item, dict))
     if not isinstance(document, dict) or document.get("kind") == "Status":
@@ -67,7 +81,7 @@ def _is_message(document: Any, *, is_alone: bool) -> bool:
 
 
 def _is_plain_data(document: Any) -> bool:
-    """Return whether a document has settings or numbers, and is no envelope of a message or of objects."""
+    """Return whether a document holds only settings or numbers, and does not wrap a message or objects."""
     records = document if isinstance(document, list) else [document]
     if not all(isinstance(record, dict) and record for record in records):
         return False

@@ -1,4 +1,14 @@
-"""Tell whether a bundle's file can hold objects that are read: by its content, or else by its path."""
+"""Judge by its content and its path whether a file of a bundle may hold objects that the audit reads.
+
+A support bundle mixes objects with logs, metrics and notes, and collectors name their files in many ways. An
+unrelated file should be skipped. A damaged file of objects must not be, because a missing budget or webhook
+could hide a failure.
+
+The functions here are heuristics of different strengths. `kind_in_path` returns a kind that a path merely
+suggests, and `promised_kind` one that it names unmistakably. For example, ``node-cpu.json`` only suggests
+nodes, but ``pdb-all.txt`` promises disruption budgets. The stronger the evidence of the path, the less the
+content has to show before an unreadable file counts as a damaged part of the dump.
+"""
 
 import json
 import re
@@ -46,7 +56,10 @@ _OTHER_KINDS = re.compile(
     )\b""",
     re.VERBOSE,
 )
-"""Unread kinds whose names contain that of a read one. A singular, like ``api-service``, may be an object."""
+"""Matches kinds that the audit does not read, but whose names contain a kind that it does.
+
+Only plurals match, because a singular such as ``api-service`` may be the name of an object.
+"""
 
 _SIGN = re.compile("|".join(rf'\b{path.rpartition(".")[2]}"?:' for path in SIGNS))
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
@@ -56,7 +69,7 @@ _GENERAL = re.compile(
     r"(?:all|cluster|dumps?|everything|export|get|k8s|kubectl|kubernetes|more|objects|out|output|resources"
     r"|(?<=.)state|workloads|[\W\d_])*"
 )
-"""A name that says nothing of a subject, so that a dump of several kinds may have it."""
+"""Matches a generic file name, such as ``all`` or ``cluster-dump``, that a dump of any kinds may have."""
 _LOG = re.compile(r"(?:logs|(?<![a-z])log)(?![a-z])")
 _OBJECTS = re.compile(r"""^(?:- |[\[{][\[{\s]{0,20})?"?(?:apiVersion|kind|items|metadata)"?:""", re.MULTILINE)
 _LIST = re.compile(
@@ -79,7 +92,7 @@ _FAILED_REQUEST = re.compile(
     r"|timed out|etcdserver|InternalError|Unavailable|TooManyRequests|\): unknown\r?$))",
     re.MULTILINE,
 )
-"""An error that any request may get, so that it does not show which kinds are missing."""
+"""Matches an error that any request may get, and that therefore does not show which kinds are missing."""
 _STATUS = re.compile(r"""\W*(?:(?:apiVersion|kind|code)\b.*\b)?kind"?:\s*"?Status\b""", re.DOTALL)
 _UNREAD = re.compile(
     r"(?:all|get|kubectl)*(?:events|secrets|configmaps|ingresses|endpoint(?:slice)?s|leases|routes"
@@ -94,7 +107,11 @@ _REFUSED = re.compile(r'(?:cannot (?:list|get) (?:resource \\?")?|\(get )(\w+)\b
 
 
 def resource_name(path: PurePath) -> str:
-    """A support bundle has KIND/NAMESPACE.json, and kubectl cluster-info dump has NAMESPACE/KIND.json."""
+    """Return the part of a path that may name a kind: the file's stem or, in a support bundle, its directory.
+
+    A support bundle has ``KIND/NAMESPACE.json``, and ``kubectl cluster-info dump`` has
+    ``NAMESPACE/KIND.json``.
+    """
     return path.parent.name if path.parent.parent.name == "cluster-resources" else path.stem
 
 
@@ -110,7 +127,7 @@ def is_data(file: BundleFile) -> bool:
 
 
 def is_error_list(file: BundleFile) -> bool:
-    """Return whether a file is where troubleshoot records its failures to list a kind."""
+    """Return whether a file is one in which the Troubleshoot collector records errors in listing a kind."""
     resource, _, ending = file.path.stem.rpartition("-")
     return (
         ending == "errors" and kind_of_resource(resource) != ""
@@ -118,7 +135,7 @@ def is_error_list(file: BundleFile) -> bool:
 
 
 def is_ignored(file: BundleFile) -> bool:
-    """Return whether a file is no part of the dump even if it holds objects, as a backup is."""
+    """Return whether a file is to be skipped even if it holds objects, such as a backup or a hidden file."""
     pairs = set(pairwise(file.path.parts))
     if ("cluster-resources", "custom-resources") in pairs:
         return True  # a support bundle's redaction can leave these unreadable
@@ -180,7 +197,10 @@ def promised_kind(file: BundleFile) -> str:
 
 
 def promises_objects(file: BundleFile) -> bool:
-    """Return whether a path promises objects, as ``get-pdb.txt`` does and ``node-cpu.json`` does not."""
+    """Return whether a file's path implies that it holds objects.
+
+    For example, ``get-pdb.txt`` does, and ``node-cpu.json`` does not.
+    """
     name = resource_name(file.path)
     subject = kind_in_path(file)
     if not subject or file.path.match("nodes/*/pods_info.json"):  # a must-gather's inventory
@@ -192,7 +212,7 @@ def promises_objects(file: BundleFile) -> bool:
 
 
 def may_be_dump(file: BundleFile, text: str) -> bool:
-    """Return whether a file may be the answer to a request for objects, although its path promises none."""
+    """Return whether a file may be the output of a request for objects, although its path does not say so."""
     output = _PREAMBLE.sub("", text, count=1)
     is_template = output.startswith("{{")
     is_silent = file.path.suffix in {".err", ".stderr"} and not output
@@ -238,7 +258,7 @@ def _plain_name(file: BundleFile) -> str:
 
 
 def _is_unread(file: BundleFile, text: str) -> bool:
-    """Return whether a file is named after a subject that the audit does not read."""
+    """Return whether a file is named after something that the audit does not read, such as events."""
     name = _plain_name(file)
     is_unknown_type = f'have a resource type "{name}"' in text and name != "all"
     return bool(_UNREAD.fullmatch(name)) or is_unknown_type or is_of_other_kind(file, text)
@@ -261,7 +281,10 @@ def _lacks_kubectl(output: str) -> bool:
 
 
 def is_of_other_kind(file: BundleFile, text: str) -> bool:
-    """Return whether a file's name agrees with its objects, or its refusal, on a kind that is not read."""
+    """Return whether a file is about a kind that the audit does not read.
+
+    The file's name must match a kind that appears in its objects, or in an error that refuses to list them.
+    """
     name = _plain_name(file)
     kinds = {kind.lower() for kind in _KIND.findall(text) + _REFUSED.findall(text)} - {"list", "status"}
     is_list = any(name in {f"{kind}s", f"{kind}es", f"{kind[:-1]}ies"} for kind in kinds)
@@ -270,7 +293,7 @@ def is_of_other_kind(file: BundleFile, text: str) -> bool:
 
 
 def looks_collected(text: str) -> bool:
-    """Return whether a text is what a request for objects leaves: the objects, an error or nothing."""
+    """Return whether a text looks like the output of a request for objects: objects, an error, or nothing."""
     has_objects = re.match(r'[\s\[]*\{\s*"', text) or _OBJECTS.search(text)
     return bool(has_objects or KUBECTL_ERROR.search(text) or _ends_in_first_key(text))
 
@@ -308,7 +331,7 @@ def contains_objects(documents: list[Any], subject: str) -> bool:
 
 
 def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
-    """Return whether a file that cannot be read as objects was meant to hold some of the dump's."""
+    """Return whether a file whose reading raised `error` was meant to hold objects that the audit reads."""
     subject = kind_in_path(file)
     if isinstance(error, NotObjectsError):
         parsed = parse_documents(without_logs(text)[0], file.label)
@@ -325,7 +348,10 @@ def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
 
 
 def _kind_word(name: str) -> str:
-    """Return the longest name of a kind that consecutive words spell, as in ``all-replica-sets``, or ""."""
+    """Return the longest name of a kind that consecutive words in `name` spell, or "".
+
+    For example, ``all-replica-sets`` gives ``replicasets``.
+    """
     words = re.findall(r"[a-z]+", name[:255].lower())  # a name in an archive may have any length
     words = _OTHER_KINDS.sub("other", " ".join(words)).split()
     runs = ("".join(words[start:end]) for start, end in combinations(range(len(words) + 1), 2))
@@ -333,7 +359,7 @@ def _kind_word(name: str) -> str:
 
 
 def _leading_kind(name: str) -> str:
-    """Return the kind that a name starts with, unless other programs use the same word."""
+    """Return the kind that a name starts with, or "". Common words such as ``node`` and ``job`` give ""."""
     word = _kind_word(name)
     is_common = word in _COMMON_WORDS or (word in _INITIALS and word != name)
     return (

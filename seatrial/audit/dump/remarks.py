@@ -59,13 +59,20 @@ def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
 
 
 def _serves_mutating_policies(dump: Dump) -> bool:
-    """They are stable from Kubernetes 1.36, and need a feature gate before that."""
+    """Return whether a kubelet's version suggests that mutating admission policies are on by default.
+
+    They are stable from Kubernetes 1.36, and need a feature gate before that.
+    """
     versions = (node["status"]["nodeInfo"].text("kubeletVersion") for node in dump.objects["Node"].values())
     return any(int(minor) >= 36 for minor in re.findall(r"\bv1\.(\d{1,3})", " ".join(versions)))
 
 
 def unrefuted_manifests(dump: Dump) -> Iterator[str]:
-    """Yield the objects that were skipped for want of a uid, but may be in the cluster and matter."""
+    """Yield ``"kind name"`` for each object that was skipped for lack of a uid, but may exist and matter.
+
+    Such an object either has a status and is not otherwise in the dump, or can refuse a request and is of a
+    kind that was not dumped.
+    """
     for kind, item in dump.manifests:
         name = item["metadata"].text("name")
         is_dumped = (item["metadata"].text("namespace"), name) in dump.objects[kind]
@@ -80,6 +87,7 @@ def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
 
 
 def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
+    """Yield a phrase for each sign that the dump covers only a part of the cluster."""
     namespaces = sorted({pod.namespace for pod in cluster.pods})
     # One empty list is not enough: kubectl cluster-info dump lists the default namespace even without -A.
     expected = max(len(INITIAL_NAMESPACES), len(dump.objects["Namespace"]))

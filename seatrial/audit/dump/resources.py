@@ -20,9 +20,10 @@ def in_scheduler_units(thousandths: Mapping[str, int]) -> dict[str, int]:
 
 
 def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple[str, int]]:
-    """Return the positive requests of a pod, including its host ports and its slot among the node's pods.
+    """Return the positive requests of a pod, including its host ports and one unit of the resource ``pods``.
 
-    Until a resize has been applied, the `status` shows larger requests than the spec.
+    If `status` is given, the larger of each container's requested and allocated amounts counts. They differ
+    while a resize is in progress.
     """
     total = Counter(pod_requests(spec, status)) + Counter(spec.quantities("overhead"))
     requests = Counter(in_scheduler_units(total) | {"pods": 1})

@@ -1,6 +1,7 @@
-"""Tell whether an empty or invalid file with a free name, such as ``prod.json``, is a failed part of a dump.
+"""Decide whether an empty or invalid file with an arbitrary name, such as ``prod.json``, is a failed dump.
 
-Such a file may as well be unrelated. So it counts only if it, or the rest of the dump, shows a failure.
+Such a file could just as well be unrelated. It counts only if its content comes from kubectl, or if the files
+that did hold objects suggest that it was meant to be one of them.
 """
 
 import re
@@ -11,17 +12,17 @@ from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.relevance import is_data, kind_in_path
 
 _REPORT = re.compile(r"(?:[-_]?(?:audit|report|results?|seatrial))+")
-"""The name of this audit's own report, which is still empty if ``tee`` has created it."""
+"""Matches a likely name of this audit's own report, which is still empty if ``tee`` has just created it."""
 
 
 def failed_siblings(
     doubtful: Mapping[BundleFile, bool], parts: Collection[BundleFile], objects: Objects, *, lacks_kinds: bool
 ) -> Iterator[BundleFile]:
-    """Yield the files that may have replaced objects.
+    """Yield the files in `doubtful` that probably should have held objects.
 
     Args:
-        doubtful: The files without data, each with whether its content comes from kubectl.
-        parts: The files that have given objects.
+        doubtful: The empty or invalid files, each with whether its content comes from kubectl.
+        parts: The files from which objects were read.
         objects: The objects of the dump.
         lacks_kinds: Whether the dump may need another file for its disruption budgets.
     """

@@ -1,4 +1,4 @@
-"""Read the objects of files, of streams with logs, and of directories and archives."""
+"""Read the objects from all sources of a dump: files, standard input, directories and archives."""
 
 import os
 import sys
@@ -43,24 +43,24 @@ _Items = list[tuple[str, Fields]]
 
 @define
 class Dump:
-    """The objects of all sources.
+    """The objects of all sources, and the evidence on whether they are complete.
 
     Attributes:
-        listed: The kinds of which it has a list, even an empty one.
-        skipped: The files of its directories that are not part of it.
+        listed: The kinds for which a list was read, even an empty one.
+        skipped: The names of the files in directories and archives that were not used.
         described: For each kind, a file that is named after it but holds other text, such as a table.
         promised: For each kind, a file that is named after it but holds data of an unknown form.
-        warnings: Signs that it is incomplete.
-        is_damaged: Whether they show that it lacks whole lists.
+        warnings: Signs that the dump is incomplete.
+        is_damaged: Whether whole lists of objects may be missing, which keeps the audit from passing.
         has_manifests: Whether a file was skipped because its objects have no uid.
-        manifests: Those objects, with their kinds.
-        empty_pod_lists: The number of namespaces that it shows to have no pods.
-        mentioned: For the kind, namespace and name in each row of a table, the file of that table.
-        running: The node and namespace of each pod in the inventories of nodes.
-        is_must_gather: Whether it has the layout of OpenShift's collector.
+        manifests: The objects of those skipped files, with their kinds.
+        empty_pod_lists: The number of empty lists of pods, each of which stands for a namespace without pods.
+        mentioned: For each ``(kind, namespace, name)`` that a table or a list of names mentions, that file.
+        running: The node and namespace of each pod in a must-gather's inventories of nodes.
+        is_must_gather: Whether the dump has the layout of OpenShift's must-gather.
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
-        parts: The files of its directories that have given objects.
-        doubtful: The files that may be failed parts, each with whether its content comes from kubectl.
+        parts: The files in directories and archives from which objects were read.
+        doubtful: The files that may be failed dumps, each with whether its content comes from kubectl.
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
@@ -85,7 +85,11 @@ class Dump:
         return kind in self.listed or bool(self.objects[kind])
 
     def follows_command(self) -> bool:
-        """Return whether it looks like the documented command's list, in which two kinds are never empty."""
+        """Return whether the dump seems to come from the ``kubectl get`` command that the manual gives.
+
+        That command writes one mixed list instead of a ``PodList``. It includes Namespaces and
+        PriorityClasses, which every cluster has.
+        """
         return "Pod" not in self.listed and self.has("Namespace") and self.has("PriorityClass")
 
     def lacks_inventories(self) -> bool:
@@ -100,7 +104,11 @@ class Dump:
 
 
 def read_dump(sources: Iterable[Source]) -> Dump:
-    """Read several sources. A file that is named must be a dump, but a directory may hold other files too."""
+    """Read all sources into one `Dump`, and record any signs that it is incomplete.
+
+    A file that is named directly must hold objects, but a directory or an archive may hold other files too.
+    Raises WrongUsage if a source is unreadable or malformed.
+    """
     dump = Dump()
     for source in sources:
         if source != "-" and Path(source).is_dir():
@@ -136,6 +144,7 @@ def read_dump(sources: Iterable[Source]) -> Dump:
 
 
 def _compare_tables(dump: Dump) -> None:
+    """Mark the dump as damaged if a table or a list of names mentions an object that the dump lacks."""
     names = {(kind, name) for kind, objects in dump.objects.items() for _, name in objects}
     for (kind, namespace, name), file in dump.mentioned.items():
         if not ((namespace, name) in dump.objects[kind] if namespace else (kind, name) in names):
@@ -145,6 +154,7 @@ def _compare_tables(dump: Dump) -> None:
 
 
 def _compare_inventories(dump: Dump) -> None:
+    """Mark the dump as damaged if it is a must-gather that omits namespaces with pods, or seems to."""
     collected = {namespace for namespace, _ in dump.objects["Pod"]}
     # Single pods come and go in the minutes that a must-gather takes.
     if missing := sorted({namespace for _, namespace in dump.running} - collected):
@@ -156,7 +166,7 @@ def _compare_inventories(dump: Dump) -> None:
 
 
 def has_only_openshift(namespaces: Iterable[str]) -> bool:
-    """Return whether OpenShift, and nothing else, has added namespaces to those of Kubernetes."""
+    """Return whether there are namespaces besides the initial ones, and all start with ``openshift-``."""
     added = set(namespaces) - INITIAL_NAMESPACES
     return bool(added) and all(name.startswith("openshift-") for name in added)
 
@@ -179,6 +189,10 @@ def _is_empty_pod_list(document: object, implied_kind: str) -> bool:
 
 
 def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
+    """Add the objects of a directory or an archive to `dump`.
+
+    A file is skipped if its path has more hidden directories than the least hidden file with Node objects.
+    """
     found: dict[BundleFile, _Items] = {}
     # The hidden directories around the nodes are only the path to the dump. An archive is read once, so
     # findings are kept apart by their number of hidden directories until that path is known.
@@ -246,7 +260,11 @@ def _hidden_depth(file: BundleFile) -> int:
 
 
 def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
-    """Return the objects of a file, or None if it has none. A damaged part of the dump is an error."""
+    """Return the objects of a file in a bundle, or None if the file is to be skipped.
+
+    Signs of missing objects are recorded in `dump`. Raises WrongUsage if the file was meant to hold objects
+    but cannot be read.
+    """
     data = _content(file)
     if data is None:
         return None
@@ -294,7 +312,10 @@ def _text_of(file: BundleFile, data: bytes) -> str:
 
 
 def _content(file: BundleFile) -> bytes | None:
-    """Return the bytes of a file, or None for a log or an unrelated link."""
+    """Return the bytes of a file, or None for a log or an unrelated link.
+
+    Of an oversized file that seems unrelated, only the start is returned.
+    """
     try:
         if (stream := file.open()) is None:
             if not relevance.is_log(file, b"") and (relevance.kind_in_path(file) or relevance.is_data(file)):
@@ -340,7 +361,10 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
 
 
 def _note_other_text(dump: Dump, file: BundleFile, text: str, subject: str) -> None:
-    """Record what a file without objects implies that other files must have."""
+    """Record the kinds and objects that a file of other text mentions, to compare with the dump later.
+
+    Raises WrongUsage if the file is clearly meant to hold objects, but holds an error message.
+    """
     rows = dict.fromkeys(named_objects(text, subject), file.name)
     dump.mentioned |= rows
     if not subject or text.startswith("No resources found"):

@@ -31,7 +31,10 @@ _DESCRIBED_FIELDS = {"\nNode: ": "Pod", "\nDesired Number of Nodes Scheduled: ":
 
 
 def named_objects(text: str, subject: str) -> Iterator[tuple[str, str, str]]:
-    """Yield each kind, namespace (or "") and name. `subject` is the kind unless the text gives one."""
+    """Yield ``(kind, namespace, name)`` for each object that a table, CSV text or description names.
+
+    The namespace is "" if the text gives none. `subject` is the kind to assume if the text gives none.
+    """
     if subject and _DESCRIBED.search(text):
         for part in re.split(r"\n(?=Name:)", text):
             kind = next((owner for field, owner in _DESCRIBED_FIELDS.items() if field in part), subject)
@@ -57,7 +60,10 @@ def csv_records(text: str) -> list[dict[str, str]]:
 
 
 def bare_names(text: str, kind: str) -> Iterator[tuple[str, str, str]]:
-    """Yield the objects of a text that has names without a header, each perhaps after its namespace."""
+    """Yield ``(kind, namespace, name)`` for each entry of a text that lists names without a header.
+
+    A name may follow its namespace. Nothing is yielded unless every entry looks like a name.
+    """
     rows = [line.split() for line in text.splitlines() if line.strip()]
     # A JSONPath template prints names on one line, with single spaces.
     has_columns = "  " in text or "\t" in text or (len(rows) > 1 and all(len(row) == 2 for row in rows))

@@ -75,7 +75,10 @@ def _in_controller(controller: Fields, kind: str) -> list[Unread]:
 
 
 def _in_annotations(pod: Fields) -> Iterator[Unread]:
-    """Before Kubernetes 1.30, an annotation named the AppArmor profile."""
+    """Yield an unmodelled field for each annotation of a pod that selects a local AppArmor profile.
+
+    Before Kubernetes 1.30, the profile was set by an annotation instead of a field.
+    """
     annotations = pod["metadata"]["annotations"]
     for key in annotations.content:
         if key.startswith(_APP_ARMOR) and annotations.text(key).startswith("localhost/"):
@@ -86,7 +89,11 @@ def _in_annotations(pod: Fields) -> Iterator[Unread]:
 
 
 def _in_volumes(objects: Objects, pod: Pod, running: Fields, controller: Fields) -> Iterator[Unread]:
-    """A PersistentVolume with a node affinity states which hosts can use it."""
+    """Yield the unmodelled fields of the PersistentVolumes that a pod or its replacement uses.
+
+    Fields that depend on the host are left out if the volume has a node affinity, because that states which
+    hosts can use it.
+    """
     volumes = running["spec"].objects("volumes") + controller["spec"]["template"]["spec"].objects("volumes")
     claims = [volume["persistentVolumeClaim"].text("claimName") for volume in volumes]
     for name in filter(None, dict.fromkeys(claims + claims_of(controller, pod.name))):
@@ -110,7 +117,10 @@ def _creation_doubts(
 
 
 def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt | None:
-    """Admission may add the selector of a namespace to a new pod. One that the pod has is modelled."""
+    """Return a doubt if a pod's namespace has a node selector that the pod lacks, or else None.
+
+    Admission may add that selector to a new pod. A selector that the pod already has is modelled.
+    """
     annotations = objects["Namespace"].get(("", namespace), _EMPTY)["metadata"]["annotations"]
     for annotation in filter(annotations.text, _NODE_SELECTORS):
         present = {f"{key}={value}" for key, value in spec.text_map("nodeSelector").items()}
@@ -132,7 +142,11 @@ def _node_doubts(node: Fields) -> Iterator[Doubt]:
 
 
 def _missing_account(objects: Objects, namespace: str, spec: Fields) -> Doubt | None:
-    """Every namespace has the account ``default``, which shows that its accounts were dumped."""
+    """Return a doubt if a pod's service account seems to have been deleted, or else None.
+
+    Every namespace has the account ``default``. If the dump lacks that one too, the namespace's accounts were
+    not dumped, and nothing can be concluded.
+    """
     accounts = objects["ServiceAccount"]
     name = spec.text("serviceAccountName") or spec.text("serviceAccount", "default")
     if (namespace, "default") not in accounts or (namespace, name) in accounts:

@@ -62,7 +62,7 @@ class VolumeReader:
         self._attaching_drivers |= {driver for _, driver in DISKS.values()}
 
     def read(self, namespace: str, spec: Fields, more_claims: Iterable[str]) -> Volumes:
-        """Resolve a pod's volumes, and the claims that a StatefulSet adds to them."""
+        """Return the constraints of a pod's claims, and of `more_claims`, which a StatefulSet adds."""
         volumes, claims = Volumes(), list(more_claims)
         claims += (
             volume["persistentVolumeClaim"].text("claimName")

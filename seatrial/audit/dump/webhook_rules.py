@@ -25,7 +25,10 @@ CREATE_POD = Request("CREATE", "pods")
 
 
 class Hook:
-    """One webhook of a configuration. If it `fails_closed`, it refuses requests while it is unreachable."""
+    """One webhook of a configuration, with the rules and selectors that decide when it is called.
+
+    If `fails_closed` is true, the API server refuses matching requests while the webhook is unreachable.
+    """
 
     def __init__(self, objects: Objects, kind: str, configuration: Fields, fields: Fields) -> None:
         default = "Ignore" if configuration.text("apiVersion").endswith("v1beta1") else "Fail"
@@ -38,7 +41,7 @@ class Hook:
         self._selects_namespace = cache(self._match_namespace)
 
     def covers(self, request: Request) -> bool:
-        """Return whether one of its rules names a request."""
+        """Return whether one of the webhook's rules matches a kind of request, ignoring its selectors."""
         resource, _, subresource = request.resource.partition("/")
         wanted = {
             "operations": {request.operation, "*"},
@@ -57,9 +60,11 @@ class Hook:
         )
 
     def selects(self, namespace: str, labels: Sequence[Mapping[str, str]]) -> bool | None:
-        """Return whether it is called for an object, or None if it may be.
+        """Return whether the webhook's selectors match an object, or None if that is uncertain.
 
-        The object has one of `labels`, or unknown ones if that is empty. A node's `namespace` is empty.
+        `labels` lists the sets of labels that the object may have, and is empty if they are unknown.
+        `namespace` is "" for an object without one, such as a node. Match conditions make any match
+        uncertain.
         """
         in_namespace = self._selects_namespace(namespace) if namespace else True
         matched = {matches(self._object_selector, candidate) for candidate in labels}
@@ -78,7 +83,7 @@ class Hook:
         return True if by_name == selector else None
 
     def _selector(self, name: str) -> Selector:
-        """Unlike most selectors, those of a webhook match everything if they are missing."""
+        """Read one of the webhook's selectors. Unlike most selectors, a missing one matches everything."""
         return read_selector(self.fields, name) if name in self.fields else frozenset()
 
 

@@ -21,7 +21,12 @@ _Target: TypeAlias = tuple[str, Sequence[Mapping[str, str]]] | None
 
 
 class WebhookReader:
-    """Reads the `webhooks` that fail closed. Those in `local` run beside each API server."""
+    """Reads the webhooks that fail closed and that a recovery or a drain may call.
+
+    Attributes:
+        webhooks: The webhooks that a failure may interrupt.
+        local: The names of the webhooks with a loopback URL, which run beside each API server.
+    """
 
     def __init__(
         self,
@@ -80,7 +85,10 @@ class WebhookReader:
         )
 
     def _selector(self, hook: Hook) -> Selector | None:
-        """Return the selector of a webhook's Service, or None if the dump has none."""
+        """Return the pod selector of a webhook's Service, or None if the dump does not show one.
+
+        If the dump has other Services but not this one, return a selector that matches nothing.
+        """
         reference = hook.fields["clientConfig"]["service"]
         services = self._objects["Service"]
         service = services.get((reference.text("namespace"), reference.text("name")))
@@ -94,7 +102,12 @@ class WebhookReader:
         return tuple(sorted(pods, key=lambda pod: pod.name))
 
     def _requests(self) -> Iterator[tuple[Need, Request, Callable[[Pod], _Target]]]:
-        """Yield the requests of each step. A controller replaces pods without updating its own object."""
+        """Yield ``(step, request, target_of)`` for each API request that a recovery or a drain may send.
+
+        `target_of` takes a pod, and returns the namespace and labels of the request's object, or None if that
+        pod needs no such request. Updates of Deployments and similar objects are absent, because their
+        controllers can replace pods without them.
+        """
         yield Need.START, Request("CREATE", "pods/binding"), self._subresource
         yield Need.START, Request("UPDATE", "pods/status"), self._pod
         yield Need.START, Request("CREATE", "serviceaccounts/token"), self._token
@@ -130,7 +143,7 @@ class WebhookReader:
         return pod.namespace, [pod.labels, *self._new[pod].labels]
 
     def _subresource(self, pod: Pod) -> _Target:
-        """A Binding or an Eviction is an object of its own, and need not have the pod's labels."""
+        """Return the target of a Binding or an Eviction, which may or may not have the pod's labels."""
         return pod.namespace, [{}, pod.labels]
 
     def _token(self, pod: Pod) -> _Target:

@@ -24,7 +24,7 @@ from seatrial.audit.selectors import NODE_NAME, equals
 from seatrial.support.text import Identifier, say
 
 MAX_MISSING = 1000
-"""The number of uncreated replicas of a workload that are modelled, since ``replicas`` may be huge."""
+"""The limit on the missing replicas that are modelled for one workload, since ``replicas`` may be huge."""
 
 _Owner: TypeAlias = tuple[str, str, str]
 """A kind, a namespace and a name."""
@@ -44,7 +44,8 @@ class WorkloadReader:
     """Reads the `workloads` and `pods` of a dump.
 
     Attributes:
-        finished: The labels and owners of the pods that have ended, by namespace. Only budgets see those.
+        finished: The labels and workloads of the pods that have ended, by namespace. They matter only for
+            computing disruption budgets.
         strays: The pods of each node that is not in the dump.
     """
 
@@ -206,7 +207,10 @@ def _top_controllers(objects: Objects) -> Iterator[_Owner]:
 
 
 def _controller_of(item: Fields) -> tuple[str, str]:
-    """Return the kind and name of an object's controller. A custom kind is qualified by its API version."""
+    """Return the kind and name of an object's controller, or two empty strings if it has none.
+
+    A custom kind with the same name as a built-in one is qualified by its API version.
+    """
     for reference in item["metadata"].objects("ownerReferences"):
         if reference.flag("controller"):
             kind = reference.text("kind")
@@ -268,6 +272,7 @@ def _controller_doubts(
 
 
 def _unrest(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> Iterator[Doubt]:
+    """Return the doubts about a controller that is changing or short of pods, or that sets ``nodeName``."""
     update = controller["status"].text("updateRevision")
     revisions = {pod["metadata"]["labels"].text("controller-revision-hash", update) for pod in pods}
     is_rolling_out = len({_controller_of(pod) for pod in pods}) > 1 or (update and revisions - {update})
