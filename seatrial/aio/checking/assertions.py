@@ -25,10 +25,12 @@ class _Created(NamedTuple):
 
 
 class Assertions:
-    """The assertion errors of one run.
+    """Collects the assertion errors of one run, and fails the run unless they are excused.
 
-    Each is judged after the iteration that reported it. By then, one that nothing catches has usually failed
-    the run with a more specific title.
+    An error is judged only after the iteration that reported it. By then, an error that nothing catches has
+    usually failed the run already, with a more specific title.
+
+    `fail` is called with the name of the host, the error and a remark for the message.
     """
 
     def __init__(
@@ -46,7 +48,7 @@ class Assertions:
             self._new.setdefault(id(error), _Created(loop.machine.name, error, IN_CHECK.get(), origin))
 
     def judge_all(self) -> None:
-        """Also judge the errors that may since have been raised, or have reached another handler."""
+        """Judge the new errors, and those that were undecided, which may have been raised or caught since."""
         self._new |= {id(item.error): item for item in self._undecided}
         self._undecided = []
         self._judge_new()

@@ -23,7 +23,7 @@ def is_on_client() -> bool:
 
 
 def is_client_check() -> bool:
-    """Return whether a check runs on the client. The tasks that it starts do not count."""
+    """Return whether the running task is a check after recovery on the client, not a task that it started."""
     return is_on_client() and current_task(current.loop) is _CHECK_TASK.get()
 
 
@@ -43,7 +43,7 @@ class Checks:
         self.evaluated: set[str] = set()
 
     def check_invariants(self) -> None:
-        """Evaluate the invariants, after an iteration of the running host."""
+        """Evaluate the invariants on the client. This is called after each iteration of an event loop."""
         loop, test, current.loop = current.loop, self._test, self._observer
         assert loop is not None
         for check in self._definition.invariants:
@@ -61,7 +61,11 @@ class Checks:
         current.loop = loop
 
     def check_recovery(self, check: Check, host: Host | None) -> None:
-        """Run a check on a host, or else on the client, until it ends or its time is up."""
+        """Run an ``after_recovery`` check on `host`, or on the client if that is None.
+
+        The simulation advances until the check ends. The run fails if that takes more than
+        ``recovery_seconds``.
+        """
         name = CLIENT if host is None else host.name
         world, loop = self._world, self._observer.network.machines[name].loop
         title = f"{check.name} fails after recovery"

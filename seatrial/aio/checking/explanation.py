@@ -1,4 +1,7 @@
-"""Explain an ``assert`` without a message. pytest does so only in test modules, and not in a replay."""
+"""Show the values behind an ``assert`` that has no message.
+
+pytest does that only for assertions in test modules, and is not involved in a replay.
+"""
 
 import ast
 from collections.abc import Iterator
@@ -17,7 +20,7 @@ MAX_VALUES = 8
 
 
 def explain_assertion(error: BaseException) -> list[str]:
-    """Return the present value of each variable and attribute in the condition that has failed.
+    """Return a ``name = value`` line for the variables and attributes in the condition of a failed assert.
 
     This runs the program's properties and ``__repr__`` methods, so call it only after a run has stopped.
     """
@@ -46,7 +49,7 @@ def _asserted_names(source: str, line: int) -> tuple[str, ...]:
 
 
 def _names(node: ast.AST, hidden: frozenset[str]) -> Iterator[str]:
-    """Yield the dotted names in an expression, except methods and the variables of comprehensions."""
+    """Yield the dotted names in an expression, except method names and the variables of comprehensions."""
     root = node
     while isinstance(root, ast.Attribute):
         root = root.value

@@ -14,7 +14,10 @@ MAX_FRAMES = 12
 
 @frozen
 class LogRow:
-    """A Raft server. For each entry of its log, it has a term, a command and whether it is committed."""
+    """The state of one Raft server, for display.
+
+    `terms`, `commands` and `committed` each have one item for every entry of its log.
+    """
 
     host: str
     role: str
@@ -26,7 +29,7 @@ class LogRow:
 
 @frozen
 class Moment:
-    """All Raft servers at one time."""
+    """The states of all Raft servers at one point of a run, with a caption."""
 
     caption: str
     rows: tuple[LogRow, ...]
@@ -34,11 +37,13 @@ class Moment:
 
 @frozen
 class Failure:
-    """The first thing that went wrong in a run. It is only text, so that it keeps nothing of the run alive.
+    """The first thing that went wrong in a run.
+
+    It holds only plain data, so that it keeps no object of the run alive.
 
     Attributes:
         title: The kind of failure, which stays the same while a plan is shrunk.
-        place: The innermost line of the program, which also stays the same.
+        place: The file name and line of the program's innermost frame, which also stay the same.
         moments: For a property of Raft, the logs at the last elections and at the end.
     """
 
@@ -51,12 +56,12 @@ class Failure:
     moments: tuple[Moment, ...] = ()
 
     def is_like(self, other: "Failure | None") -> bool:
-        """Return whether another run failed in the same way."""
+        """Return whether `other` is a failure with the same title and place."""
         return other is not None and (self.title, self.place) == (other.title, other.place)
 
 
 def failure_at(time: float, host: str, title: str, message: str, frames: Frames) -> Failure:
-    """Describe a failure with its stack."""
+    """Return a `Failure` whose place and traceback come from `frames`, which are given innermost first."""
     own = program_frames(frames)[:MAX_FRAMES]
     place = f"{Path(own[0][0].f_code.co_filename).name}:{own[0][1]}" if own else ""
     return Failure(
@@ -65,7 +70,7 @@ def failure_at(time: float, host: str, title: str, message: str, frames: Frames)
 
 
 def failure_from(time: float, host: str, title: str, error: BaseException) -> Failure:
-    """Describe a failure that is an exception."""
+    """Return a `Failure` whose message, place and traceback come from an exception."""
     frames: list[tuple[FrameType, int]] = [
         item for item in walk_tb(error.__traceback__) if not is_own(item[0])
     ]

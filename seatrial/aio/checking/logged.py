@@ -13,7 +13,10 @@ from seatrial.aio.plan import Plan
 from seatrial.checker.recorded.report import brief
 
 MAX_WITHOUT_FAULTS = 3
-"""How often a host may fail to connect at one place after the last call of a run without faults."""
+"""The number of failed connection attempts that a program may log from one line without a warning.
+
+Only attempts after the last call of a run without faults are counted.
+"""
 
 
 class LoggedExceptions:

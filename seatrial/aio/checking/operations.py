@@ -24,17 +24,20 @@ from seatrial.checker.recorded.report import HistoryReport, brief
 from seatrial.core.errors import CheckFailed
 
 MAX_STATES = 100_000
-"""The effort to check one history. It is not a time, so that every machine reaches the same verdict."""
+"""The limit on the search through one history. Unlike a time limit, it gives the same verdict everywhere."""
 
 MAX_TIMEOUTS = 10
-"""The timeouts in a row after which a host seems stuck."""
+"""The number of consecutive timeouts after which a host is suspected of being stuck."""
 
 _ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
 
 _IS_NESTED = ContextVar("in an operation", default=False)
 
 _CLIENT = re.compile(r"\(client '(#\d+)', events? \d+(?: to \d+)?")
-"""How `check_history` identifies an operation. A timeline has other numbers for its events."""
+"""Matches a reference to an operation in a message of `check_history`.
+
+The event numbers in it are removed, because a timeline numbers its events differently.
+"""
 
 Ending = tuple[Any, BaseException | None]
 """The result of an operation, or its exception."""
@@ -56,12 +59,13 @@ class Pending(NamedTuple):
 
 
 class Operations:
-    """The operations of one run.
+    """Starts the operations of one run, and records their outcomes.
 
     Attributes:
-        counts: The calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
-        errors: For each operation, its last expected exception.
-        stalls: Timeouts that point to a deadlock, unless faults explain them.
+        counts: The number of calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
+        errors: For each operation, a description of its last exception.
+        stalls: For each operation, a description of timeouts that suggest a deadlock unless faults explain
+            them.
     """
 
     def __init__(
@@ -85,7 +89,7 @@ class Operations:
     def start(
         self, operation: Operation, host: Host, arguments: dict[str, Any]
     ) -> "asyncio.Task[Ending] | None":
-        """Start an operation on its machine, unless that is down."""
+        """Start an operation on its machine. Return its task, or None if the machine is down."""
         loop = self._network.machines[CLIENT if operation.is_remote else host.name].loop
         if loop is None or not (operation.is_remote or host.is_up):
             return None
@@ -95,7 +99,11 @@ class Operations:
         return task
 
     async def call(self, operation: Operation, host: Host, /, *args: Any, **kwargs: Any) -> Any:
-        """Run an operation for a check that awaits it. One that another operation awaits is part of that."""
+        """Run an operation that the test's own code awaits, as in ``await self.put(host, "x", 0)``.
+
+        A call from a check is recorded like a planned call. A call from another operation is only part of
+        that operation, and is not recorded.
+        """
         if _IS_NESTED.get():
             return await operation.function(self._test, host, *args, **kwargs)
         if not isinstance(host, Host):
@@ -190,7 +198,7 @@ class Operations:
         self._moments.append((world.now, len(world.timeline or ()) + 1))
 
     def explain(self, report: HistoryReport) -> tuple[str, float, int]:
-        """Return the reason for a violation, its time, and the length of the timeline up to then."""
+        """Return a linearizability violation's message, its time, and the timeline's length then."""
         heading, _, reason = report.message.partition("\n")
         key = "" if report.key is None else f"{heading.removeprefix('VIOLATED: ').replace('the', 'The', 1)}\n"
         text = _CLIENT.sub(r"(\1", key + reason).replace(", timed out)", ", unknown outcome)")

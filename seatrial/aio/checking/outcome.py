@@ -15,17 +15,20 @@ from seatrial.aio.plan import CLIENT
 from seatrial.core.errors import ModelError, WrongUsage
 
 CAUGHT = "an assertion fails"
+"""The title of a failure for an assertion error that was caught, or that nothing has reported otherwise."""
 
 
 @define
 class Result:
-    """What a run has shown.
+    """The result of one run: its failure, if any, and its statistics.
 
     Attributes:
         events: The timeline, if it was recorded.
-        counts: How often each thing happened, by subject and outcome.
-        errors: The last expected exception of each operation, and under ``""`` of the hosts.
-        warnings: Signs of a bug that do not fail the run, each under a short description.
+        seconds: The simulated duration of the run.
+        counts: Counters by subject and outcome, such as ``("put", "succeeded")`` or ``("", "messages")``.
+        errors: The last expected exception of each operation. The key ``""`` has that of the hosts' own
+            tasks.
+        warnings: Messages about signs of a bug that do not fail the run, each under a short description.
     """
 
     failure: Failure | None = None
@@ -38,10 +41,11 @@ class Result:
 
 
 class Outcome:
-    """Stops a run at its first failure.
+    """Records the first failure of a run in `result`, and stops the run.
 
     Attributes:
-        is_overtime: Whether the run only goes on to confirm a suspicion, so that exceptions do not count.
+        is_overtime: Whether the run continues only to confirm that something is stuck. Exceptions are ignored
+            then.
     """
 
     def __init__(self, observer: HostLoop, tolerance: Tolerance) -> None:
@@ -52,14 +56,18 @@ class Outcome:
         self.is_overtime = False
 
     def fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
-        """Fail because something raises an exception, by default on the running host."""
+        """Fail with the title "`subject` raises <type>". `host` defaults to the running host."""
         name = host or (CLIENT if current.loop is None else current.loop.machine.name)
         self.fail_from(name, f"{subject} raises {type(error).__name__}", error)
 
     def fail_from(
         self, host: str, title: str, error: BaseException, *, is_late: bool = False, remark: str = ""
     ) -> None:
-        """Fail because of an exception. With `is_late`, the program may have run on since it was raised."""
+        """Fail the run because of an exception. A usage error or a skip refuses the run instead.
+
+        `is_late` means that the program may have run on since the exception was raised, so the values of its
+        variables may have changed. `remark` is added to the message.
+        """
         if isinstance(error, WrongUsage | ModelError):
             self._world.refuse(str(error))
         elif remedy := remedy_for_skip(error):

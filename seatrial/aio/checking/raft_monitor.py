@@ -22,11 +22,15 @@ from seatrial.model.raft.state import Server
 from seatrial.scenarios.raft.display.console import marked_log
 
 MAX_MOMENTS = 5
-"""A failure shows the logs at the end, and at the elections before it."""
+"""The maximum number of moments at which a failure shows the logs: its end, and the elections before it."""
 
 
 class RaftMonitor:
-    """Watches the servers of one run. `on_event` gets each trigger of an aimed fault, and its host."""
+    """Checks Raft's properties on the servers of one run.
+
+    `on_event` is called with a trigger, such as ``"election"``, and a host's name whenever a server takes a
+    step that a fault can wait for.
+    """
 
     def __init__(
         self,
@@ -57,7 +61,7 @@ class RaftMonitor:
         return next((str(server.id) for server in leaders if self._hosts[server.id].is_up), None)
 
     def observe(self) -> None:
-        """Check the host that has just run. If it has changed, look at the others too."""
+        """Read the view of the host that has just run. If it has changed, read and check all views."""
         loop = current.loop
         assert loop is not None
         current.loop = self._observer
@@ -145,7 +149,7 @@ class RaftMonitor:
         self._outcome.fail(Failure(now, name, title, "\n".join(lines), moments=tuple(moments[-MAX_MOMENTS:])))
 
     def _hints(self, before: Server, after: Server) -> Iterator[str]:
-        """Yield what helps to read a failure, and the mistakes in a view that could have caused it."""
+        """Yield hints for reading a failure, such as mistakes in ``raft_view`` that could cause it."""
         if self._reader.origin != 1:
             yield f"Indexes count from 1 here, as in the paper. The program's first is {self._reader.origin}."
         old = before.durable.log
@@ -160,7 +164,7 @@ class RaftMonitor:
 
 
 def _events(before: Server, after: Server) -> Iterator[tuple[str, str]]:
-    """Yield each trigger in a step of a server, with a line for the timeline."""
+    """Yield each fault trigger that a server's change of state fires, with a line for the timeline."""
     old = before.durable
     new = after.durable
     if after.history.elected != before.history.elected:

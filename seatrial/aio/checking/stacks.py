@@ -27,7 +27,7 @@ from seatrial.registry.modules import is_installed
 from seatrial.support.text import plural
 
 MAX_PLACES = 8
-"""The places that are listed for one machine."""
+"""The maximum number of places that `describe_tasks` lists for one machine."""
 
 _LINKS = {
     CoroutineType: attrgetter("cr_frame", "cr_await"),
@@ -58,18 +58,22 @@ def awaited_future(task: asyncio.Task[Any]) -> asyncio.Future[Any] | None:
 
 
 def waiting_frames(task: asyncio.Task[Any]) -> Frames:
-    """Return the stack of a suspended task."""
+    """Return the frames of a suspended task, innermost first, without those of the simulator."""
     frames = [frame for _, frame in awaited_coroutines(task)]
     return [(frame, frame.f_lineno) for frame in reversed(frames) if not is_own(frame)]
 
 
 def waiting_places(task: asyncio.Task[Any]) -> list[tuple[str, int]]:
-    """Return the files and lines of the program on that stack."""
+    """Return the file and line of each of the program's frames in a suspended task, innermost first."""
     return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]
 
 
 def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
-    """Yield the seconds of the ``asyncio.wait_for`` calls and ``asyncio.timeout`` blocks of a task."""
+    """Yield the timeouts that apply to a suspended task, in seconds.
+
+    For ``asyncio.wait_for``, this is the whole timeout, or 0 if it has none. For an ``asyncio.timeout``
+    block, it is the time that remains.
+    """
     for _, frame in awaited_coroutines(task):
         if frame.f_code is asyncio.wait_for.__code__:
             yield frame.f_locals["timeout"] or 0
@@ -103,7 +107,7 @@ def describe_tasks(loops: Iterable[HostLoop]) -> str:
 
 
 def describe_wait(task: asyncio.Task[Any]) -> str:
-    """Return the line of the program at which a task waits, or else the one that has created it."""
+    """Describe the line of the program at which a task waits, or else the line that created the task."""
     if place := _place_in(waiting_frames(task)):
         return f"in {_describe_line(*place)}"
     name = getattr(task.get_coro(), "__name__", "an awaitable")
@@ -112,7 +116,10 @@ def describe_wait(task: asyncio.Task[Any]) -> str:
 
 
 def note_origin(loop: HostLoop, task: asyncio.Task[Any]) -> None:
-    """Record the line that creates a task with no line of its own, as in ``create_task(lock.acquire())``."""
+    """Record where a task is created if it runs only asyncio's code.
+
+    An example is ``create_task(lock.acquire())``, whose stack has no line of the program.
+    """
     if not waiting_places(task):
         origins = loop.world.waits.origins
         parent = asyncio.current_task(loop) or task

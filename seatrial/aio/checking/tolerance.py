@@ -21,7 +21,7 @@ IN_CHECK = ContextVar("in a check", default=False)
 _NETWORK_ERRORS = (ConnectionError, TimeoutError, IncompleteReadError, socket.gaierror)
 
 _NETWORK_NUMBERS = {errno.ECONNREFUSED, errno.ECONNRESET, errno.EPIPE, errno.ETIMEDOUT, errno.ENOTCONN}
-"""Libraries wrap network errors in their own subclasses of `OSError`."""
+"""The ``errno`` values of network errors, which libraries may wrap in their own subclasses of `OSError`."""
 
 _RETRYING = frozenset({"tenacity", "backoff"})
 """Packages that catch a check's assertions on its behalf."""
@@ -36,7 +36,11 @@ class Tolerance:
         self._assertions = assertion_classes()
 
     def unexpected(self, error: BaseException, *, may_be_cancelled: bool = True) -> BaseException | None:
-        """Return the exception, or a part of its group, unless faults explain it or the test tolerates it."""
+        """Return the exception if it must fail the run, and otherwise None.
+
+        Network errors and the classes in ``tolerates`` are expected, and so is a cancellation if
+        `may_be_cancelled` is true. For an exception group, the first unexpected member is returned.
+        """
         for part in leaves(error):
             if not self._is_excused(part) and not (may_be_cancelled and isinstance(part, CancelledError)):
                 return part
@@ -49,11 +53,14 @@ class Tolerance:
         return _is_network_error(error) or isinstance(error, tolerated)
 
     def excuses(self, assertion: BaseException) -> bool:
-        """Return whether an assertion is tolerated, or only rejects input."""
+        """Return whether an assertion error is tolerated, or is only a pydantic validator rejecting input."""
         return self._is_excused(assertion) or _is_validation(assertion)
 
     def is_held_by_test(self, assertion: BaseException) -> bool:
-        """Return whether the test has raised an assertion, and no other code has received it so far."""
+        """Return whether the test raised an assertion error that has not left the test's own code so far.
+
+        A retrying package, such as tenacity, counts as the test's own code.
+        """
         outermost = program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
         return self._is_from_test(assertion) and any(
             frame.f_code.co_filename in self._files or package_of(frame) in _RETRYING
@@ -61,7 +68,10 @@ class Tolerance:
         )
 
     def _is_from_test(self, error: BaseException) -> bool:
-        """Return whether a mock raised an exception, or the file of the test, by itself or through pytest."""
+        """Return whether an exception was raised by a mock or in one of the test's files.
+
+        Frames that set ``__tracebackhide__``, such as that of ``pytest.fail``, are skipped.
+        """
         frames = [frame for frame, _ in walk_tb(error.__traceback__)]
         innermost = [frame for frame in frames if "__tracebackhide__" not in frame.f_code.co_varnames][-1:]
         return any(
@@ -69,7 +79,7 @@ class Tolerance:
         )
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
-        """Explain why an exception counts, where that may come as a surprise."""
+        """Return a sentence that explains why an exception fails the run, or ``""`` if that is obvious."""
         if not isinstance(error, self._assertions):
             return self._remark_on_network(error)
         if isinstance(error, self._named):
@@ -88,7 +98,7 @@ class Tolerance:
 
 
 def remedy_for_skip(error: BaseException) -> str | None:
-    """Return what to use instead, if an exception would end a test without a verdict."""
+    """Return advice if an exception is from a skip or from Hypothesis's ``assume``, and otherwise None."""
     if isinstance(error, UnsatisfiedAssumption):
         return "instead of assume, return from a check, or raise Rejected in an operation"
     pytest, unittest = sys.modules.get("pytest"), sys.modules.get("unittest")
@@ -100,7 +110,10 @@ def remedy_for_skip(error: BaseException) -> str | None:
 
 
 def _is_validation(assertion: BaseException) -> bool:
-    """Return whether pydantic has caught it from a validator. Its native code has no frame of its own."""
+    """Return whether pydantic has caught an assertion error from one of the user's validators.
+
+    pydantic's native code has no frame in the traceback, so the caller of the outermost frame may be checked.
+    """
     outermost = assertion.__traceback__
     if outermost is None or (frame := outermost.tb_frame).f_code.co_flags & CO_COROUTINE:
         return False
@@ -109,7 +122,7 @@ def _is_validation(assertion: BaseException) -> bool:
 
 
 def leaves(error: BaseException) -> Iterator[BaseException]:
-    """Yield an exception, or those in its group."""
+    """Yield the exception itself or, for an exception group, all its members that are not groups."""
     if isinstance(error, BaseExceptionGroup):
         for part in error.exceptions:
             yield from leaves(part)
