@@ -1,4 +1,8 @@
-"""Notice that several hosts hold one mutable attribute of the test, and that it changes."""
+"""Warn if several hosts' apps refer to the same mutable attribute of the test, and a run changes it.
+
+For example, ``boot`` may pass the list ``self.members`` to every node. When one node appends to it, the
+others see the change without a message, which can hide bugs.
+"""
 
 from collections import Counter, OrderedDict, defaultdict, deque
 from collections.abc import Iterator
@@ -13,15 +17,17 @@ PREFIX = "self."
 """In ``shared_globals``, this marks an attribute of the test."""
 
 DEPTH = 2
+"""The number of references that are followed from an app or an attribute."""
 
 _MAPPINGS = (dict, defaultdict, Counter, OrderedDict)
 _COLLECTIONS = (list, set, deque, *_MAPPINGS)
 
 
 class HeldAttributes:
-    """The attributes of the test in one run, from just after ``before_run``.
+    """Tracks which hosts refer to the test's mutable attributes in one run.
 
-    An object that ``before_run`` creates is left out, because that is the documented place for a fake.
+    Create it just after ``before_run``. An instance of a user's class that ``before_run`` creates is left
+    out, because that is the documented place for a fake.
     """
 
     def __init__(self, definition: Definition, test: Any) -> None:
@@ -46,7 +52,7 @@ class HeldAttributes:
         self._holders = defaultdict[tuple[str, int], set[str]](set)
 
     def add(self, host: str, app: object) -> None:
-        """Note the attributes that a host's app holds."""
+        """Record which attributes of the test are reachable from a host's app."""
         held = {id(part) for part in _parts(app, DEPTH)} if self._initial else set()
         for name, identity in self._initial:
             if identity in held:

@@ -1,4 +1,7 @@
-"""Hold back the faults that are aimed at Raft, until a server takes the step that they wait for."""
+"""Delay a fault that has a trigger until a Raft server takes the step that the trigger names.
+
+For example, a crash with the trigger ``"commit"`` strikes the next server whose commit index advances.
+"""
 
 from collections.abc import Callable
 
@@ -9,14 +12,17 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import Fault
 
 LAGS = (0.0, 0.0, 0.001, 0.005)
-"""The seconds from a step to its fault. With a lag, the server may first store and send the result."""
+"""The possible delays from a step to its fault. With one, the server may first store and send its result."""
 
 
 class AimedFaults:
-    """The faults that wait for their triggers. Each step releases one, so that they follow each other.
+    """The faults that are waiting for their triggers.
+
+    Each step of a server releases at most one fault, so faults with the same trigger strike one after
+    another.
 
     Attributes:
-        released: The kind of each fault whose trigger has come.
+        released: The kind of each fault that has been triggered.
     """
 
     def __init__(self, world: World[HostLoop], inject: Callable[[Fault], None]) -> None:
@@ -26,7 +32,10 @@ class AimedFaults:
         self.released: list[str] = []
 
     def add(self, fault: Fault, leader: str | None) -> None:
-        """Let a fault wait. One for the leader strikes at once if there is one, and otherwise the next."""
+        """Make a fault wait for its trigger. `leader` is the present leader, if there is one.
+
+        A fault with the trigger ``"leader"`` strikes that host at once, or else waits for the next election.
+        """
         if fault.trigger != "leader":
             self._waiting.append(fault)
         elif leader is None:
@@ -35,7 +44,7 @@ class AimedFaults:
             self._strike(fault, leader, self._world.now)
 
     def on_event(self, trigger: str, host: str) -> None:
-        """Release the oldest fault that waits for a step which a host has just taken."""
+        """Release the oldest unexpired fault that waits for `trigger`, a step that `host` has just taken."""
         for fault in self._waiting:
             deadline = fault.at + fault.patience
             if fault.trigger == trigger and self._world.now < deadline:

@@ -18,14 +18,17 @@ from seatrial.aio.kernel.tcp import TcpSocket
 from seatrial.aio.plan import CLIENT, CRASHES, Fault, Plan
 
 SLOW_DISK_TAIL = 0.25
-"""The seconds for which disks stay slow after the last step. A program recovers with fast ones."""
+"""The seconds for which disks stay slow after the end of a plan. The rest of the recovery has fast ones."""
 
 
 class FaultInjector:
-    """Keeps the faults that are in force. `boot` starts the program on a machine.
+    """Injects the faults of one run, and schedules their repairs.
+
+    `boot` is called to restart the program on a machine after a crash.
 
     Attributes:
-        test: The test object of the run, whose records a dead program must not change.
+        test: The test object of the run. `Interruption` undoes the changes that a crashed program makes to
+            it.
     """
 
     def __init__(
@@ -79,7 +82,7 @@ class FaultInjector:
         self._world.at(self._world.now + fault.seconds, self._repair, fault)
 
     def crash(self, machine: Machine[HostLoop], text: str, seconds: float) -> None:
-        """Kill a machine's program, and start it again later."""
+        """Kill a machine's program, and restart it after `seconds`. `text` describes this in the timeline."""
         self._world.note("down", machine.name, text)
         machine.crash(is_silent=False)
         self._world.at(self._world.now + seconds, self._restart, machine)
@@ -89,8 +92,13 @@ class FaultInjector:
             machine.job_seconds = seconds
 
     def _strike(self, machine: Machine[HostLoop], fault: Fault, moment: str = "") -> None:
+        """Crash a machine now, and schedule its restart.
+
+        `moment` describes the write that the crash interrupts. It is empty for a crash between two callbacks.
+        """
         world = self._world
         if fault.before_write:
+            # The wait for the write counts towards the outage, so that the restart stays at its planned time.
             fault = evolve(fault, seconds=round(fault.at + fault.seconds - world.now, 4))
         power = world.random(f"power/{machine.name}/{fault.at}") if fault.kind == "power" else None
         world.note("down", machine.name, self._describe(fault) + moment)
@@ -128,6 +136,10 @@ class FaultInjector:
         self._apply(fault)
 
     def _apply(self, changed: Fault) -> None:
+        """Recompute the clock or the links that a fault affects, after it has started or ended.
+
+        Faults can overlap, so the state is derived from all faults that are in force.
+        """
         machine = self._network.machines[changed.hosts[0]]
         amounts = [
             fault.amount

@@ -1,8 +1,15 @@
 """Kill a program in the middle of a callback.
 
-Python can leave a callback only by unwinding its stack, which runs ``finally`` and ``except`` blocks that a
-killed process would never reach. By then the program has lost its disk and its sockets. The run ignores
-whatever else it does, and what it changes in the test's own records is put back.
+A crash between a write and its ``fsync`` must stop the program at that very line. Python can leave a callback
+only by unwinding its stack, which runs ``finally`` and ``except`` blocks that a killed process would never
+reach.
+
+The machine therefore crashes first: its sockets are closed, and the surviving content of its disk is
+determined. Only then does `SystemExit` unwind the stack, while the run is suspended. Afterwards the disk is
+replaced with the surviving content, and changes to the test's own records are undone. For example, a
+``finally`` block that flushes a file and appends to ``self.acknowledged`` has no effect on either.
+
+The invariant is that nothing the program does after the crash reaches its disk, the network or those records.
 """
 
 import sys
@@ -20,11 +27,15 @@ from seatrial.aio.restoring.cells import Cell, Namespace
 from seatrial.registry.modules import is_installed
 
 MAX_RETRIES = 20
-"""How often a dead program may catch its own death and try again, before its handler is interrupted too."""
+"""How many system calls a crashed program may attempt before its exception handlers are interrupted too."""
 
 
 def can_interrupt() -> bool:
-    """Return whether the stack is only a host's: not in ``host.call``, nor in an import, which runs once."""
+    """Return whether the running code may be interrupted by a crash.
+
+    It must be a callback or job of a host. It must not be inside ``host.call``, where the stack has another
+    caller's frames, or inside an import, which runs only once.
+    """
     for frame, _ in walk_stack(currentframe()):
         name = frame.f_code.co_name
         if name == "<module>" or (is_own(frame) and name == "call_as_host"):
@@ -35,7 +46,7 @@ def can_interrupt() -> bool:
 
 
 class Interruption:
-    """Suspends the run from a crash inside a callback or job until that has returned."""
+    """Suspends the run while the stack of a program that has crashed in a callback or job unwinds."""
 
     def __init__(self, loop: HostLoop, test: object) -> None:
         self._loop = loop
@@ -45,7 +56,7 @@ class Interruption:
         self._retries = 0
 
     def start(self) -> NoReturn:
-        """Unwind the stack of the program, which has crashed."""
+        """Suspend the run, and raise SystemExit to unwind the stack of the crashed program."""
         loop = self._loop
         loop.process.is_interrupted = True
         loop.world.is_stopped = True
@@ -53,11 +64,17 @@ class Interruption:
         loop.machine.on_write = self._unwind
         ready = loop._ready  # noqa: SLF001  # the iteration goes on if the program catches the exception
         loop.process.remains += ready
+        # asyncio has already counted the handles of this iteration, so replace them instead of removing them.
         for index in range(len(ready)):
             ready[index] = Handle(bool, (), loop)
         raise SystemExit
 
     def _unwind(self, _action: str) -> NoReturn:
+        """Raise SystemExit again, because the crashed program has attempted another system call.
+
+        A program that retries in a loop would never finish unwinding. After `MAX_RETRIES` attempts, a trace
+        function therefore raises at its next line, which is inside its handler.
+        """
         self._retries += 1
         if self._retries > MAX_RETRIES:
             for frame, _ in program_frames(walk_stack(currentframe())):
@@ -66,6 +83,7 @@ class Interruption:
         raise SystemExit
 
     def _finish(self) -> None:
+        """Undo the effects of the unwinding, and resume the run."""
         loop = self._loop
         if self._retries > MAX_RETRIES:
             sys.settrace(self._tracer)
@@ -87,7 +105,7 @@ def _exit_at_next_line(_frame: FrameType, event: str, _argument: object) -> Any:
 
 
 def _records(test: object) -> Iterator[Cell]:
-    """Yield a cell for each collection and object of the test and of its module."""
+    """Yield a cell for each collection and each user's object that the test or its module can reach."""
     module = type(test).__module__
     variables = getattr(sys.modules.get(module), "__dict__", {})
     yield Cell("", variables)

@@ -1,4 +1,4 @@
-"""Show messages in a timeline as the test decodes them."""
+"""Format network messages for the timeline with the test's ``describe_message`` method."""
 
 import re
 from collections.abc import Callable
@@ -13,7 +13,10 @@ _ADDRESS = re.compile(r"(?<= at 0x)[0-9a-fA-F]+")
 
 
 def decoded_text(decode: Callable[[bytes], object], data: bytes) -> str:
-    """Return the text of a message. One that cannot be decoded, such as a piece of a write, stays raw."""
+    """Return the timeline's text for a message, as decoded by `decode`.
+
+    The raw bytes are shown if `decode` returns None or raises, as it may for one piece of a split write.
+    """
     loop = current.loop
     current.loop = None  # only recorded runs decode, so it must not affect a host
     try:

@@ -18,7 +18,7 @@ CRASH_THEN_POWER_PERIOD = 8
 """One plan in this many alternates crashes and power failures, if a test has both."""
 
 CHURN_PERIOD = 3
-"""One plan in this many only isolates Raft's leaders, one after the other."""
+"""In a test of Raft, one plan in this many has only partitions that isolate one leader after another."""
 
 
 def draw_plan(definition: Definition, seed: int, values: Values) -> Plan:
@@ -56,7 +56,7 @@ class _Planner:
         self._definition, self._random = definition, Random(seed)  # noqa: S311  # it must be reproducible
 
     def slots(self) -> list[Slot]:
-        """Draw two thirds of the calls, in bursts."""
+        """Draw the times and hosts of most calls, in bursts. `probes` draws the others."""
         definition, random, slots = self._definition, self._random, list[Slot]()
         total = round(definition.seconds * definition.operations_per_second * random.uniform(0.2, 1.1))
         most = random.choice((2, 4, 8))
@@ -66,7 +66,7 @@ class _Planner:
         return slots
 
     def probes(self, faults: Sequence[Fault], number: int) -> Iterator[Slot]:
-        """Draw the other calls during faults and just after their repair, where they see the damage."""
+        """Draw about `number` more slots during faults and just after their repair, to observe the damage."""
         random = self._random
         while faults and number > 0:
             fault = random.choice(faults)
@@ -75,6 +75,7 @@ class _Planner:
             number -= len(burst)
 
     def calls(self, slots: Sequence[Slot], values: Values) -> Iterator[Call]:
+        """Yield a call for each slot, in order of time, with a random operation and random arguments."""
         definition, random, unique = self._definition, self._random, count(1)
         names = [name for name in definition.operations if definition.weight(name)]
         weights = [definition.weight(name) * random.choice((1, 3)) for name in names]
@@ -88,6 +89,7 @@ class _Planner:
             yield Call(at, name, host, arguments)
 
     def faults(self, slots: Sequence[Slot]) -> Iterator[Fault]:
+        """Yield bursts of faults of a few random kinds. Most bursts start close to one of the slots."""
         definition, random = self._definition, self._random
         kinds = random.choices(
             definition.faults, [*map(definition.weight, definition.faults)], k=random.choice((1, 2, 3, 4, 8))
@@ -105,7 +107,10 @@ class _Planner:
                 yield from self._fault(random.choice(kinds), at, victim, seconds)
 
     def aim(self, fault: Fault, calls: Sequence[Call]) -> Fault:
-        """Make half of the crashes wait for a write, usually from the start of the latest call."""
+        """Return the fault, changed to wait for a write with probability one half if it is a crash.
+
+        Such a crash is usually moved back to the start of the latest call before it.
+        """
         random = self._random
         if fault.kind not in CRASHES or random.random() < 0.5:
             return fault
@@ -115,7 +120,7 @@ class _Planner:
         return evolve(fault, at=at, before_write=random.randint(1, random.choice((3, 6, 6, 12, 36))))
 
     def aim_at_raft(self, faults: Sequence[Fault]) -> list[Fault]:
-        """Make some faults wait for a step of Raft. Each plan has its own share, and its own triggers."""
+        """Return the faults, with a trigger added to none, about half, or all of them."""
         random = self._random
         share = random.choice((0, 0.5, 1))
         triggers = random.choices(TRIGGERS, k=random.choice((1, 2, 4)))
@@ -128,7 +133,10 @@ class _Planner:
         ]
 
     def churn(self) -> list[Fault]:
-        """Isolate many leaders as they are elected, append or commit, which makes the logs differ."""
+        """Return partitions that each isolate a server as it is elected, appends or commits.
+
+        Many of those in one run make the logs diverge.
+        """
         definition = self._definition
         random = self._random
         longest = definition.max_fault_seconds / random.choice((2, 4, 8))
@@ -142,7 +150,7 @@ class _Planner:
         return faults
 
     def last_crash(self, calls: Sequence[Call]) -> Iterator[Fault]:
-        """Sometimes crash in the last call of an operation, where no later one overwrites the damage."""
+        """Sometimes yield a crash during an operation's last call, whose damage no later call overwrites."""
         definition = self._definition
         random = self._random
         drawn = random.choices(definition.faults, [*map(definition.weight, definition.faults)], k=3)
@@ -154,10 +162,11 @@ class _Planner:
                 yield evolve(fault, before_write=random.randint(2, random.choice((2, 4, 8, 16))))
 
     def crash_then_power(self, unused: Sequence[Call]) -> tuple[list[Fault], tuple[Call, ...]]:
-        """Arrange calls in rounds: one that crashes, one after the restart, and one after a power failure.
+        """Return new faults, and the calls in `unused` rearranged into rounds on one host each.
 
-        A program may serve what it wrote before a crash but never synced. Independent faults rarely show
-        that, because any write between them syncs it.
+        A round has a call that crashes, a call after the restart, and a call after a power failure. This
+        finds programs that serve data which they wrote before a crash but never synced. Independent faults
+        rarely show that, because any write between the crash and the power failure syncs the data.
         """
         random = self._random
         pool = random.sample(unused, len(unused))

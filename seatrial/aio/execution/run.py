@@ -1,4 +1,13 @@
-"""Execute one plan: boot the hosts, inject the faults, run the operations, and check the results."""
+"""Execute one plan: boot the hosts, inject the faults, run the operations, and check the results.
+
+A run has these phases, and stops at its first failure or refusal:
+
+1. ``before_run`` is called on a fresh copy of the test, and the hosts boot.
+2. The faults and calls start at their planned times. Invariants are checked after each iteration.
+3. After the end of the plan, the programs get ``recovery_seconds`` without faults.
+4. The ``after_recovery`` checks run, and the history is checked for linearizability.
+5. If an operation or a task looks stuck, the run goes on to confirm that. See `liveness.overtime`.
+"""
 
 import re
 from ast import literal_eval, parse
@@ -59,14 +68,14 @@ RESTART_SECONDS = 1.0
 _SETTING_TYPES = frozenset({str, int, UUID})
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
-"""The addresses of objects and the numbers of tasks, which differ between equal runs."""
+"""Matches the addresses of objects and the numbers of tasks, which differ between equal runs."""
 
 _parse = lru_cache(maxsize=1024)(partial(parse, mode="eval"))
-"""Each call gets new objects as its arguments, but their text is parsed only once."""
+"""Parses the text of an argument, with a cache. Only the tree is cached, so each call gets new objects."""
 
 
 class Monitor(Protocol):
-    """Accompanies a run, from just after ``before_run`` until its verdict."""
+    """An observer of one run. It starts just after ``before_run``, and stops once the verdict is known."""
 
     def start(self, world: World[HostLoop]) -> None: ...
 
@@ -81,7 +90,14 @@ def run_plan(
     is_recorded: bool = False,
     monitor: Monitor | None = None,
 ) -> Result:
-    """Execute a plan.
+    """Execute a plan, restore the user's modules, and return the result.
+
+    Args:
+        directory: The directory for the hosts' disks, from `sandbox`, which must be active.
+        definition: The test.
+        plan: The faults and calls to execute.
+        is_recorded: Whether to record the timeline in `Result.events`.
+        monitor: An optional observer of the run.
 
     Raises:
         WrongUsage: The program does something that is not simulated, or the test is invalid.
@@ -153,6 +169,7 @@ class _Run:
         self._watchdog = Watchdog(world, definition.stall_seconds, self._outcome)
 
     def execute(self, monitor: Monitor | None) -> tuple[Result, str | None]:
+        """Execute the plan, and return the result together with the message of a refusal, if any."""
         try:
             with ExitStack() as cleanup:
                 self._watchdog.call(partial(self._simulate, monitor, cleanup))
@@ -270,7 +287,10 @@ class _Run:
                 )
 
     def _check_progress(self) -> None:
-        """Fail if a task is dead or an operation is stuck. Nothing else that happens in overtime counts."""
+        """Fail the run if a background task has died, or if an operation or a task is stuck.
+
+        Suspects are confirmed in overtime, during which invariants, exceptions and events are ignored.
+        """
         world = self._world
         operations = self._operations.unfinished()
         for loop in filter(world.waits.has_leak, () if self._definition.may_hang else world.loops):
@@ -283,6 +303,7 @@ class _Run:
         suspects += hanging(self._definition, world, operations, self._background.is_from_boot)
         if not suspects:
             return
+        # Overtime is not part of the reported run, so the clock and the timeline are put back afterwards.
         end = world.now
         timeline = world.timeline
         world.timeline = None
@@ -313,6 +334,7 @@ class _Run:
             self._background.on_logged(loop, error)
 
     def _on_error(self, loop: HostLoop, context: dict[str, Any]) -> None:
+        """Handle an error that asyncio reports, such as an uncaught exception. It may fail the run."""
         error = context.get("exception")
         if (
             self._world.is_stopped
@@ -339,6 +361,10 @@ class _Run:
         self._outcome.fail_from(host, CAUGHT, error, is_late=True, remark=remark)
 
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
+        """Handle a program that exits, or whose ``boot`` raises.
+
+        The program is restarted if the exception is tolerated. Otherwise the run fails.
+        """
         machine = loop.machine
         if not loop.is_alive:
             return
@@ -353,6 +379,7 @@ class _Run:
             self._faults.crash(machine, brief(text), RESTART_SECONDS)
 
     def _report_hidden_exceptions(self) -> None:
+        """Report the assertion errors that were caught, and the exceptions that are still left in futures."""
         if self._world.is_stopped:
             return
         current.loop = None
