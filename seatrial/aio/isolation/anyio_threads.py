@@ -12,7 +12,7 @@ from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop
 
 _POOL = object()
-"""AnyIO's workers are separate from the loop's default executor."""
+"""Stands for AnyIO's pool of workers, which is separate from the loop's default executor."""
 
 
 async def _run_sync(

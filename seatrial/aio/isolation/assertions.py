@@ -1,4 +1,8 @@
-"""Report each assertion error at once, because a program has many ways to lose one."""
+"""Report each assertion error of a host as soon as it occurs.
+
+A program can lose an assertion error in many ways, for example in an ``except Exception`` block or in a task
+that nothing awaits. The error is therefore intercepted at its source, and `checking.assertions` judges it.
+"""
 
 import gc
 import sys
@@ -20,10 +24,10 @@ MONITORING: Any = getattr(sys, "monitoring", None)
 """From Python 3.12, errors are reported when they are raised. Before, only their creation can be observed."""
 
 _TOOL_IDS = (4, 3, 5, 2, 1, 0)
-"""The ids of `sys.monitoring`, beginning with those that are not meant for a certain kind of tool."""
+"""The tool ids of `sys.monitoring` to try, beginning with those that are not meant for a kind of tool."""
 
 _OWN_ALLOCATION = (OSError, BaseExceptionGroup, MemoryError)
-"""A subclass of one of these behaves differently once it has a ``__new__``."""
+"""Classes whose subclasses are not watched, because adding a ``__new__`` would change their behavior."""
 
 
 def assertion_classes() -> tuple[type[BaseException], ...]:
@@ -41,10 +45,10 @@ def _report(error: BaseException) -> None:
 
 
 class _Constructor:
-    """The ``__new__`` of a watched class.
+    """A replacement for the ``__new__`` of an exception class, which reports each new instance.
 
     Attributes:
-        own: The one that the class itself defines, if any.
+        own: The ``__new__`` that the class itself defines, if any.
     """
 
     def __init__(self, cls: Any) -> None:
@@ -67,7 +71,7 @@ def _restore_constructors(classes: Iterable[Any]) -> None:
 
 
 def watch_assertions(patches: Patches) -> None:
-    """Pass the assertion errors of hosts to their world."""
+    """Report the assertion errors of hosts to `World.on_assertion`, until `patches` closes."""
     if MONITORING is None:
         _watch_creation(patches)
     else:
@@ -137,11 +141,14 @@ class _StoredAssertions:
         self._module_count = 0
 
     def forget(self) -> None:
-        """Search again before the next run."""
+        """Drop the errors that were found, so that the next run searches for them again."""
         self.errors, self._module_count = [], 0
 
     def clear_tracebacks(self, undo: Patches) -> None:
-        """Make a traceback mean that this run has raised the error, until `undo` closes."""
+        """Remove the tracebacks of the stored errors until `undo` closes.
+
+        An error that has a traceback afterwards must have been raised by this run.
+        """
         if len(sys.modules) != self._module_count:
             self.errors = [*instances_of(assertion_classes(), gc.get_objects())]
             self._module_count = len(sys.modules)

@@ -1,4 +1,7 @@
-"""Every write to CPython's own structures. Their layout is not a stable interface."""
+"""Modify CPython's internal structures, to patch built-in functions and types in place.
+
+The layout of these structures is not a stable interface, so all writes to them are kept in this module.
+"""
 
 import ctypes
 import gc
@@ -50,7 +53,16 @@ _CALL = ctypes.cast(ctypes.pythonapi.PyObject_Call, ctypes.c_void_p)
 
 
 def redirect_builtin(undo: ExitStack, function: BuiltinFunctionType, wrap: Callable[[Any], Any]) -> None:
-    """Make a built-in function into ``PyObject_Call`` with ``wrap(original)`` as its ``self``."""
+    """Make every reference to a built-in function call ``wrap(original)`` instead, until `undo` closes.
+
+    A built-in function object holds a C function and a ``self``, and calls
+    ``c_function(self, args, kwargs)``. ``PyObject_Call`` has exactly that signature. With it as the C
+    function, and a Python callable as ``self``, the object calls that callable. `wrap` gets a new built-in
+    function that behaves like the original.
+
+    Raises:
+        WrongUsage: The function object does not have the expected layout.
+    """
     fields: Any = _Fields.from_address(id(function) + object.__basicsize__)
     definition, owner, module, _, vectorcall = fields[:]
     if owner != id(function.__self__) or type(function).__basicsize__ < ctypes.sizeof(fields):
@@ -78,7 +90,7 @@ def is_immutable_type(owner: object) -> bool:
 
 @contextmanager
 def writable_members(cls: type) -> Iterator[dict[str, object]]:
-    """Yield the dictionary of an immutable type."""
+    """Yield the mutable dictionary of an immutable type, and invalidate the type's caches afterwards."""
     (members,) = gc.get_referents(vars(cls))
     previous = [*members.values()]  # caches refer to them until the type is marked as modified
     try:

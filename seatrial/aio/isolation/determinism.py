@@ -20,7 +20,7 @@ from seatrial.aio.kernel.loop import TICK, HostLoop, current
 from seatrial.aio.kernel.machine import EPOCH
 
 MAX_SPIN = 1.0
-"""How far the readings may run ahead of the loop's clock before the program is taken to be busy-waiting."""
+"""The seconds by which clock readings may run ahead of virtual time before that counts as busy-waiting."""
 
 SHARED_GENERATOR: Any = random.random.__self__  # type: ignore[attr-defined]
 
@@ -29,7 +29,10 @@ _UNMOCKED = {module: dict(vars(module)) for module in (time, os, random)}
 
 
 def monotonic(loop: HostLoop, _original: object = None) -> float:
-    """Read a host's monotonic clock."""
+    """Read a host's monotonic clock. Each reading is at least `TICK` later than the previous one.
+
+    Virtual time stands still during a callback, so a program that polls the clock in a loop is refused.
+    """
     machine = loop.machine
     now = loop.world.now * machine.rate + machine.offset
     if now < loop.process.last_reading + TICK:
@@ -128,7 +131,7 @@ def _patch_value(patches: Patches, module: ModuleType, name: str, read: Replacem
 
 
 def _patch_unmocked(patches: Patches, module: ModuleType, name: str, replacement: Replacement) -> None:
-    """Replace a function that a mock hides, since the program may have imported it earlier."""
+    """Also replace the real function if a mock hides it, since the program may have imported it earlier."""
     function = _UNMOCKED[module].get(name)
     if isinstance(function, BuiltinFunctionType) and function is not getattr(module, name, None):
         patches.builtin(function, replacement, value_dispatcher)

@@ -17,11 +17,13 @@ OPT_OUT = 'set shared_globals = ["os.environ"]'
 
 
 class _Environment:
-    """Changes the real environment at each switch, so that every way of reading it gives the same value.
+    """Swaps each program's variables into the real environment whenever that program runs.
+
+    Because the real environment changes, every way of reading a variable gives the same value.
 
     Attributes:
-        changed: The variables that hosts or the client have changed during the test.
-        is_shared: Whether the rest of the test needs one environment for all programs.
+        changed: The names of the variables that hosts or the client have changed during the test.
+        is_shared: Whether all programs use one environment for the rest of the test.
     """
 
     def __init__(self) -> None:
@@ -44,7 +46,7 @@ class _Environment:
         patches.callback(imports.observers.pop)
 
     def separate(self, client: HostLoop) -> None:
-        """Let each program of a run start with what ``before_run`` has left."""
+        """From now on, give each program of this run its own variables, starting from the present ones."""
         self._own = client.process.environment
         client.world.on_switch.append(self._switch)
 
@@ -56,7 +58,10 @@ class _Environment:
         self._own = None
 
     def _on_change(self, _loop: HostLoop, original: Callable[..., None], *arguments: Any) -> None:
-        """``os.environ`` calls ``putenv`` or ``unsetenv`` before it changes its own copy."""
+        """Call ``putenv`` or ``unsetenv``, and record the change as the running program's.
+
+        ``os.environ`` calls them before it updates its own copy, so that still has the old value.
+        """
         original(*arguments)
         if self._own is None:
             return
@@ -72,7 +77,10 @@ class _Environment:
 
     @contextmanager
     def _keeping_import(self) -> Iterator[None]:
-        """A shared module is imported only once, so its variables are for all programs and later tests."""
+        """Return a context for an import, whose changes to the environment are kept for all programs.
+
+        A shared module is imported only once, so its changes must also last for later runs and tests.
+        """
         before = environ.copy()
         yield
         if self._own is not None:
@@ -99,7 +107,10 @@ environment = _Environment()
 
 
 def _common_to_hosts(client: HostLoop) -> Variables:
-    """Return what all programs have set alike. It is configuration, which the test's own code may read."""
+    """Return the variables that the programs on all hosts have set to the same value.
+
+    These are configuration, which the test's own code on the client may read.
+    """
     programs = [loop.process for loop in client.network.loops() if loop is not client]
     changes = [program.environment for program in programs if program.is_booted or program.environment]
     first = changes[0] if changes else {}
@@ -107,7 +118,7 @@ def _common_to_hosts(client: HostLoop) -> Variables:
 
 
 def _write(variables: Variables, present: Variables | None = None) -> None:
-    """Change the real environment, except for the variables that are known to have those values."""
+    """Write variables to the real environment, skipping those that `present` lists with the same value."""
     loop = current.loop
     current.loop = None
     for name, value in variables.items() - (present or {}).items():

@@ -21,7 +21,9 @@ def keep_exceptions(patches: Patches) -> None:
 
 
 def unretrieved_exceptions(world: World[HostLoop]) -> Iterator[tuple[HostLoop, asyncio.Future[Any]]]:
-    """Yield the futures whose exception nobody has taken. asyncio reports one only on its release.
+    """Yield each future whose exception has not been retrieved, with its loop.
+
+    asyncio itself reports such a future only when the future is released.
 
     A program that has crashed is left out, since it might have gone on to handle them.
     """

@@ -1,4 +1,8 @@
-"""Observe how hosts create, rename and remove files. Refuse that outside their disks, where it would last."""
+"""Observe how hosts create, rename and remove files.
+
+A host can crash before each such change, and a power failure can undo it. Changes outside the run's directory
+are refused, because they would outlast the run.
+"""
 
 import builtins
 import os
@@ -56,7 +60,11 @@ def _is_bytecode(path: str, *, is_directory: bool) -> bool:
 
 
 def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) -> bool:
-    """Return whether a path belongs to the run. Refuse any other, unless changing it is harmless."""
+    """Return whether a path that a host is about to change is in the run's directory.
+
+    Any other path is refused, unless it is a bytecode cache or a device. Writes to another host's disk or to
+    a temporary file are recorded for a warning.
+    """
     if not isinstance(file, str | bytes | os.PathLike):
         return False
     loop.machine.require_alive(loop)
@@ -85,7 +93,10 @@ def _adopt(loop: HostLoop, status: os.stat_result) -> Inode:
 
 
 def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, *, is_directory: bool = False) -> _Entry | None:
-    """Return the entry that a host is about to change, unless it is outside the run or has no directory."""
+    """Return the directory entry that a host is about to change.
+
+    Return None if the path is outside the run's directory, or if its parent directory is missing or unknown.
+    """
     if dir_fd is None and not _check_write(loop, file, is_directory=is_directory):
         return None
     path = os.fsdecode(file).rstrip(os.sep)
@@ -105,7 +116,7 @@ def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, *, is_directory: boo
 
 
 def _record(loop: HostLoop, action: str, *updates: tuple[_Entry, Inode | None]) -> None:
-    """Record that entries now refer to other files."""
+    """Record one atomic change in which each entry gets a new inode, or is removed if that is None."""
     machine = loop.machine
     now = machine.timestamp()
     for entry, inode in updates:
@@ -122,7 +133,10 @@ def _record(loop: HostLoop, action: str, *updates: tuple[_Entry, Inode | None]) 
 
 
 def _displace(loop: HostLoop, entry: _Entry, dir_fd: int | None, call: Callable[[], object]) -> None:
-    """Make a call that removes the file at an entry, which a power failure may bring back."""
+    """Make a call that removes or replaces the file at an entry.
+
+    The content of the file is saved first if a power failure could bring it back.
+    """
     if entry.inode is not None and loop.machine.can_lose_power:
         entry.inode.entries.clear()
         read_content(entry.inode, entry.path, dir_fd)

@@ -17,18 +17,24 @@ _BASE = _random.Random
 
 
 class _OutsideGenerators:
-    """Finding them takes a pass over all objects, so that is repeated only after an import."""
+    """The `Random` objects that exist before a run.
+
+    Finding them takes a pass over all objects, so that is repeated only after an import.
+
+    Attributes:
+        draws: The number of values that runs have drawn from them.
+    """
 
     def __init__(self) -> None:
         self.draws = 0
         self._found, self._module_count = WeakSet[Random](), 0
 
     def forget(self) -> None:
-        """Search again before the next run."""
+        """Make the next run search for generators again."""
         self._module_count = 0
 
     def seed(self, undo: Patches, seed: int) -> None:
-        """Seed each of them, until `undo` closes."""
+        """Seed each generator for one run, and restore its state when `undo` closes."""
         if len(sys.modules) != self._module_count:
             classes = [
                 cls for cls in with_subclasses(Random) if not issubclass(cls, SystemRandom | SeededRandom)
@@ -45,7 +51,10 @@ class _OutsideGenerators:
 
 
 def _seed_on_first_use(undo: Patches, generator: Random, seed: int, order: Iterator[int]) -> None:
-    """Give generators different seeds by the order of their use, which is the same in every process."""
+    """Give a generator a seed of its own when it is first used, by taking the next number from `order`.
+
+    Unlike the order in which generators are found, the order of their use is the same in every process.
+    """
     undo.callback(_BASE.setstate, generator, _BASE.getstate(generator))
     _BASE.seed(generator, seed)
     unused = [_BASE.getstate(generator)]

@@ -20,7 +20,14 @@ FAKE = "replace that part with a fake for the test"
 
 
 class Guard(NamedTuple):
-    """Functions and methods to refuse, as ``module:name`` or ``module:Class.method``, several to a text."""
+    """A group of functions and methods that a host must not call.
+
+    Attributes:
+        action: What a caller does, for the message of the refusal.
+        remedy: What to do instead.
+        targets: Strings of the form ``module:names``. The names are separated by spaces, and each is a
+            function or ``Class.method``.
+    """
 
     action: str
     remedy: str
@@ -119,7 +126,10 @@ def _guard_module(patches: Patches, module: ModuleType, name: str) -> None:
 
 
 def _exit(loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
-    """Kill the program first, so that nothing that runs while its stack unwinds has an effect."""
+    """Replace ``os._exit`` and ``os.abort``: end the host's program, and raise SystemExit.
+
+    The program is killed first, so that the code that runs while its stack unwinds has no effect.
+    """
     try:
         raise SystemExit(status)  # noqa: TRY301  # for its traceback
     except SystemExit as error:
@@ -128,7 +138,11 @@ def _exit(loop: HostLoop, _original: object, status: int = 1) -> NoReturn:
 
 
 def _collect(loop: HostLoop, original: Callable[..., int], *args: Any, **options: Any) -> int:
-    """Leave garbage until the run has ended, which relies on its objects being in the youngest generation."""
+    """Replace ``gc.collect``, and do nothing until the run has stopped.
+
+    A collection would move the run's objects out of the youngest generation, in which the simulator looks for
+    them.
+    """
     return original(*args, **options) if loop.world.is_stopped else 0
 
 

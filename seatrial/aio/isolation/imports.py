@@ -16,16 +16,17 @@ from seatrial.aio.kernel.loop import current
 class _Imports:
     """Patches libraries when they are imported, and keeps simulated values out of later tests.
 
-    A module may store the time or a random number. It outlives the test, and cannot safely be imported
-    twice, so its first import reads real values.
+    A module may store the time or a random number when it is imported. It outlives the test, and cannot
+    safely be imported twice, so its first import reads real values.
 
     Attributes:
         running: For each import that a host has in progress, whether it reads real values.
         private: The packages of which each host has its own copy. They always read simulated values.
-        registries: The packages of which a host gets a copy with any private import.
-        observe_private: Gives a context for the import of a private module.
-        late: The modules that a host of any test was the first to import.
-        observers: Each gives a context for such an import, together with the imports that it causes.
+        registries: The packages that are copied for a host along with any private import.
+        observe_private: Returns a context manager that surrounds the import of a private module.
+        late: The modules that were first imported by a host, in this test or an earlier one.
+        observers: Functions that each return a context manager. These surround a host's first import of a
+            shared module, including the imports that it causes.
     """
 
     def __init__(self) -> None:
@@ -89,7 +90,10 @@ imports = _Imports()
 
 
 def value_dispatcher(original: Callable[..., Any], replacement: Replacement) -> Callable[..., Any]:
-    """Like `dispatcher`, for a function whose result a module may store, such as a clock."""
+    """Like `dispatcher`, but also call the original during the first import of a shared module.
+
+    Use this for a function whose result a module may store, such as a clock.
+    """
     running = imports.running
 
     def dispatch(*args: Any, **kwargs: Any) -> Any:

@@ -1,6 +1,7 @@
-"""Find the user's line behind a refusal in a library's task, callback or executor job.
+"""Find the line of the user's code that led to a refusal in a library's task, callback or executor job.
 
-Recording where each of them starts would slow every run down, so only a refused run is repeated that way.
+The stack of such a refusal has no frame of the user's. Recording where every task, callback and job starts
+would slow all runs down, so only a refused run is repeated with that recording.
 """
 
 from collections.abc import Callable
@@ -45,7 +46,11 @@ def _submit(
 
 
 def with_user_line(refusal: str, repeat: Callable[[], str | None], boot: Callable[..., Any]) -> str:
-    """Add a line of the user's to a refusal. `repeat` runs the plan again, and returns its refusal."""
+    """Return the message of a refusal, extended with a line of the user's code if it names none.
+
+    `repeat` runs the plan again, and returns its refusal. If that reveals no line either, the message points
+    to the definition of `boot`.
+    """
     if not isinstance(refusal, WithoutUserLine):
         return refusal
     with Patches() as patches:

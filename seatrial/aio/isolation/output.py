@@ -19,7 +19,7 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
 
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
-"""Exceptions that point to a mistake in the code, or that may end a task, at any level of logging."""
+"""The exceptions that are reported at any log level, because they suggest a bug or may end a task."""
 
 
 def describe_exception(error: BaseException) -> str:
@@ -32,7 +32,11 @@ def describe_exception(error: BaseException) -> str:
 
 
 def _report(loop: HostLoop, error: BaseException | None, *, is_serious: bool) -> None:
-    """Tell the test about a logged exception. Programs mention some that they expect at a low level."""
+    """Pass a logged exception to `World.on_logged`.
+
+    Programs log expected exceptions at low levels, so unless `is_serious` is true, only `_NOTABLE` ones
+    count.
+    """
     if isinstance(error, Exception if is_serious else _NOTABLE) and loop.is_alive:
         loop.world.on_logged(loop, error)
 
@@ -78,7 +82,7 @@ def _log(  # the signature of Logger._log
 def _print(
     _loop: HostLoop, original: Callable[..., None], *values: object, file: Any = None, **options: Any
 ) -> None:
-    """Write all values at once, so that they become one event."""
+    """Replace ``print``. A standard stream gets the whole text in one write, so that it is one event."""
     if file is None or file is sys.stdout or file is sys.stderr:
         buffer = StringIO()
         original(*values, file=buffer, **options)
@@ -98,14 +102,20 @@ def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> i
 
 
 def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any) -> None:
-    """Tell the test which function has dropped a coroutine, since a check that is not awaited cannot fail."""
+    """Report which function has dropped a coroutine without awaiting it.
+
+    A check that forgets an ``await`` could otherwise never fail.
+    """
     for frame, _ in program_frames(walk_stack(currentframe()))[:1]:
         loop.world.on_error(loop, {"dropped by": frame.f_code})
     original(coroutine)
 
 
 def undo_log_additions(patches: Patches) -> None:
-    """Remove a host's log handlers and filters when another program adds its own, and after the run."""
+    """Remove the log handlers and filters that a host adds, so that they do not pile up.
+
+    They are removed when another program adds its own to the same object, and when `patches` closes.
+    """
     added = defaultdict[tuple[object, str], list[tuple[HostLoop, object]]](list)
 
     def remove(owner: object, kind: str, spared: HostLoop | None) -> None:

@@ -20,7 +20,7 @@ from seatrial.aio.isolation.cpython import is_immutable_type, redirect_builtin, 
 from seatrial.aio.kernel.loop import current
 
 Replacement = Callable[..., Any]
-"""Takes the running host's loop, the original function, and that function's arguments."""
+"""A function that replaces another for hosts. It takes the host's loop, the original and the arguments."""
 
 Dispatcher = Callable[[Callable[..., Any], Replacement], Callable[..., Any]]
 
@@ -48,7 +48,10 @@ def with_subclasses(cls: type) -> list[type]:
 
 
 def instances_of(classes: Iterable[type], objects: list[Any]) -> Iterator[Any]:
-    """Select objects by their type, because `isinstance` could run the code of a proxy."""
+    """Return the objects that are instances of the classes.
+
+    This compares types, because `isinstance` could run the code of a proxy.
+    """
     wanted = {item for cls in classes for item in with_subclasses(cls)}
     return compress(objects, map(wanted.__contains__, map(type, objects)))
 
@@ -62,7 +65,11 @@ async def _async_trampoline(*args: Any, _seatrial_target: Any, **kwargs: Any) ->
 
 
 class Patches(ExitStack):
-    """A context manager that undoes its changes in reverse order."""
+    """An `ExitStack` with methods that patch objects. Closing it undoes the patches in reverse order.
+
+    The `choose` argument of a method builds the function that selects between the original and the
+    replacement at each call. By default, only the code of hosts gets the replacement.
+    """
 
     def __init__(self) -> None:
         super().__init__()
@@ -82,7 +89,11 @@ class Patches(ExitStack):
     def function(
         self, module: Any, name: str, replacement: Replacement, choose: Dispatcher = dispatcher
     ) -> None:
-        """Replace a function under all its names, if this platform has it."""
+        """Replace a function of a module, or do nothing if the module lacks it on this platform.
+
+        Built-in functions and Python functions without a closure are changed in place, so all references
+        follow. For any other callable, only the module's attribute is replaced.
+        """
         function = getattr(module, name, None)
         if isinstance(function, BuiltinFunctionType):
             self.callback(setattr, module, name, function)  # hosts may undo their mocks in the wrong order
@@ -107,7 +118,10 @@ class Patches(ExitStack):
                 table.update(entries)
 
     def class_methods(self, cls: type, replacements: dict[str, Callable[..., Any]]) -> None:
-        """Replace class methods of a built-in type. Each item makes the new function from the original."""
+        """Replace class methods of a built-in type, including the bound methods that exist already.
+
+        `replacements` maps each name to a function that takes the original and returns the new method.
+        """
         functions = {name: make(vars(cls)[name]) for name, make in replacements.items()}
         classes = with_subclasses(cls)
         for bound in gc.get_referrers(*classes):  # such as the factory in field(default_factory=datetime.now)
@@ -121,6 +135,10 @@ class Patches(ExitStack):
             self.set(cls, name, classmethod(function))
 
     def _python_function(self, function: FunctionType, replacement: Replacement, choose: Dispatcher) -> None:
+        """Replace a Python function in place, by swapping its code for that of a trampoline.
+
+        The function keeps its own globals, so the trampoline gets its target as a keyword-only default.
+        """
         original = FunctionType(function.__code__, function.__globals__, None, function.__defaults__)
         original.__kwdefaults__ = function.__kwdefaults__
         self.callback(setattr, function, "__kwdefaults__", function.__kwdefaults__)

@@ -1,4 +1,4 @@
-"""Answer ``select`` and ``poll`` without a timeout, which HTTP clients use to test an idle connection."""
+"""Simulate ``select`` and ``poll`` with a zero timeout, which HTTP clients use to test idle connections."""
 
 from collections.abc import Iterable
 from importlib import import_module

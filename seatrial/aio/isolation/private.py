@@ -12,7 +12,10 @@ Modules = dict[str, ModuleType]
 
 
 class _Package:
-    """The copies of one package. The running program's is in ``sys.modules``, for late imports and pickle."""
+    """The copies of one package, by program.
+
+    The running program's copy is installed in ``sys.modules``, where later imports and pickle look for it.
+    """
 
     def __init__(self, name: str) -> None:
         self._name = name

@@ -39,7 +39,7 @@ from seatrial.core.interpreter import require_tested_python
 from seatrial.support.platform import memory_directory
 
 MAX_CLOSE_ATTEMPTS = 10
-"""A coroutine survives one attempt to close it for each ``finally`` block that awaits something."""
+"""How often to try to close a coroutine. It survives one attempt for each ``finally`` block that awaits."""
 
 _lock = RLock()
 """The patches are process-wide, so tests in several threads take turns."""
@@ -139,7 +139,10 @@ def dispose(loops: list[HostLoop]) -> None:
 
 
 def _collect_garbage(directory: Path) -> None:
-    """Run the finalizers of a finished run on a spare host, so that the guards apply."""
+    """Collect the garbage of a finished run.
+
+    The finalizers run as a dummy host, so that the guards still keep them away from the real machine.
+    """
     current.loop = None
     world: World[HostLoop] = World(0, logging.CRITICAL, is_recorded=False)
     world.is_stopped = True

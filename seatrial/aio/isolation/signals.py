@@ -1,4 +1,11 @@
-"""Keep the signal handlers of the test process, such as pytest-timeout's, out of the simulation."""
+"""Keep the signal handlers of the test process, such as pytest-timeout's, out of the simulation.
+
+A handler runs in the middle of whatever code is active. If that is a host's code, the handler would get the
+patched functions, and its exception would look like a bug in the program or be caught by it.
+
+Each handler is therefore wrapped to run outside any host. Its exception is stored, and a `KeyboardInterrupt`
+unwinds the stack in its place. The stored exception is raised once the patches have been undone.
+"""
 
 import signal
 import threading
@@ -22,14 +29,17 @@ class _Interrupt(KeyboardInterrupt):
 
 
 def raise_if_interrupted() -> None:
-    """Continue an interruption that was postponed, or that the program has caught."""
+    """Raise if a signal handler's exception is pending, because it was postponed or a program caught it."""
     if _raised:
         raise _Interrupt
 
 
 @contextmanager
 def until_ctrl_c(has_failure: Callable[[], bool] = lambda: True) -> Iterator[None]:
-    """Once there is a failure, let Ctrl-C end only this block of a sandbox. Other signals end the test."""
+    """Return a context that Ctrl-C ends early without ending the test, if `has_failure` returns true.
+
+    Use it inside a sandbox, for work such as shrinking. Other signals still end the test.
+    """
     try:
         yield
     except KeyboardInterrupt as interrupt:
@@ -60,7 +70,11 @@ def _handle(
 
 @contextmanager
 def outside_signals(*critical: Callable[..., Any]) -> Iterator[None]:
-    """End the block with the exception of any signal handler, but let a `critical` function finish first."""
+    """Return a context that runs signal handlers outside the simulation, and re-raises their exceptions.
+
+    If a handler raises while one of the `critical` functions is running, the interruption is postponed. A
+    second exception is never postponed.
+    """
     codes = [unwrap(function).__code__ for function in critical]
     is_main = threading.current_thread() is threading.main_thread()
     try:

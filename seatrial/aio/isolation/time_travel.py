@@ -1,4 +1,8 @@
-"""Share the clocks with time-machine and freezegun. Around a test, neither affects what hosts read."""
+"""Make the simulated clocks coexist with time-machine and freezegun.
+
+If either is active around a test, hosts still read their simulated clocks. Uses that cannot work during a run
+are refused.
+"""
 
 import datetime as dt
 import sys
@@ -25,7 +29,10 @@ def _refuse_time_machine(*_: object, **__: object) -> NoReturn:
 
 
 class _NoTimeMachine:
-    """An import hook. time-machine's extension would keep the simulator's functions for the originals."""
+    """An import hook that refuses the first import of time-machine's extension during a test.
+
+    The extension would mistake the simulator's patched functions for the originals, and keep them.
+    """
 
     def find_spec(self, name: str, *_: object, **__: object) -> None:
         if name == "_time_machine":

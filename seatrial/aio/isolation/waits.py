@@ -1,4 +1,4 @@
-"""Observe how hosts acquire locks and combine futures."""
+"""Record which tasks hold and wait for locks, and which futures they combine, for deadlock detection."""
 
 import asyncio
 from collections.abc import Collection, Iterable, Iterator

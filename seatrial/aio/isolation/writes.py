@@ -1,4 +1,4 @@
-"""Observe the data that hosts write to open files, and sync. A host can crash before each call."""
+"""Observe how hosts write to open files and sync them. A host can crash before each such call."""
 
 import io
 import mmap
@@ -19,7 +19,7 @@ _SYNCHRONOUS = getattr(os, "O_SYNC", 0) | getattr(os, "O_DSYNC", 0)
 
 
 def as_kernel(function: Callable[..., Any]) -> Callable[..., Any]:
-    """Make a replacement run as no host, so that its own calls reach the real functions."""
+    """Wrap a replacement so that it runs outside any host, and its own calls reach the real functions."""
 
     def replacement(loop: HostLoop, /, *args: Any, **options: Any) -> Any:
         previous = current.loop
@@ -67,7 +67,10 @@ def _start(descriptor: int, size: int, offset: int | None) -> int:
 def _transfer(
     loop: HostLoop, file: Any, offset: int | None, call: Callable[[], int], data: Callable[[int], bytes]
 ) -> int:
-    """Make a call that writes to a file. `data` returns the bytes, given their number."""
+    """Make a call that writes to a file, record the write, and return the number of bytes written.
+
+    `data` takes that number and returns the bytes. An `offset` of None means the file's own position.
+    """
     inode = _find(loop, file)
     if inode is None:
         return call()
@@ -117,7 +120,7 @@ def _copy_file_range(loop: HostLoop, original: Any, *args: Any, **options: Any) 
 
 
 def resize(loop: HostLoop, original: Any, file: Any, *args: Any) -> Any:
-    """Call a function that sets the length of a file."""
+    """Call `original`, which sets the length of a file, and record the new length as a write."""
     inode = _find(loop, file)
     if inode is None:
         return original(file, *args)
