@@ -1,4 +1,4 @@
-"""Which host's code is running, and how to refuse something that it does."""
+"""Track which host's code is running, and refuse actions that cannot be simulated."""
 
 import sys
 import threading
@@ -28,7 +28,7 @@ class _World(Protocol):
 
 
 class _Loop(Protocol):
-    """What a refusal needs of an event loop."""
+    """The part of an event loop's interface that a refusal uses."""
 
     @property
     def machine(self) -> _Machine: ...
@@ -48,7 +48,7 @@ class ThreadState(threading.local, Generic[Loop]):
 
 
 this_thread: ThreadState[_Loop] = ThreadState()
-"""The modules above `loop` use this object as `loop.current`, which has the exact type."""
+"""The state of this thread. Higher modules use it as `loop.current`, which has a more exact type."""
 
 ORIGIN = ContextVar("origin", default="")
 """The user's line that started the running task or callback. It is set only while a refusal is traced."""
@@ -61,7 +61,10 @@ class WithoutUserLine(str):
 
 
 def is_own(frame: FrameType) -> bool:
-    """Return whether a frame belongs to the simulator. A patched function keeps its old globals."""
+    """Return whether a frame runs the simulator's code.
+
+    This checks the file and not the module, because a patched function keeps its original globals.
+    """
     return frame.f_code.co_filename.startswith(_PACKAGE)
 
 
@@ -83,7 +86,10 @@ def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
 
 
 def locate(frames: Frames) -> str:
-    """Name the innermost line of the program and, if that is in a library, the user's line that led there."""
+    """Return the ``file:line`` of the program's innermost frame, or ``""`` if it has none.
+
+    If that frame is in a library, the user's line that called it is added.
+    """
     lines = [(frame.f_code.co_filename, line) for frame, line in program_frames(frames)]
     own = [(file, line) for file, line in lines if _is_users(file)]
     return ", called from ".join(f"{file}:{line}" for file, line in dict.fromkeys([*lines[:1], *own[:1]]))
@@ -102,7 +108,7 @@ def _is_users(file: str) -> bool:
 
 
 def describe_refusal(action: str, remedy: str) -> str:
-    """Return the message for something that the running code must not do."""
+    """Return the message of a refusal, in the form "<place>: <host> <action>; <remedy>"."""
     loop = this_thread.loop
     frames = program_frames(walk_stack(currentframe()))
     place = locate(frames)

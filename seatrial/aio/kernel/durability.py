@@ -1,4 +1,15 @@
-"""The changes to files that have not been synced, and which of them a power failure loses."""
+"""Track the changes to files that have not been synced, and choose which of them a power failure loses.
+
+Hosts write to real files, which never lose data by themselves. To simulate a power failure, each file has an
+`Inode` with its last synced content and the writes since then. Changes to directories are listed in the same
+way. `lose_unsynced` then keeps a random part of both.
+
+For example, a program writes ``state.tmp`` and renames it to ``state``, without calling ``fsync``. After a
+power failure, ``state`` may have the old content, the new content, a part of the new content, or be empty.
+
+The invariant is that synced data always survives. Files that native code such as SQLite writes also survive
+whole, because its writes and syncs cannot be observed.
+"""
 
 from collections.abc import Iterator, Sequence
 from random import Random
@@ -8,7 +19,7 @@ from typing import NamedTuple
 from attrs import Factory, define
 
 SECTOR = 512
-"""The bytes that a disk overwrites atomically."""
+"""The number of bytes that a disk overwrites atomically."""
 
 
 @define
@@ -42,13 +53,13 @@ class Inode:
     """A file, directory or symbolic link, whatever its names. Times are in nanoseconds of a host's clock.
 
     Attributes:
-        is_native: Whether native code writes it, whose writes and syncs cannot be seen.
+        is_native: Whether native code writes to it. Such writes and syncs cannot be observed.
         is_mapped: Whether it can be written through `mmap`.
         synced: The content that is certain to survive.
-        writes: What has been written since.
+        writes: The writes since the last sync.
         changes: The unsynced changes to a directory.
-        content: The real content, which is read at a crash or when it loses a name.
-        entries: The real entries of a directory, which are read at a crash.
+        content: The content of the real file. It is read at a crash, or when the file loses a name.
+        entries: The entries of the real directory. They are read at a crash.
     """
 
     mode: int
@@ -131,7 +142,10 @@ class Change:
 
 
 def lose_unsynced(root: Inode, changes: Sequence[Change], random: Random) -> list[str]:
-    """Undo all, some or none of the unsynced changes below a directory, and describe the losses."""
+    """Undo all, some or none of the unsynced changes below `root`, and return a description of each loss.
+
+    Only the inodes are changed. `Storage.replace_tree` writes them to the real files.
+    """
     name_risk, data_risk = random.choice(((1, 1), (1, 1), (0, 1), (0, 0.5), (0.5, 0), (0.5, 0.5), (0, 0)))
     losses = [*_undo_changes(changes, name_risk, random)]
     losses.reverse()
@@ -145,7 +159,11 @@ def lose_unsynced(root: Inode, changes: Sequence[Change], random: Random) -> lis
 
 
 def _undo_changes(changes: Sequence[Change], risk: float, random: Random) -> Iterator[str]:
-    """Changes to the same name reach the disk in order, and others in any order."""
+    """Undo each unsynced change to a directory with probability `risk`, and yield its description.
+
+    Changes to the same name reach the disk in order, so a change survives if a later one to that name does.
+    Changes to different names are independent.
+    """
     settled: set[tuple[Inode, str]] = set()
     for change in reversed(changes):
         names = {(edit.directory, edit.name) for edit in change.edits}
@@ -169,7 +187,11 @@ def _involves_native_code(change: Change) -> bool:
 
 
 def _surviving_data(inode: Inode, risk: float, random: Random) -> bytes:
-    """Appends and truncations survive up to some byte, and overwritten sectors independently."""
+    """Return the content of a file after a power failure.
+
+    Appends and truncations survive in order, up to a random byte. Each overwritten sector is lost
+    independently, with probability `risk`. A risk of 0 keeps all data, and a risk of 1 only the synced data.
+    """
     writes = [*inode.writes, Write(0, inode.content)] if inode.is_mapped else inode.writes
     if not writes or risk == 0:
         return inode.content

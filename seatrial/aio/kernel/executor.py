@@ -1,4 +1,7 @@
-"""The thread pools of a program. A job runs in one piece, between two iterations of the event loop."""
+"""Simulate the thread pools of a program without threads.
+
+A job runs from start to end between two iterations of the event loop, after a random delay.
+"""
 
 import asyncio
 import socket
@@ -12,13 +15,13 @@ from seatrial.aio.kernel.machine import JOB_SECONDS, Loop, Machine, Program
 from seatrial.aio.kernel.world import World
 
 LATE_RESULTS = 0.25
-"""The share of jobs after whose effects the loop runs for a while before it gets the result."""
+"""The share of jobs whose result is delivered after a further delay, during which the event loop runs."""
 
 Job = tuple[asyncio.Future[Any], Callable[..., Any], tuple[Any, ...]]
 
 
 class _Owner(Program, Protocol[Loop]):
-    """What a job needs of the event loop that has submitted it."""
+    """The part of an event loop's interface that its jobs use."""
 
     world: World[Loop]
     machine: Machine[Loop]

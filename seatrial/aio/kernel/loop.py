@@ -1,5 +1,12 @@
 """asyncio's own selector event loop, driven by virtual time and polling simulated sockets.
 
+A real loop blocks in ``select`` until a socket or a timer is ready. Here, all hosts share one thread, so no
+loop may block. `HostLoop.run` iterates while callbacks are ready, schedules an alarm in the `World` for its
+next timer, and returns. An arriving message or that alarm makes it run again.
+
+Each iteration takes a little virtual time, and a busy loop stops as soon as another event is due. A task that
+spins on ``asyncio.sleep(0)`` therefore cannot starve the other hosts.
+
 This module uses private attributes of `BaseEventLoop`. The differential tests compare it with an unmodified
 loop on each supported version of Python.
 """
@@ -105,21 +112,28 @@ class HostLoop(BaseSelectorEventLoop):
     # Running
 
     def time(self) -> float:
-        """Return the machine's monotonic clock, which each reading through `time` has advanced by a tick."""
+        """Return the machine's monotonic clock.
+
+        With exact timers, this is later than the program's last reading through the `time` module, which can
+        run slightly ahead of virtual time.
+        """
         machine = self.machine
         now = self.world.now * machine.rate + machine.offset
         earliest = self.process.last_reading + TICK
         return earliest if earliest > now and machine.has_exact_timers else now
 
     def enter(self, *, has_loop: bool = True) -> None:
-        """Attribute the code that runs next to this program: to its loop's thread, or to a worker."""
+        """Make this the running program, and call the `World.on_switch` hooks.
+
+        If `has_loop` is false, the code runs as in a worker thread, where asyncio has no running loop.
+        """
         current.loop, self.world.running = self, self.machine.name
         asyncio._set_running_loop(self if has_loop else None)  # documented for event loops
         for switch in self.world.on_switch:
             switch(self)
 
     def call_as_host(self, function: Callable[[], T]) -> T:
-        """Call a function as this program, from the code of another or from outside."""
+        """Call a function as this program, and then switch back to the caller's program, if any."""
         previous, running = current.loop, asyncio._get_running_loop()
         self.enter()
         try:
@@ -153,27 +167,31 @@ class HostLoop(BaseSelectorEventLoop):
         return [timer.when() - self.time() for timer in self._scheduled if not timer.cancelled()]
 
     def wake(self) -> None:
-        """Run as soon as the current event has been handled."""
+        """Schedule this loop to run after the current event, or when its pause ends."""
         self._set_alarm(max(self.world.now, self._busy_until))
 
     def pause_until(self, time: float) -> None:
-        """Run nothing until then. The machine still receives data."""
+        """Run none of this program's code before `time`. The machine still receives data."""
         self._busy_until = max(self._busy_until, time)
         self.process.paused_until = max(self.process.paused_until, time)
 
     def abandon(self) -> None:
-        """Never run again."""
+        """Mark the program as crashed, so that this loop never runs again."""
         self.is_alive, self._busy_until, self._alarm = False, inf, inf
         self.world.loops.remove(self)
+        # Closing a socket drops its callbacks, and releasing those could run the program's finalizers.
         self.process.remains += [(sock.reader, sock.writer) for sock in self.process.sockets.values()]
 
     def require_alive(self) -> None:
-        """Stop code that runs after ``os._exit``, such as a ``finally`` block, before it has an effect."""
+        """Raise SystemExit if the program has crashed or exited.
+
+        This stops code that still runs, such as a ``finally`` block, before it has an effect.
+        """
         if not self.is_alive:
             raise SystemExit
 
     def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
-        """Iterate until the loop is idle, or another event comes first. Call it only from an event."""
+        """Iterate until the loop is idle or another event is due. Call this only from a `World` event."""
         world, ready, machine, process = self.world, self._ready, self.machine, self.process
         if world.now < self._busy_until:
             self._set_alarm(self._busy_until)
@@ -222,6 +240,7 @@ class HostLoop(BaseSelectorEventLoop):
             self.world.at(time, self._on_alarm, time)
 
     def _on_alarm(self, time: float) -> None:
+        # An event cannot be cancelled, so an alarm that an earlier one has replaced is ignored here.
         if time == self._alarm:
             self._alarm = inf
             self.run()
@@ -324,9 +343,10 @@ class HostLoop(BaseSelectorEventLoop):
         return task
 
     def spawn(self, coroutine: Coroutine[Any, Any, T], context: Context | None = None) -> "asyncio.Task[T]":
-        """Start a task from outside. It bypasses the program's task factory, which may run it at once.
+        """Start a task on behalf of the simulator.
 
-        By default, it inherits the context variables of the task that boots the program.
+        This bypasses the program's task factory, which might run the task at once. By default, the task
+        inherits the context variables of the task that boots the program.
         """
         self.wake()
         return self._new_task(
@@ -342,7 +362,7 @@ class HostLoop(BaseSelectorEventLoop):
     def run_in_executor(  # type: ignore[override]
         self, executor: object, func: Callable[..., Any], *args: Any
     ) -> Future[Any]:
-        """Call a function a little later, in one piece, and deliver its result later still."""
+        """Run a function as a simulated job after a random delay, and return a future for its result."""
         future = _Future(loop=self)
         submit(self, executor or self._default_executor, (future, func, args))
         return future

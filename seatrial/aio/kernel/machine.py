@@ -27,7 +27,7 @@ EPHEMERAL_PORTS = range(32768, 61000)
 
 
 class Program(Protocol):
-    """What a machine needs of the event loop that runs on it."""
+    """The part of an event loop's interface that its machine uses."""
 
     process: Process
     is_alive: bool
@@ -46,9 +46,10 @@ class Machine(Generic[Loop]):
     """A simulated computer. Its monotonic clock reads ``world.now * rate + offset``.
 
     Attributes:
-        skew: The seconds by which its wall clock has been set wrong.
+        skew: The error of its wall clock, in seconds.
         loop: The event loop of its program, or of the one that ran last.
-        earlier: The loops of crashed programs. Releasing one would run its ``finally`` blocks.
+        earlier: The loops of crashed programs. They are kept, because releasing one would run its ``finally``
+            blocks.
         ports: The sockets that are bound to each socket type and port.
         is_silent: Whether it is switched off, so that it does not even refuse connections.
         storage: The files of the run, which all its machines share.
@@ -56,8 +57,9 @@ class Machine(Generic[Loop]):
         keeps_page_cache: Whether unsynced changes stay unsynced when only its program crashes.
         foreign_disk: Another host on whose disk its program has changed a file.
         temporary_files: The files outside all disks that its program has changed.
-        job_seconds: The most seconds until a job of an executor has its effects, and then its result.
-        on_write: Called before its program changes a file or sends, if a crash is waiting for that.
+        job_seconds: The longest delay before a job of an executor runs, and again before its result arrives.
+        on_write: Called before its program changes a file or writes to a socket, if a crash is waiting for
+            that.
     """
 
     def __init__(self, world: World[Loop], name: str, address: str, directory: Path) -> None:
@@ -93,7 +95,7 @@ class Machine(Generic[Loop]):
         return self.loop is not None and self.loop.is_alive and self.loop.process.is_booted
 
     def disk(self) -> Path:
-        """Return the directory for its files. It is created on first use, which few programs need."""
+        """Return the directory for its files. It is created on first use, because few programs need it."""
         if not self._has_disk:
             self._has_disk = True
             with _as_no_host():
@@ -109,13 +111,16 @@ class Machine(Generic[Loop]):
         return round((EPOCH + self.skew + now) * 1e6) * 1000
 
     def crash_point(self, loop: Loop, action: str) -> None:
-        """Let a waiting crash strike before an action. Raises SystemExit if the program is dead."""
+        """Mark a point at which a fault that waits for a write may crash the program.
+
+        `action` describes the write for the timeline. This raises SystemExit if the program is dead.
+        """
         if self.on_write is not None:
             self.on_write(action)
         loop.require_alive()
 
     def require_alive(self, loop: Loop) -> None:
-        """Raise SystemExit if the program is dead, however often it has caught that."""
+        """Raise SystemExit if the program of `loop` is dead, even if it has caught that exception before."""
         if not loop.is_alive:
             self.crash_point(loop, "a system call")
 
@@ -137,8 +142,8 @@ class Machine(Generic[Loop]):
 
         Args:
             is_silent: Whether the machine stops too. Otherwise, it closes the program's connections.
-            is_running: Whether it is inside a callback. What it has sent still arrives. Call `restore_disk`
-                once its stack has unwound, since native code can change files until then.
+            is_running: Whether the program is inside a callback. Data that it has sent then still arrives.
+                Call `restore_disk` once its stack has unwound, since native code can change files until then.
             power: For a power failure, the generator that chooses which unsynced changes are lost.
         """
         assert self.loop is not None
@@ -146,6 +151,7 @@ class Machine(Generic[Loop]):
         self.on_write = None
         self.loop.abandon()
         sockets = self.loop.process.sockets.values()
+        # Peers learn of a crash only from the TCP connections that the machine closes.
         if is_silent or not any(sock.type == SOCK_STREAM and sock.remote for sock in sockets):
             self.world.last_silent_loss = self.world.now
         for sock in [*self.loop.process.sockets.values()]:
@@ -199,6 +205,7 @@ class Machine(Generic[Loop]):
 
 @contextmanager
 def _as_no_host() -> Iterator[None]:
+    """Return a context in which no host is running, so that patched functions call the originals."""
     program = this_thread.loop
     this_thread.loop = None
     try:

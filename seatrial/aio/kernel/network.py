@@ -17,10 +17,10 @@ SUBNET = "127.77.0."
 MIN_LATENCY, MAX_LATENCY, LOCAL_LATENCY = 2e-4, 3e-3, 5e-5
 
 PREVIEW = 200
-"""The bytes of a message that a timeline keeps."""
+"""The number of bytes of a message that a timeline keeps."""
 
 IS_SERVING = ContextVar("serving a connection", default=False)
-"""Whether the running code descends from the acceptance of a connection."""
+"""Whether the running task or callback was started, directly or indirectly, by accepting a connection."""
 
 
 class Link(Generic[Loop]):
@@ -58,11 +58,11 @@ class Link(Generic[Loop]):
 
 
 class Network(Generic[Loop]):
-    """All machines of a run.
+    """All machines of a run, and the links between them.
 
     Attributes:
-        messages: How many messages have passed from one machine to another.
-        root: The beginning of the path of every file on a disk.
+        messages: The number of messages that have passed from one machine to another.
+        root: The run's directory with a trailing separator. The path of every file on a disk starts with it.
         describe: Returns the text of a message for the timeline.
         cuts_in_flight: Whether a datagram is lost if its link is cut while it is on its way.
     """
@@ -106,7 +106,10 @@ class Network(Generic[Loop]):
 
 
 def preview(data: bytes) -> str:
-    """Write the beginning of a message as text. The checksum lets two runs be compared."""
+    """Return the beginning of a message as escaped text.
+
+    A truncated message gets a checksum, so that comparing two timelines also covers the omitted bytes.
+    """
     text = data[:PREVIEW].decode("latin-1").encode("unicode_escape").decode()
     if len(data) > PREVIEW:
         return f"({len(data):,} bytes) {text}… CRC {crc32(data):08x}"

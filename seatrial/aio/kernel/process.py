@@ -19,7 +19,7 @@ Variables = dict[str, str | None]
 
 
 class Endpoint(Protocol):
-    """What a machine and an event loop need of a socket."""
+    """The part of a socket's interface that a machine and an event loop use."""
 
     type: ClassVar[SocketKind]
     descriptor: int
@@ -55,8 +55,8 @@ class Process:
         iteration_seconds: How long its last iteration took, or 0 if it is idle.
         main: The task that boots the program, and may go on to run it.
         context: The context variables of that task.
-        app: What the test has stored in ``host.app``.
-        settings: The attributes of `app` that were names or numbers when ``boot`` returned.
+        app: The value of ``host.app``.
+        settings: The attributes of `app` that were strings, integers or UUIDs when ``boot`` returned.
         is_interrupted: Whether it has crashed inside a callback or job.
         has_waited_for_disk: Whether the timeline already says that its disk is slow.
         cwd: The working directory, if the program has changed it.

@@ -1,4 +1,4 @@
-"""What simulated TCP and UDP sockets have in common: addresses, options and descriptors. IPv4 only."""
+"""The base class of simulated TCP and UDP sockets, with addresses, options and descriptors. IPv4 only."""
 
 import errno
 import os
@@ -21,7 +21,7 @@ ANY = "0.0.0.0"  # noqa: S104  # simulated
 LOCALHOST = "127.0.0.1"
 
 BUFFER = 2**20
-"""The bytes that a connection holds between the sender and the reading program."""
+"""The maximum number of bytes that a connection holds between the sender and the reading program."""
 
 _SHARING = {getattr(socket, "SO_REUSEPORT", socket.SO_REUSEADDR)}
 
@@ -182,7 +182,7 @@ class Socket:
         self.release()
 
     def crash_point(self) -> None:
-        """Let a waiting crash strike before the socket's own program sends."""
+        """Let a fault that waits for a write crash the program, if the socket's own program is sending."""
         if current.loop is self.loop:
             self.machine.crash_point(self.loop, "writing to a socket")
 
@@ -211,7 +211,7 @@ class Socket:
         return self.machine_at(host) is self.machine
 
     def machine_at(self, host: str) -> Machine[HostLoop] | None:
-        """Return the machine that an address means here."""
+        """Return the machine with an address, or None. Loopback and wildcard addresses mean this machine."""
         machine = self.loop.network.by_address.get(host)
         is_local = machine is None and (host == ANY or host.startswith("127.0."))
         return self.machine if is_local else machine
@@ -232,7 +232,7 @@ class Socket:
         return machine
 
     def source_address(self, destination: str) -> str:
-        """Return the address from which this socket reaches another."""
+        """Return the source address of the packets that this socket sends to `destination`."""
         if self.local is not None and self.local[0] != ANY:
             return self.local[0]
         return LOCALHOST if destination == ANY or destination.startswith("127.0.") else self.machine.address
@@ -251,7 +251,7 @@ class Socket:
         return os_error(error)
 
     def would_block(self) -> OSError:
-        """Return the error of a call that cannot complete yet."""
+        """Return the error for a call that cannot complete yet. Refuse the run if the socket is blocking."""
         self.require_nonblocking()
         return BlockingIOError(errno.EAGAIN, "Resource temporarily unavailable")
 
@@ -264,7 +264,10 @@ class Socket:
             )
 
     def notify(self) -> None:
-        """Let the program react to an arrival. Call it only at the end of an event."""
+        """Run the event loop if it is watching this socket, because data or an error has arrived.
+
+        This runs the program's code, so call it only at the end of an event.
+        """
         if self.reader is not None or self.writer is not None:
             self.loop.process.changed[self] = None
             self.loop.run()

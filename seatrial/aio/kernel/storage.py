@@ -1,4 +1,7 @@
-"""The real files of a run, and what the simulation knows about each. Call it as no host."""
+"""Map the real files of a run to their simulated inodes.
+
+Call these functions only while no host is running, so that they use the unpatched file operations.
+"""
 
 import os
 from pathlib import Path
@@ -29,7 +32,10 @@ class Storage:
         return inode
 
     def adopt(self, status: os.stat_result, now: int) -> Inode:
-        """Return the inode of a file, which native code has created if it is unknown."""
+        """Return the inode of a real file, and register it if it is unknown.
+
+        An unknown regular file must have been created by native code, and is marked as native.
+        """
         inode = self.find(status)
         if inode is None:
             inode = self.add(status, now)
@@ -96,7 +102,10 @@ def read_content(inode: Inode, path: Path | str, dir_fd: int | None = None) -> N
 
 
 def notice_native_write(inode: Inode, file: Path | str | int, status: os.stat_result, now: int) -> None:
-    """Date a write by native code when it is first seen. A real timestamp of zero marks it as seen."""
+    """Set the simulated timestamps of a file to `now` if native code has written to it since the last call.
+
+    The real modification time is then reset to zero, so that any other value reveals a new write.
+    """
     if inode.is_native and status.st_mtime_ns:
         inode.modified = inode.changed = now
         os.utime(file, (0, 0))

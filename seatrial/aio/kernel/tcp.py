@@ -1,4 +1,8 @@
-"""TCP, with the errors that Linux gives. Faults delay bytes, but never drop or reorder them."""
+"""Simulated TCP, with the errors that Linux gives.
+
+Lost packets are sent again, so loss and partitions only delay bytes. Until a connection breaks, its bytes are
+never dropped or reordered.
+"""
 
 import errno
 import socket
@@ -17,7 +21,7 @@ FIRST_RETRY, LAST_RETRY = 0.2, 1.0
 """The seconds until a lost packet is sent again. The wait doubles from the first to the last."""
 
 CONNECT_TIMEOUT = 127.0
-"""Linux's default."""
+"""The seconds after which a connection attempt times out. This is Linux's default."""
 
 _KEEP_ALIVE = socket.SOL_SOCKET, socket.SO_KEEPALIVE
 _IDLE = socket.IPPROTO_TCP, getattr(socket, "TCP_KEEPIDLE", getattr(socket, "TCP_KEEPALIVE", -1))
@@ -112,7 +116,7 @@ class TcpSocket(Socket):
         return 0
 
     def _request(self, started: float) -> None:
-        """Handle the arrival of a connection request."""
+        """Handle the arrival of this socket's connection request at the remote machine."""
         if self.is_closed:
             return
         link, remote, world = self.link, self.remote, self.machine.world
@@ -188,6 +192,7 @@ class TcpSocket(Socket):
         outbox.append((arrival, world.now, segment))
 
     def _transmit(self, retry: float) -> None:
+        """Deliver the segments that are due. If the link drops them, try again after `retry` seconds."""
         world, link, peer, outbox = self.machine.world, self.link, self.peer, self._outbox
         if not outbox or link is None or peer is None:
             return
@@ -272,7 +277,10 @@ class TcpSocket(Socket):
             world.at(due, self._probe, self._keep_alive_timer, self._last_heard, 0)
 
     def _probe(self, timer: int, last_heard: float, unanswered: int) -> None:
-        """Ask the peer's machine whether it still has the connection, if nothing has arrived meanwhile."""
+        """Send a keep-alive probe, unless data has arrived since `last_heard`.
+
+        Events cannot be cancelled, so `timer` is a serial number by which an outdated probe is ignored.
+        """
         world = self.machine.world
         peer = self.peer
         if timer != self._keep_alive_timer or self.is_closed or self._is_reset or peer is None:

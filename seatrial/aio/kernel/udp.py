@@ -14,7 +14,7 @@ from seatrial.aio.kernel.sockets import ANY, LOCALHOST, Address, Socket, os_erro
 MAX_DATAGRAM = 65507
 
 MAX_QUEUED = 256
-"""The datagrams that wait for a program, about as many as Linux keeps by default. Others are dropped."""
+"""The most datagrams that a socket queues, about as many as on Linux by default. Further ones are dropped."""
 
 BROADCAST = frozenset({"255.255.255.255", f"{SUBNET}255"})
 

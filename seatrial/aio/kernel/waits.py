@@ -20,7 +20,12 @@ class Hold(NamedTuple):
 
 @define
 class LockRecord:
-    """A lock or semaphore. It `is_signal` once anything but a holder has released it."""
+    """The holders of a lock or semaphore, and how it has been used.
+
+    Attributes:
+        is_signal: Whether anything but a holder has released it, which suggests that it is used for
+            signalling.
+    """
 
     lock: Any
     holds: list[Hold] = Factory(list)
@@ -59,14 +64,14 @@ class Join(NamedTuple):
 
 
 class Waits:
-    """The records of one run.
+    """The locks and waits of all tasks in one run.
 
     Attributes:
         pending: The call in which each task waits.
         parts: The futures of each ``gather``, ``shield`` and task group.
         parents: For the members of a failed task group, the task that gets their exceptions.
         successes: The name of each operation that has returned, and a reference to its task.
-        origins: The line that has created each task that runs only asyncio's code.
+        origins: For a task that runs only asyncio's code, the line that created it.
     """
 
     def __init__(self) -> None:
@@ -78,7 +83,7 @@ class Waits:
         self._locks: dict[int, LockRecord] = {}
 
     def has_leak(self, loop: object) -> bool:
-        """Return whether a program has given up on a lock that only finished tasks still hold."""
+        """Return whether a wait on `loop` was cancelled for a lock that only finished tasks still hold."""
         for record in self._locks.values():
             if record.abandoned_by is loop and record.was_released and record.holds and record.lock.locked():
                 holders = (hold.task() for hold in record.holds)

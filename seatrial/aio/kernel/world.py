@@ -1,4 +1,9 @@
-"""Virtual time: a queue of future events, and the record of those that have happened."""
+"""Virtual time: a queue of future events, and the timeline of those that have happened.
+
+This is a discrete-event simulation. `World.run_until` takes the earliest event from the queue, sets the clock
+to its time, and calls its function, so waiting costs no real time. Events for the same time run in the order
+in which they were scheduled, which keeps a run deterministic.
+"""
 
 from asyncio import Task
 from collections.abc import Callable
@@ -50,7 +55,7 @@ class World(Generic[Loop]):
     Attributes:
         events: A heap of times, serial numbers, functions and their arguments.
         loops: The event loops of the programs that are running.
-        timeline: What has happened, or None if the run is not recorded.
+        timeline: The events so far, or None if the run is not recorded.
         after_iteration: Called after each iteration of any event loop.
         on_switch: Called before the code of a host runs.
         on_error: Called with a loop and the context that asyncio gives to exception handlers.
@@ -63,7 +68,7 @@ class World(Generic[Loop]):
         around_check: Takes a loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
         running: The name of the machine that ran last.
-        refusal: Why the program cannot be simulated.
+        refusal: The message of the usage error that has stopped the run, if any.
     """
 
     def __init__(self, seed: int, log_level: int, *, is_recorded: bool) -> None:
