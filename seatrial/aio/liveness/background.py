@@ -1,7 +1,13 @@
 """Find the background tasks that an exception has ended, and that nothing has started again.
 
-A network error may end a task that sends one message, or that serves one connection. A task counts as a
-background task if the exception leaves a loop that was meant to go on.
+Network errors are tolerated, because they may rightly end a task that sends one message or serves one
+connection. The same error is a bug if it ends a heartbeat loop: the host stays up, but never sends a
+heartbeat again.
+
+The source code tells the two apart. A task counts as a background task if the exception leaves a loop that
+was meant to go on (see `source_loops`). Its death is reported only if the program has not started the same
+function again, and no other task runs the function with that loop. If another task may have taken over its
+work as a fallback, or if the loop might have been meant to end, the result is only a warning.
 """
 
 import asyncio
@@ -30,7 +36,7 @@ from seatrial.aio.liveness.source_loops import is_in_service_loop, is_in_working
 REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
 
 START_SECONDS = 0.1
-"""A task that one from boot creates within this time of its own start also counts as from boot."""
+"""How long after its own start a task from boot can create tasks that also count as started by boot."""
 
 Task = asyncio.Task[Any]
 Key = tuple[HostLoop, CodeType | None]
@@ -54,7 +60,12 @@ class _Start:
 
 
 class _Death(NamedTuple):
-    """The end of a task. `function` is the one whose loop the exception has left."""
+    """A background task that an exception has ended.
+
+    Attributes:
+        function: The code of the function whose loop the exception has left.
+        is_certain: Whether the death fails the run if nothing replaces the task. Otherwise it is a warning.
+    """
 
     key: Key
     start: _Start
@@ -80,7 +91,11 @@ class BackgroundTasks:
         return ref(task) in self._from_boot
 
     def on_start(self, loop: HostLoop, task: Task) -> None:
-        """Note that a program has created a task."""
+        """Record a task that a program has created.
+
+        The task either joins the latest group of tasks of the same function, or starts a new group, which
+        then counts as the replacement of the old one.
+        """
         self._note_successor(loop, task)
         code = _code_of(task)
         key = loop, code if code in self._plain else self._unwrap(task)
@@ -102,7 +117,7 @@ class BackgroundTasks:
                 self._from_boot[ref(task)] = start
 
     def _note_successor(self, loop: HostLoop, task: Task) -> None:
-        """Record a task that another one starts after an exception in its loop, even indirectly."""
+        """Record a new task as a possible fallback if the handling of a task's error has led to it."""
         error = sys.exception()
         if error is None and not self._successors:
             return
@@ -116,7 +131,7 @@ class BackgroundTasks:
             self._successors.setdefault(ref(task), [])
 
     def on_retrieved(self, task: Task) -> None:
-        """Note that the running callback knows of a task's exception, and so may start a fallback."""
+        """Record that the running callback has read a task's exception, and so may start a fallback."""
         _FAILED.set(ref(task))
         self._successors.setdefault(ref(task), [])
 
@@ -130,7 +145,10 @@ class BackgroundTasks:
                 loop.world.on_switch.append(self._forget_survivors)
 
     def _unwrap(self, task: Task) -> CodeType | None:
-        """Return the code of the coroutine that a new task has as an argument, as in ``guarded(beat())``."""
+        """Return the code that identifies a new task: that of a coroutine argument, or else its own.
+
+        For ``guarded(beat())``, this is the code of ``beat``.
+        """
         for item in gc.get_referents(task.get_coro()):
             if type(item) is CoroutineType:
                 self._wrapped[ref(task)] = item.cr_code
@@ -178,7 +196,10 @@ class BackgroundTasks:
                 yield from ((key, start, reference) for reference in start.tasks)
 
     def _forget_survivors(self, _loop: HostLoop) -> None:
-        """Keep only those tasks as dead that have ended right after logging an exception in their loop."""
+        """Forget the deaths of tasks that handled an exception inside a loop and are still running.
+
+        This is called at the next switch, so only a task that has ended right after the exception stays dead.
+        """
         while self._may_go_on:
             reference = self._may_go_on.pop()
             if _is_running(reference):
@@ -207,7 +228,10 @@ class BackgroundTasks:
                 )
 
     def _fallback_warning(self, dead: ref[Task], death: _Death) -> str | None:
-        """Name the task that may have taken over. Only the user knows whether it does the same work."""
+        """Return a warning that names a task which may have taken over from the dead one, or None.
+
+        Only the user knows whether that task does the same work.
+        """
         loop, _ = death.key
         failure = death.failure
         family = [dead]
@@ -235,6 +259,7 @@ class BackgroundTasks:
     def _record(
         self, key: Key, start: _Start, task: ref[Task], error: BaseException, *, is_caught: bool = False
     ) -> None:
+        """Record the death of a task if the traceback of `error` passes through a loop meant to go on."""
         program, code = key
         frames = program_frames(reversed([*walk_tb(error.__traceback__)]))
         for frame, line in reversed(frames):
@@ -261,7 +286,10 @@ def _is_running(reference: ref[Task]) -> bool:
 
 
 def _is_sibling(loop: HostLoop, start: _Start) -> bool:
-    """Return whether a new task joins those from boot, as for another peer, instead of replacing one."""
+    """Return whether a new task is an addition to the tasks in `start`, and not a replacement for one.
+
+    That is so if all of them are still running and none is creating it, as with one task for each peer.
+    """
     running = asyncio.current_task(loop)
     return all(_is_running(task) and task() is not running for task in start.tasks)
 

@@ -1,4 +1,12 @@
-"""Find the operations and tasks that may wait forever."""
+"""Find the operations and tasks that may wait forever.
+
+At the end of a run, many tasks are waiting for good reasons: a server waits for requests, and a standby waits
+for the lock that the leader holds. This module selects the waits that look like bugs: unfinished operations,
+cycles in the wait-for graph, and waits for locks.
+
+Each is only a `Suspect`. It fails the run if it is still stuck after overtime (see `overtime`), and only
+causes a warning if it may be a standby (see `standbys`).
+"""
 
 import asyncio
 from collections.abc import Callable, Iterable, Iterator
@@ -35,10 +43,10 @@ def hanging(
     operations: Iterable[Pending],
     is_from_boot: Callable[[Task], bool],
 ) -> Iterator[Suspect]:
-    """Yield the unfinished operations, and the tasks that wait for a lock or are deadlocked.
+    """Yield a suspect for each unfinished operation, and each task that is deadlocked or waits for a lock.
 
-    A deadlock in a server leaves no operation unfinished if its clients time out. Whatever may be waiting
-    for a message that was lost without notice is left out.
+    Tasks are included because a deadlock in a server leaves no operation unfinished if its clients time out.
+    Operations and waits for locks are left out if they may depend on a message that was lost without notice.
     """
     return _Hangs(definition, world, is_from_boot).suspects(operations)
 
@@ -81,7 +89,12 @@ class _Hangs:
         yield from (suspects[task] for task in sorted(suspects, key=order))
 
     def _must_finish(self, operation: Pending) -> bool:
-        """Overtime sits out a short timeout, which may be retried, but not a long one."""
+        """Return whether it is a bug if an operation never finishes.
+
+        It is not if the operation is in ``never``, may be waiting for a silently lost message, or has a
+        timeout longer than `MIN_SECONDS`. A shorter timeout is no excuse: overtime outlasts it, and the
+        operation may be retrying forever.
+        """
         return (
             operation.name not in self._definition.never
             and operation.started > self._world.last_silent_loss
@@ -89,7 +102,11 @@ class _Hangs:
         )
 
     def _is_standby(self, operation: Pending) -> bool:
-        """Return whether earlier calls have succeeded in taking for good the lock that this one wants."""
+        """Return whether an operation waits for a lock that another task holds on purpose, as a leader does.
+
+        The lock must never have been released. Either its holders stay in an endless block, or they are
+        earlier successful calls of this operation, which does no work after taking the lock.
+        """
         wait = self._graph.lock_waits.get(operation.task)
         if wait is None or wait.record.was_released or not wait.record.holds:
             return False
@@ -110,7 +127,7 @@ class _Hangs:
         return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
 
     def _waits_for_leader(self, task: Task) -> bool:
-        """Return whether the holders of a lock stay by design in the block that a task wants to enter."""
+        """Return whether a lock's holders stay forever, by design, in the block that a task waits at."""
         holders = [hold.task() for hold in self._graph.lock_waits[task].record.holds]
         places = waiting_places(task)
         if not places or not holders or task in self._deadlocked:
@@ -139,7 +156,10 @@ class _Hangs:
                 yield task, not others and (waits_for_itself or self._is_one_of_several_locks(task))
 
     def _is_one_of_several_locks(self, task: Task) -> bool:
-        """Standbys wait for one lock. Waits for several locks on one host point to a leak."""
+        """Return whether a task waits for a lock while other tasks on its host wait for a different one.
+
+        Standbys all wait for the same lock, so waits for several locks suggest a leak.
+        """
         graph = self._graph
         locks = {
             id(wait.record)
@@ -149,7 +169,10 @@ class _Hangs:
         return id(graph.lock_waits[task].record) in locks and len(locks) > 1
 
     def _may_await_lost_message(self, task: Task) -> bool:
-        """Return whether a task depends on a lock that was not taken after the last silent loss."""
+        """Return whether a task depends on a lock that was taken before the last silent loss of a message.
+
+        The holder of such a lock may be waiting for the message that was lost.
+        """
         loss = self._world.last_silent_loss
         graph = self._graph
         records = [

@@ -1,7 +1,11 @@
-"""Go on after a run has passed, to tell what is stuck for good from what is only waiting.
+"""Continue a run that has passed, to distinguish what is stuck forever from what is only waiting.
 
-A read from a queue waits for a later write, and a client may reconnect only at its next request. Overtime
-therefore starts further operations, and lets much more time pass.
+An operation that is unfinished at the end of a run need not be a bug. A read from an empty queue waits for a
+later write, and a client may reconnect only at its next request.
+
+The extra phase, called *overtime*, gives each suspect a chance to finish. It starts further operations on
+every host, and lets much more time pass. Whenever that clears a suspect, it starts over for the rest. A
+suspect is confirmed only if a whole round of attempts clears none.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -15,35 +19,35 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import Call, Plan
 
 BURST = 40
-"""How often an operation is repeated on the host of a suspect, which may wait for a whole batch."""
+"""How often each operation is repeated on a suspect's host, because the suspect may wait for a full batch."""
 
 MAX_COMBINATIONS = 8
-"""The argument lists with which one round tries an operation on a host."""
+"""The maximum number of argument lists with which one round tries an operation on a host."""
 
 CALL_SECONDS = 0.05
 """The time between two operations."""
 
 MIN_SECONDS = 60
-"""The least time that passes without progress. It is also at least ten times ``recovery_seconds``."""
+"""The minimum time to wait for progress. The wait is also at least ten times ``recovery_seconds``."""
 
 MAX_TIMER_SECONDS = 600
 """Overtime lasts until the pending timers of up to this length have expired."""
 
 IDLE_SECONDS = 86_400
-"""The time that passes if that takes at most `IDLE_ITERATIONS` iterations."""
+"""The wait is extended up to this time, as long as that takes fewer than `IDLE_ITERATIONS` iterations."""
 
 IDLE_ITERATIONS = 5000
 
 
 class Suspect(NamedTuple):
-    """An operation or a task that may be stuck for good.
+    """An operation or a task that may be stuck forever, or a background task that has died.
 
     Attributes:
-        failure: How the run fails if it is.
-        is_cleared: Returns whether it has turned out not to be.
-        call: The call of an operation. Others may need the same arguments in order to wake it.
-        is_certain: Whether it is a bug if it stays stuck. Otherwise, it gets a warning.
-        excuse: Returns the warning to give instead of the failure, if there is one after overtime.
+        failure: The failure to report if the suspicion is confirmed.
+        is_cleared: Returns whether the suspicion has turned out to be wrong.
+        call: The call, if the suspect is an operation. Other calls may need the same arguments to wake it.
+        is_certain: Whether a confirmed suspicion fails the run. Otherwise, it causes a warning.
+        excuse: Is called after overtime, and may return a warning to give instead of the failure.
     """
 
     failure: Failure
@@ -54,7 +58,7 @@ class Suspect(NamedTuple):
 
 
 class Overtime:
-    """Continues one run. `start` starts an operation."""
+    """Continues one run after its checks. `start` is the function that starts an operation."""
 
     def __init__(
         self, definition: Definition, plan: Plan, world: World[HostLoop], start: Callable[[Call], None]
@@ -91,9 +95,10 @@ class Overtime:
         return len(self._suspects) < before
 
     def _attempts(self, suspect: Suspect) -> Iterator[float]:
-        """Start operations, and yield the seconds that should pass after each.
+        """Make one round of attempts to wake a suspect, and yield the seconds that should pass after each.
 
-        Operations of a kind that is waiting come last, since they compete for whatever it waits for.
+        The operations that are themselves stuck are tried after the others, because new calls of them compete
+        for whatever the suspect waits for.
         """
         definition = self._definition
         waiting = {other.call.operation for other in self._suspects if other.call}
@@ -131,6 +136,7 @@ class Overtime:
             yield {key: chosen.get(key) or str(next(self._unique)) for key in operation.drawn}
 
     def _pauses(self) -> Iterator[float]:
+        """Yield growing intervals in which only time passes. See `MIN_SECONDS` and `IDLE_SECONDS`."""
         world = self._world
         stride = self._definition.recovery_seconds
         delays = [delay for loop in world.loops for delay in loop.timer_delays()]

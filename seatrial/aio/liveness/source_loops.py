@@ -1,4 +1,9 @@
-"""Tell from its source whether a loop is meant to go on for as long as the program."""
+"""Tell from its source whether a loop is meant to go on for as long as the program.
+
+Such a loop is called a *service loop*. An example is ``while True: await send(); await asyncio.sleep(1)``. A
+``for`` loop over a list is not one, and neither is a retry loop that returns at its first success. The
+classification uses only the syntax, so it is a heuristic.
+"""
 
 import ast
 from collections.abc import Iterator
@@ -27,7 +32,7 @@ class ServiceLoop(NamedTuple):
 
     Attributes:
         is_endless: Whether only an exception can end it.
-        sleeps: Whether it is periodic.
+        sleeps: Whether it is periodic, because it calls ``sleep`` or is a function that reschedules itself.
         is_idle: Whether it does nothing but sleep.
     """
 
@@ -38,7 +43,7 @@ class ServiceLoop(NamedTuple):
 
 @lru_cache(maxsize=1024)
 def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
-    """Return the outermost such loop around a line, within the line's function."""
+    """Return the outermost service loop around a line, within the line's function, or None."""
     found = None
     nodes = _nodes(filename)
     methods = [member for node in nodes if isinstance(node, ast.ClassDef) for member in node.body]
@@ -54,7 +59,11 @@ def service_loop_at(filename: str, line: int) -> ServiceLoop | None:
 
 @lru_cache(maxsize=1024)
 def endless_lines(filename: str, line: int) -> range:
-    """Return the lines at which the ``async with`` statement at a line stays forever by design."""
+    """Return the lines of the statement in which an ``async with`` block stays forever by design.
+
+    The block starts at `line`. Its last statement must be an endless periodic loop, or a wait that nothing
+    can end, such as ``await asyncio.Future()``. Otherwise the range is empty.
+    """
     for node in _nodes(filename):
         if isinstance(node, ast.AsyncWith) and node.lineno == line:
             last = node.body[-1]
@@ -67,9 +76,11 @@ def endless_lines(filename: str, line: int) -> range:
 
 
 def releases_later(places: list[tuple[str, int]]) -> bool:
-    """Return whether a stack releases the lock at which it waits, or enters ``try`` with ``finally`` next.
+    """Return whether the source shows that a waiting task will release the lock that it is acquiring.
 
-    Only in the innermost function is the awaited object known to be asyncio's lock.
+    `places` are the files and lines of its stack, innermost first. The answer is yes if, in any of these
+    functions, the next statement is a ``try`` with a ``finally``. It is also yes if the innermost function
+    calls ``release`` on the same object. Only there is the awaited object known to be asyncio's lock.
     """
     for index, (filename, line) in enumerate(places):
         functions = (node for node in _nodes(filename) if isinstance(node, ast.AsyncFunctionDef))
@@ -89,9 +100,11 @@ def releases_later(places: list[tuple[str, int]]) -> bool:
 
 @lru_cache(maxsize=64)
 def _nodes(filename: str) -> list[ast.AST]:
-    """Return the nodes of a file from the outside in. Imported names and event loops get their origin.
+    """Return the syntax nodes of a file, outer nodes first, with names rewritten to show their origin.
 
-    Other variables get a prefix, so that none is taken for a module.
+    An imported name becomes its full dotted name, so ``sleep`` may become ``asyncio.sleep``. In
+    ``loop.time``, a variable for the event loop becomes ``asyncio.get_running_loop()``. Other variables get
+    the prefix `_OWN`, so that none is mistaken for a module.
     """
     nodes = [node for statement in statements("".join(getlines(filename))) for node in ast.walk(statement)]
     origins = {"len": "len"}
@@ -114,18 +127,18 @@ def _nodes(filename: str) -> list[ast.AST]:
 
 
 def is_in_service_loop(frames: Frames) -> bool:
-    """Return whether one of the program's frames is in such a loop."""
+    """Return whether one of the program's frames is inside a service loop."""
     return any(service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
 
 
 def is_in_working_loop(frames: Frames) -> bool:
-    """Return whether one of the program's frames is in such a loop that does more than sleep."""
+    """Return whether one of the program's frames is inside a service loop that does more than sleep."""
     loops = (service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
     return any(loop and not loop.is_idle for loop in loops)
 
 
 def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef, *, is_method: bool) -> bool:
-    """Return whether its last statement passes a new call of it to another function."""
+    """Return whether a function ends by passing a new call of itself on, as in ``create_task(tick())``."""
     last = function.body[-1]
     owner = f"{function.args.args[0].arg}." if is_method and function.args.args else ""
     arguments = [item for node in ast.walk(last) if isinstance(node, ast.Call) for item in node.args]
@@ -134,6 +147,7 @@ def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef, *, is_
 
 
 def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoop | None:
+    """Return the properties of a loop around `line` if it is a service loop, and otherwise None."""
     if isinstance(loop, ast.While):
         is_unconditional = isinstance(loop.test, ast.Constant)
         has_limit = any(isinstance(node, _ORDERINGS) for node in ast.walk(loop.test))
@@ -157,7 +171,10 @@ def _is_idle(loop: ast.stmt) -> bool:
 
 
 def _exits(parent: ast.AST, line: int, *, is_conditional: bool, is_nested: bool) -> Iterator[bool]:
-    """Yield for each exit from a loop, outside its exception handlers, whether it has a condition."""
+    """For each ``return`` or ``break`` that leaves a loop, yield whether it is conditional.
+
+    Exits in exception handlers are ignored.
+    """
     for node in ast.iter_child_nodes(parent):
         if isinstance(node, ast.Return) or (isinstance(node, ast.Break) and not is_nested):
             yield is_conditional

@@ -1,8 +1,15 @@
 """Tell whether a function takes a lock in order to keep it, as a leader does, or leaks it.
 
-The form of its statements and the values of its variables decide. Some programs are equal in both, such as
-one that returns a host's number and one that returns a counter. Those fail, and name ``may_hang``, unless
-they have a spelling that version 0.5 accepted.
+An operation such as ``campaign`` may acquire a lock and return without releasing it. Later calls then wait
+forever, as *standbys*, which is intended. A ``put`` that forgets to release its lock looks the same from
+outside, but is a bug.
+
+The difference is what the function does after the wait. A leader only announces itself: it logs, sets an
+event, or stores or returns a constant or its host's identity. Anything else is work, and suggests a leak.
+
+Only the form of the statements and the values of the variables are used. Some programs are alike in both,
+such as one that returns a host's number and one that returns a counter. Those fail with a message that
+suggests ``may_hang``, unless they use a spelling that version 0.5 accepted.
 """
 
 import ast
@@ -30,7 +37,10 @@ _LOGGING = frozenset({"print", "debug", "info", "warning"})
 _RELEASED = re.compile(
     r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?|name|node_id"
 )
-"""The variables that version 0.5 took for a host's identity. Tests that have passed must keep passing."""
+"""Matches the variables that release 0.5 accepted as a host's identity.
+
+They are still accepted, so that the tests that passed with that release keep passing.
+"""
 
 
 def only_waits(
@@ -44,9 +54,14 @@ def only_waits(
 ) -> bool:
     """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
-    Storing or returning a variable is work if the operation `handles_data`. Otherwise, it may identify
-    the leader. `variables` are those of the waiting call, which runs on `host`. `settings` are the
-    names and numbers that ``host.app`` had after ``boot``.
+    Args:
+        filename: The file of the function.
+        line: The line at which it waits.
+        handles_data: Whether the operation reads or writes data. If so, storing or returning any variable is
+            work. If not, the variable may identify the leader.
+        variables: The local and global variables of the waiting call.
+        host: The host on which the call runs.
+        settings: The attributes of ``host.app`` that were strings, integers or UUIDs after ``boot``.
     """
     known = dict(variables or {})
     match [node for node in _body_around(filename, line) if (node.end_lineno or 0) >= line]:
@@ -77,7 +92,10 @@ class _Identity:
         self._settings = settings
 
     def names(self, statement: ast.stmt) -> bool:
-        """Return whether a statement is one of them. A local variable that it assigns is noted."""
+        """Return whether a statement stores or returns the host's identity.
+
+        A local variable to which it assigns the identity counts as the identity from then on.
+        """
         match statement:
             case ast.Assign([ast.Name(name)], value) if self._is_in(value):
                 self._variables[name] = self._host
@@ -87,6 +105,7 @@ class _Identity:
         return False
 
     def _is_in(self, node: ast.expr) -> bool:
+        """Return whether an expression is a variable or an attribute that identifies the host."""
         if not _is_variable(node):
             return False
         host = self._host
@@ -105,7 +124,11 @@ class _Identity:
         return owner is host.app and self._settings.get(node.attr) is value and self._is_id(node.attr, value)
 
     def _is_id(self, attribute: str, value: object) -> bool:
-        """Return whether an attribute that ``boot`` has set numbers the hosts, or gives each a name."""
+        """Return whether an attribute of the app identifies its host.
+
+        An integer must follow the order of the hosts, in steps of one. A string or UUID must differ from that
+        of every peer that is up. Without such peers, it must contain the host's name or address.
+        """
         peers = [peer for peer in self._host.peers if peer.is_up]
         others = {peer.index - self._host.index: getattr(peer.app, attribute, None) for peer in peers}
         if type(value) is int:
@@ -141,6 +164,7 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
 
 
 def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
+    """Return whether every statement of a user's function only logs or sets an event."""
     code = function.__code__
     variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
     if hasattr(function, "__self__") and code.co_argcount:

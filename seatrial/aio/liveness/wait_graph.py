@@ -16,7 +16,11 @@ Task = asyncio.Task[Any]
 
 
 class LockWait(NamedTuple):
-    """A call of ``acquire``. It `is_scoped` if a caller releases the lock, as ``async with`` does."""
+    """A task's unfinished call of ``acquire``.
+
+    Attributes:
+        is_scoped: Whether the task's own code will release the lock again, as with ``async with``.
+    """
 
     call: Acquisition
     record: LockRecord
@@ -24,6 +28,8 @@ class LockWait(NamedTuple):
 
 
 class _Edges(NamedTuple):
+    """The objects that a node waits for, and whether it needs all of them to finish or only one."""
+
     targets: list[object]
     needs_all: bool = True
 
@@ -42,7 +48,7 @@ class WaitGraph:
             self._edges[task] = self._follow(task)
 
     def reachable(self, tasks: Iterable[object]) -> set[Task]:
-        """Return some tasks, and all that they wait for."""
+        """Return the given tasks, and all tasks that they wait for directly or indirectly."""
         found: set[object] = set()
         frontier: set[object] = {*tasks}
         while frontier:
@@ -56,7 +62,7 @@ class WaitGraph:
         return task in self.reachable(self._edges[task].targets)
 
     def deadlocked(self) -> set[Task]:
-        """Return the tasks that are in a cycle without a timeout, or wait for one."""
+        """Return the tasks that are in a cycle of waits without a timeout, or that wait for such a cycle."""
         stuck = self._reduce({*self._edges})
         timed = {
             task
@@ -66,6 +72,7 @@ class WaitGraph:
         return self.tasks.keys() & self._reduce(stuck - timed)
 
     def _reduce(self, stuck: set[object]) -> set[object]:
+        """Repeatedly remove from `stuck` the nodes that can finish, and return those that remain."""
         while free := {node for node in stuck if self._can_finish(node, stuck)}:
             stuck -= free
         return stuck

@@ -18,7 +18,10 @@ STALLED = "a host never yields to its event loop"
 
 
 class Watchdog:
-    """Limits the CPU seconds of each iteration, in the thread that creates it."""
+    """Fails a run if one iteration uses more than `limit` CPU seconds.
+
+    Create it in the thread that runs the simulation.
+    """
 
     def __init__(self, world: World[HostLoop], limit: float, outcome: Outcome) -> None:
         self._world = world
@@ -36,7 +39,10 @@ class Watchdog:
                 raise
 
     def _is_stalled(self) -> bool:
-        """Decide, in another thread, whether one iteration has used too much CPU time."""
+        """Fail the run and return True if the present iteration has used too much CPU time.
+
+        This is called periodically from another thread.
+        """
         world, now, limit = self._world, process_time(), self._limit
         if world.iterations != self._progress[0]:
             self._progress = world.iterations, now
