@@ -14,11 +14,14 @@ from seatrial.core.errors import WrongUsage
 _ATOMS = (str, bytes, int, float, type(None))
 
 CLASS = ""
-"""The key under which the fields of an object have the name of its class."""
+"""The key under which the name of an object's class is stored in the dictionary of its fields."""
 
 
 def plain(value: Any) -> Any:
-    """Return a deep copy that has only built-in types. Each host has its own classes, which are not equal."""
+    """Return a deep copy of a value in which objects are replaced with built-in types.
+
+    Hosts may have their own copies of a class, whose instances would never compare equal.
+    """
     if isinstance(value, _ATOMS) and not isinstance(value, Enum):
         return value
     if isinstance(value, Mapping):
@@ -46,7 +49,13 @@ def _content(value: Any) -> object:
 
 
 def _text(value: object) -> str:
-    """Return the description of an object without attributes. Only a marker, such as NoOp(), may lack one."""
+    """Return a text that stands for an object without attributes.
+
+    This is its ``repr``, or the name of its class for a marker such as ``NoOp()`` that has the default one.
+
+    Raises:
+        WrongUsage: The object has the default ``repr``, but is implemented in C and may hide data.
+    """
     text = repr(value)
     if text != object.__repr__(value):
         return text
@@ -61,7 +70,7 @@ def _is_native(value: object) -> bool:
 
 
 def _computed_fields(value: object) -> dict[str, object]:
-    """Return the public properties of an object, or else its description."""
+    """Return the values of an object's public properties, or its `_text` if it is native and has none."""
     fields = {}
     for name, _ in getmembers(type(value), isdatadescriptor):
         if not name.startswith("_") and name != "term":
@@ -102,7 +111,10 @@ def as_text(value: object) -> str:
 
 
 def split_entry(entry: object, index: int) -> tuple[Any, dict[object, object]]:
-    """Return the term of a `plain` entry and its other fields, except empty ones and its own index."""
+    """Split a `plain` log entry into its term and its other fields.
+
+    Fields that are None are left out, and so is a field ``index`` that equals `index`.
+    """
     if entry is None:
         return None, {}
     if isinstance(entry, dict) and "term" in entry:

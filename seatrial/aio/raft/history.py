@@ -11,12 +11,13 @@ from seatrial.scenarios.raft.display.explanation import Election
 
 
 class RaftHistory:
-    """The servers of a run.
+    """The states of all Raft servers during one run, as the model's `Server` objects.
 
     Attributes:
-        servers: The last known state of each. It has no volatile part while it is down or gives no view.
-        states: The servers at the start, and after each change.
-        elections: Who was elected, by whom, and where in `states`.
+        servers: The last known state of each host. It has no volatile part while the host is down or gives no
+            view.
+        states: The states of all servers at the start, and after each change.
+        elections: Each election, with its leader, its voters and its index in `states`.
     """
 
     def __init__(self, names: Sequence[str]) -> None:
@@ -60,7 +61,11 @@ class RaftHistory:
         self.states.append(tuple(self.servers.values()))
 
     def _whole_log(self, before: Server, view: View) -> Log:
-        """Put back the entries of a snapshot. It may come from another server, but it is committed."""
+        """Return a server's full log, including the entries that it has compacted into a snapshot.
+
+        The snapshot may have come from another server. It contains only committed entries, so they are taken
+        from the longest committed log seen so far, and beyond that from the server's previous log.
+        """
         known = self._committed + before.durable.log[len(self._committed) :]
         if view.compacted > len(known):
             raise WrongUsage(
@@ -73,7 +78,11 @@ class RaftHistory:
         return known[: view.compacted] + view.log
 
     def _candidate(self, name: str, view: View) -> ServerId | None:
-        """Return the host that a server has voted for. A candidate's own vote shows which id it has."""
+        """Return the host that a server has voted for, or None.
+
+        A program has its own ids for servers. The id of a host is learned from its vote for itself as a
+        candidate or leader. An id that was first seen otherwise is returned as it is.
+        """
         if view.vote is None:
             return None
         is_own = view.role in {Role.CANDIDATE, Role.LEADER} and name not in self._candidates.values()
@@ -94,7 +103,7 @@ class RaftHistory:
 
 
 def _with_commits(history: History, committed: Log, term: int) -> History:
-    """Add the entries that a server has not considered committed before."""
+    """Return `history` with the entries of `committed` that it does not yet record as committed."""
     if (history.committed_log or ())[: len(committed)] == committed:
         return history
     known = {(item.index, item.entry) for item in history.committed}

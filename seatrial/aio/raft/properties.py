@@ -111,7 +111,10 @@ class RaftProperties:
         yield from self._broken_promises()
 
     def evaluate(self, prop: Property, before: Server, after: Server) -> PropertyResult:
-        """Evaluate a property on the arguments that include a server which has changed."""
+        """Evaluate a property after one server has changed from `before` to `after`.
+
+        A property of one server, a step or a pair is evaluated only for arguments that include this server.
+        """
         servers = self._history.states[-1]
         if prop.shape is Shape.ONE:
             return prop(after)
@@ -132,10 +135,10 @@ class RaftProperties:
         )
 
     def _broken_promises(self) -> Iterator[tuple[Property, str]]:
-        """Yield a term or vote that a crash has erased, once a majority no longer remembers an election.
+        """Yield a violation for a term or vote lost in a crash, once no majority remembers an election.
 
-        Until then it is no violation: a correct server may crash after it has changed them in memory, and
-        before it has stored or sent them.
+        Until then, the loss is not a violation: a correct server may crash after changing its term or vote in
+        memory, and before storing or sending it.
         """
         servers = self._history.states[-1]
         for prop, message, before in self._forgotten:
@@ -165,7 +168,7 @@ class RaftProperties:
 
 
 def _remembers(server: Server, leader: Server) -> bool:
-    """Return whether a server's term and vote would stop it from electing a rival of a new leader."""
+    """Return whether a server's term and vote would stop it from electing a rival in the term of `leader`."""
     durable = server.durable
     term = leader.durable.current_term
     has_vote = leader.durable.voted_for in {None, durable.voted_for}

@@ -22,11 +22,11 @@ _EMPTY = frozenset({NO_COMMAND, "''", "b''", "[]", "{}"})
 
 
 class View(NamedTuple):
-    """The state of a server, with log indexes from 1.
+    """The state of a server as ``raft_view`` reports it, with log indexes that count from 1.
 
     Attributes:
-        compacted: How many entries precede `log`.
-        has_placeholder: Whether the first entry of `log` may only stand for the end of a snapshot.
+        compacted: The number of entries before `log` that the server has replaced with a snapshot.
+        has_placeholder: Whether the first entry of `log` may be a dummy that marks the end of a snapshot.
     """
 
     term: int
@@ -39,11 +39,14 @@ class View(NamedTuple):
 
 
 class ViewReader:
-    """Reads the views of one run. The first, in which nothing is committed, shows where indexes start.
+    """Converts the values that ``raft_view`` returns during one run into `View` objects.
+
+    Programs number their logs from 0 or from 1, and some begin with a dummy entry. The numbering is inferred
+    from the first view of the run, in which nothing is committed yet.
 
     Attributes:
         origin: The program's index of the first real entry.
-        has_first_index: Whether the views say where their logs start.
+        has_first_index: Whether the views include ``first_index``.
     """
 
     def __init__(self) -> None:
@@ -191,7 +194,10 @@ def _role(role: object) -> Role:
 
 
 def _check_position_of_term(before: View, after: View, last_entry: object) -> None:
-    """Refuse tuples whose first item is not the term. It shows when a leader appends one."""
+    """Raise WrongUsage if a leader has appended a tuple or list whose first item is not its current term.
+
+    This detects views that return entries as (command, term).
+    """
     has_led = before.role is after.role is Role.LEADER and before.term == after.term
     has_grown = after.compacted + len(after.log) > before.compacted + len(before.log)
     if has_led and has_grown and isinstance(last_entry, list | tuple) and last_entry[0] != after.term:
