@@ -1,1 +1,1 @@
-"""Shrink, save and show a failing run, and say what the runs have covered. Start at `report`."""
+"""Shrink, save and show a failing run, and summarize the coverage of all runs. Start at `report`."""

@@ -1,4 +1,4 @@
-"""What the runs of a test have covered, and whether that is enough for it to pass."""
+"""Summarize the coverage of a test's runs, and fail the test if it has passed only vacuously."""
 
 from collections import Counter
 from collections.abc import Iterator
@@ -15,13 +15,16 @@ from seatrial.support.text import plural
 from seatrial.testing._summary import Row
 
 MAX_UNDECIDED = 0.1
-"""The share of histories that may be too hard to check."""
+"""The largest share of histories that may be too hard to check before the test counts as vacuous."""
 
 DECLINE = 10
-"""A warning is given if the first run does this many times as much as the later ones on average."""
+"""The factor by which the first run may exceed the later runs' average of messages or successes.
+
+A larger decline causes a warning, because it suggests that state outlives a run.
+"""
 
 MIN_LATER_RUNS = 4
-"""The average of fewer runs depends too much on their faults."""
+"""The number of later runs that `DECLINE` needs. The average of fewer depends too much on their faults."""
 
 
 class _Fact(NamedTuple):
@@ -30,11 +33,11 @@ class _Fact(NamedTuple):
 
 
 class Coverage:
-    """Adds up the runs of a test.
+    """Accumulates the statistics of a test's runs.
 
     Attributes:
         shared: The part of the summary that is about shared global variables.
-        unchecked: The part that names those whose sharing could not be judged.
+        unchecked: The part of the summary that names the variables whose sharing could not be judged.
         advice: The sentences to add to the message of a failure.
     """
 

@@ -27,7 +27,7 @@ from seatrial.render.pictures.layout import LOST_FRACTION
 from seatrial.render.svg.frame import macros, symbol
 
 SIZE = Size(lane=72, row=24, gutter=120, dot=3.5)
-"""The gutter has the numbers and times of the events."""
+"""The dimensions of the diagram. The gutter holds the numbers and times of the events."""
 
 TEXT_WIDTH, TEXT_LENGTH, MAX_MESSAGE_LINES = 720, 90, 12
 
@@ -50,9 +50,9 @@ _MARKS = {
 
 
 def failure_svg(saved: SavedFailure, span: tuple[int, int | None] | None = None) -> str:
-    """Return an SVG file with a range of the events, or with those of the abridged timeline.
+    """Return an SVG diagram of the events in `span`, or of the abridged timeline if that is None.
 
-    Without a range, the failure of a property of Raft shows the logs instead.
+    Without a span, a violation of a Raft property is drawn as the servers' logs instead.
     """
     if saved.failure.moments and span is None:
         return logs_svg(saved)
@@ -154,7 +154,10 @@ class _Figure:
         )
 
     def _y_at(self, time: float) -> float:
-        """Return the height of a moment between two rows. A message is drawn from the row that it follows."""
+        """Return the y coordinate for a message that was sent at `time`.
+
+        This is the last row up to that time, or half a row lower if the message was sent noticeably later.
+        """
         index = bisect_left(self._times, time + 1e-9)
         return (
             self._y[index - 1] + (0 if time - self._times[index - 1] < 1e-3 else SIZE.row / 2)
@@ -163,6 +166,7 @@ class _Figure:
         )
 
     def _downs(self, name: str) -> Iterator[tuple[float, float]]:
+        """Yield the ranges of y coordinates in which a host is down."""
         earlier = self._saved.events[: self._rows[0][0] - 1] if self._rows else ()
         changes = [(0.0, event) for event in earlier] + [
             (y, event) for y, (_, event) in zip(self._y, self._rows, strict=True)

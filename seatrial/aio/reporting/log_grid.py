@@ -11,7 +11,10 @@ MAX_COMMAND = 10
 
 
 def visible_indexes(moments: Sequence[Moment]) -> range:
-    """Return the indexes to show. They start just before the first at which the logs end up different."""
+    """Return the log indexes to show, at most `MAX_COLUMNS` of them.
+
+    The range includes the first index at which the final logs differ, and the index before it.
+    """
     logs = [zip(row.terms, row.commands, strict=True) for row in moments[-1].rows]
     columns = enumerate(zip_longest(*logs), 1)
     longest = max(len(row.terms) for moment in moments for row in moment.rows)
@@ -29,7 +32,10 @@ def abbreviations(moments: Sequence[Moment], indexes: range) -> dict[str, str]:
 
 
 def figure_of(row: LogRow, indexes: range, names: Mapping[str, str]) -> Figure:
-    """Return a server with the entries that it has at some indexes."""
+    """Return the figure of a server, with a box for each of its entries at `indexes`.
+
+    `names` maps long commands to their abbreviations.
+    """
     entries = enumerate(zip(row.commands, row.terms, row.committed, strict=True), 1)
     boxes = tuple(
         Box(names.get(command, command), term, is_committed)

@@ -35,7 +35,11 @@ CAUSES = (
 
 
 def report_failure(disks: Path, definition: Definition, plan: Plan, found: Result) -> str:
-    """Return the message of the failed test."""
+    """Shrink a failing plan, save it to a file, and return the message with which the test fails.
+
+    The shrunk plan is run twice more, to record its timeline and to detect nondeterminism. If neither run
+    fails in the same way, the original plan is used.
+    """
     failure, cls = found.failure, type(definition.test)
     assert failure is not None
     runs: list[Result] = []
@@ -74,7 +78,10 @@ def report_failure(disks: Path, definition: Definition, plan: Plan, found: Resul
 
 
 def _pin_hash_seed(definition: Definition, saved: SavedFailure) -> tuple[SavedFailure, str | None]:
-    """Return the failure as a new process reproduces it, or else the reason why none does."""
+    """Look for a ``PYTHONHASHSEED`` with which a new process reproduces a failure.
+
+    Return the failure, with that seed if there is one, and a note for the user if the replay has a problem.
+    """
     own = [seed for seed in (own_hash_seed(),) if seed is not None]
     for hash_seed in own or range(1 if saved.failure.title == STALLED else HASH_SEEDS):
         try:

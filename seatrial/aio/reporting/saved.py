@@ -34,10 +34,13 @@ _LATER_FIELDS = {
     "patience": 0.0,
     "moments": (),
 }
-"""Fields that files and ids leave out while they have these values."""
+"""The fields that later formats added, with the values at which files and ids leave them out.
+
+A failure that uses none of them therefore keeps the id and the content that it had in the first format.
+"""
 
 MAX_EVENTS = 20_000
-"""A file has this many of the last events. Of earlier ones, it leaves out the messages and log lines."""
+"""The number of final events that a file keeps in full. Of earlier ones, it omits messages and log lines."""
 
 TRAFFIC = frozenset({"message", "lost", "log"})
 
@@ -64,7 +67,7 @@ class SavedFailure:
 
     @property
     def id(self) -> str:
-        """The hash of all that determines the run, apart from the code."""
+        """A hash of everything that determines the run, apart from the code."""
         setting = {"hosts": self.hosts, "hash_seed": self.hash_seed}
         return trace_id(self.test, setting, None, [asdict(self.plan, filter=_is_stored)])
 
@@ -80,7 +83,7 @@ class SavedFailure:
         return 2 if has_new_fault or self.plan.has_exact_timers or self.plan.job_seconds != JOB_SECONDS else 1
 
     def with_events(self, events: Sequence[Event]) -> "SavedFailure":
-        """Return a copy with as much of a timeline as a file holds."""
+        """Return a copy with the given timeline, shortened as `MAX_EVENTS` requires."""
         kept = bounded(events)
         return evolve(self, events=kept, omitted=len(events) - len(kept))
 

@@ -15,11 +15,14 @@ from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.support.shrinking import begin_attempt
 
 MAX_SHRINK_RUNS, MAX_STALLED_RUNS = 600, 6
-"""The effort of shrinking. A run that stalls takes seconds."""
+"""The limits on all runs and on stalled runs during shrinking. A stalled run takes seconds of real time."""
 
 
 def shrink(directory: Path, definition: Definition, plan: Plan, failure: Failure) -> Plan:
-    """Delete steps while the run still fails in the same way, until none can be deleted, or Ctrl-C."""
+    """Return a smaller plan that still fails in the same way.
+
+    Shrinking stops when no step can be deleted, when a limit on runs is reached, or at Ctrl-C.
+    """
     runs = 0
     stalls = 0
 

@@ -14,10 +14,10 @@ from seatrial.support.printable import printable
 from seatrial.support.text import plural
 
 WIDTH = 110
-"""The characters of an event's text in an abridged timeline."""
+"""The maximum length of an event's text in an abridged timeline."""
 
 MAX_ROWS = 40
-"""An abridged timeline has at most this many events, unless the plan itself has more."""
+"""The number of events in an abridged timeline. It has more if the run has many faults and operations."""
 
 LATE = 0.02
 """A message that took more seconds than this is shown with the time at which it was sent."""
@@ -37,7 +37,12 @@ Rows = list[tuple[int, Event]]
 def select_events(
     events: Sequence[Event], span: tuple[int, int | None] | None = None, *, is_complete: bool = False
 ) -> Rows:
-    """Return a range of the events, or all, or else the steps and the traffic that is closest to them."""
+    """Return the events to show, with their numbers.
+
+    These are the events in `span` (inclusive, from 1) if it is given, or all events if `is_complete` is true.
+    Otherwise the timeline is abridged. That keeps every event except messages and log lines, and prefers
+    those that closely follow another kind of event or are near the end.
+    """
     rows = [*enumerate(events, start=1)]
     if span is not None:
         first, last = span[0], len(rows) if span[1] is None else span[1]
@@ -59,7 +64,7 @@ def select_events(
 
 
 def event_text(event: Event, width: int | None = None) -> str:
-    """Return what happened, on one line."""
+    """Return the text of an event on one line, shortened to `width` if that is given."""
     text = printable(event.text).replace("\n", r"\n")
     if width is not None and event.source is not None and _SIZE.match(text) and text.count(r"\x") > 2:
         words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
@@ -96,13 +101,13 @@ def first_divergence(first: Sequence[Event], second: Sequence[Event], names: tup
 
 
 def describe_gap(events: Sequence[Event]) -> str:
-    """Count the events that are not shown."""
+    """Return a line that counts omitted events, such as "… 3 messages, 1 log line"."""
     kinds = Counter("log line" if event.kind == "log" else "message" for event in events)
     return f"… {', '.join(plural(count, kind) for kind, count in kinds.items())}"
 
 
 def headline(saved: SavedFailure) -> str:
-    """Return how the run fails, as a sentence. One that starts with the name of a method keeps its case."""
+    """Return the title of the failure, capitalized if it starts with an article and not with a name."""
     title = saved.failure.title
     return f"{title[0].upper()}{title[1:]}" if title.startswith(("the ", "a ", "an ")) else title
 

@@ -27,14 +27,17 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import load_module
 
 MAX_SEEDS, MAX_ITERATIONS = 30, 100_000
-"""The effort to make the same steps fail with another seed, if the order of a set has changed the run."""
+"""The limits on retrying the same steps with other plan seeds, if the order of a set has changed the run."""
 
 
 IN_WORKER = "SEATRIAL_ASYNCIO_WORKER"
 
 
 class Request(NamedTuple):
-    """A run of a test. If `wanted` is set, other seeds are tried until the plan fails like that."""
+    """A request to a new process to run a plan.
+
+    If `wanted` is set, other seeds are tried for the plan until it has a failure like that one.
+    """
 
     module: str
     qualified_name: str
@@ -44,10 +47,11 @@ class Request(NamedTuple):
 
 
 class Response(NamedTuple):
-    """A recorded run.
+    """The recorded run that answers a `Request`.
 
     Attributes:
-        first_failure: How the plan failed when it was the first to run in the process.
+        plan: The plan that was run last. Its seed may differ from the requested one.
+        first_failure: The failure of the very first run in the process, if any.
         test: The ``module:Class`` that the test has when it is imported by its file.
     """
 
@@ -92,7 +96,11 @@ def run_with_hash_seed(
 
 
 def run_recorded(definition: Definition, plan: Plan, wanted: Failure | None = None) -> Response:
-    """Run a plan in a process that has not run the program before."""
+    """Run a plan once to warm up, and again with a timeline.
+
+    Use this in a process that has not run the program before. If `wanted` is given, other seeds are tried for
+    the plan until it fails like that, or a limit is reached.
+    """
     iterations = 0
     with sandbox() as directory:
         setup = OneTimeSetup(directory, definition)
