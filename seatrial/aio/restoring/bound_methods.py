@@ -1,6 +1,8 @@
-"""Recognize a collection that has no variable of its own, as in ``remember = {}.setdefault``.
+"""Find collections that are reachable only through a bound method, as in ``remember = {}.setdefault``.
 
-A collection with a holder belongs to that holder, which may be the test or a fake in ``shared_globals``.
+Such a collection is called *hidden*, and it is restored like any other global. If another object also refers
+to the collection, the collection belongs to that holder, which may be the test or a fake in
+``shared_globals``. The search for cells does not follow the method then.
 """
 
 import gc
@@ -17,10 +19,10 @@ _PART_DEPTH = 4
 """The number of references within which one object counts as a part of another."""
 
 _examined: dict[int, Any] = {}
-"""A method of each collection that was examined, by the id of the collection, which it keeps in use."""
+"""Maps the id of each examined collection to one of its methods, which keeps the id from being reused."""
 
 _hidden: set[int] = set()
-"""The ids of those without a holder. Only the first examination tells, because a cell is a holder too."""
+"""The ids of the hidden collections. Each is examined only once, because a cell would count as its holder."""
 
 
 def is_method_of_collection(value: Any) -> bool:
@@ -29,18 +31,18 @@ def is_method_of_collection(value: Any) -> bool:
 
 
 def is_hidden(collection: object) -> bool:
-    """Return whether a collection is known to have no holder. A fixture may have made it as a fake."""
+    """Return whether a collection was found to be reachable only through its methods and views."""
     return id(collection) in _hidden
 
 
 def unwrapped(value: Any) -> object:
-    """Return the collection that a method is known to hide, or else the value itself."""
+    """Return the collection behind a bound method if that collection is hidden, and otherwise the value."""
     is_hiding = is_method_of_collection(value) and is_hidden(value.__self__)
     return value.__self__ if is_hiding else value
 
 
 def hidden_collections(methods: list[Any], exempt: Collection[object]) -> set[int]:
-    """Return the ids of the collections that some methods hide, except the parts of exempt objects."""
+    """Return the ids of the hidden collections to which `methods` are bound, except parts of `exempt`."""
     if new := [method for method in methods if id(method.__self__) not in _examined]:
         _examine(new)
     hidden = {id(method.__self__) for method in methods} & _hidden
@@ -48,7 +50,7 @@ def hidden_collections(methods: list[Any], exempt: Collection[object]) -> set[in
 
 
 def _examine(methods: list[Any]) -> None:
-    """Note the collections to which only methods, views and their own parts refer."""
+    """Mark a method's collection as hidden if only methods, views and its own parts refer to it."""
     _examined.update((id(method.__self__), method) for method in methods)
     candidates = tuple(method.__self__ for method in methods)
     holders = defaultdict[int, set[int]](set)
@@ -60,7 +62,7 @@ def _examine(methods: list[Any]) -> None:
 
 
 def _part_ids(values: Collection[object]) -> set[int]:
-    """Return the ids of some objects and of the data in them."""
+    """Return the ids of the values, and of the data that they reach within `_PART_DEPTH` references."""
     found = set(map(id, values))
     level = [value for value in values if not issubclass(type(value), FunctionType | ModuleType)]
     for _ in range(_PART_DEPTH):

@@ -1,4 +1,16 @@
-"""Find the mutable objects that the global variables of a program refer to."""
+"""Find the mutable objects that a program's global variables refer to, and take snapshots of them.
+
+Restoring a deep copy of a module's variables would replace the objects, while other code still refers to the
+old ones. Instead, each mutable object gets a `Cell`, which takes a shallow snapshot and can write it back in
+place. `CellFinder` follows references from the modules, so nested objects have cells of their own.
+
+For example, ``PEERS = {"a": []}`` in the module ``store`` gives three cells: a `Namespace` for the module, a
+cell for the dictionary and a cell for the list. The items of a collection have its path, so the last two both
+have the path ``store.PEERS``.
+
+Writing every cell's initial content restores the whole graph with the original objects. For that reason,
+contents are compared by the identity of their items, not by equality.
+"""
 
 import asyncio
 import gc
@@ -40,7 +52,7 @@ PRIMITIVES = (
     asyncio.Barrier,
     asyncio.Queue,
 )
-"""Each of these can belong to only one event loop."""
+"""The synchronization primitives of asyncio. An instance can belong to only one event loop."""
 
 _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "loguru", "structlog", "unittest"})
 _WRAPPERS = (tuple, frozenset, MethodType, staticmethod, classmethod, property, partial)
@@ -50,13 +62,22 @@ _MISSING = object()
 _CACHED_FUNCTION = type(cache(len))
 
 Content = list[Any]
+"""A shallow snapshot of an object: its items, or its keys and values in alternation."""
 
 _Step = tuple[str, Any, int]
-"""An object that a search has reached, between its path and its depth."""
+"""An object that the search has reached, as (path, object, depth)."""
 
 
 class Cell:
-    """A mutable collection, with a path that leads to it, such as ``store.Node.peers``."""
+    """Reads and writes the content of one mutable collection. Subclasses handle other kinds of objects.
+
+    Attributes:
+        path: The dotted name through which the object was found, such as ``store.Node.peers``.
+        variable: The name to report. It differs from `path` only for a `BoundedCache`.
+        owner: The object itself.
+        has_keys: Whether a content consists of alternating keys and values.
+        initial: The content to restore. At first, it is the content when the cell was created.
+    """
 
     depth = 0
     """The number of references that the search has followed to reach it."""
@@ -77,7 +98,7 @@ class Cell:
         return [*self._base.__iter__(self.owner)]
 
     def write(self, content: Content) -> None:
-        """Restore a content."""
+        """Replace the content of the object, in place."""
         self._base.clear(self.owner)
         if isinstance(self.owner, dict):
             for key, value in pairs(content):
@@ -94,11 +115,17 @@ class Cell:
         return [] if is_same(self.read(), content) else [self.path]
 
     def keep_changes_since(self, _content: Content, /) -> None:
-        """Make the changes since an earlier, different content part of the initial one."""
+        """Update `initial` with the changes since an earlier content, so that restoring keeps them.
+
+        For a collection, the whole present content becomes the initial one.
+        """
         self.initial = self.read()
 
     def undo(self, before: Content, after: Content) -> None:
-        """Take back a change, and keep those that have followed it."""
+        """Revert the change from `before` to `after`, but keep the changes that were made since.
+
+        A sequence that has changed again is reverted only if both changes appended to it.
+        """
         now = self.read()
         if is_same(now, after):
             self.write(before)
@@ -114,13 +141,17 @@ class Cell:
             self.write(before + now[len(after) :])
 
     def unrestored(self) -> list[str]:
-        """Return the variables that writing the initial content has not set back."""
+        """Return the variables that writing the initial content cannot restore, such as iterators."""
         has_iterator = any(map(_is_iterator, self.initial))
         return [self.path] if has_iterator else []
 
 
 class BoundedCache(Cell):
-    """An ``lru_cache`` with a maximum size. Its entries cannot be set, so only an empty one is restored."""
+    """A cell for an ``lru_cache`` with a maximum size. Its content is the number of cache misses.
+
+    The entries of such a cache cannot be set, so it can be restored only if it was empty. Otherwise, `copy`
+    provides a replacement.
+    """
 
     def __init__(self, path: str, owner: Any) -> None:
         super().__init__(f"{path}.cache", owner)  # the cached objects have the function's path
@@ -129,7 +160,7 @@ class BoundedCache(Cell):
         self.can_copy = not owner.cache_info().currsize or _has_known_cache_layout()
 
     def copy(self) -> Callable[..., Any]:
-        """Return a function with an empty cache of its own, in front of the initial entries."""
+        """Return a new cached function that knows the initial entries, and caches new results separately."""
         function = self.owner.__wrapped__
         parameters = self.owner.cache_parameters()
         size: int = parameters["maxsize"]
@@ -185,7 +216,11 @@ class Variable(Cell):
 
 
 def _cache_entries(function: Any) -> dict[Any, Any]:
-    """The collector lists the key, the value and the class of each link of a bounded cache."""
+    """Return the entries of a bounded ``lru_cache``, by their internal keys.
+
+    The cache has no interface for that, but ``gc.get_referents`` lists the key, the value and the class of
+    each link in its list of entries.
+    """
     parts = gc.get_referents(function)
     links = {type(link) for index in filter(_is_cache_index, parts) for link in index.values()}
     triples = zip(parts, parts[1:], parts[2:], strict=False)
@@ -194,7 +229,7 @@ def _cache_entries(function: Any) -> dict[Any, Any]:
 
 
 def _add_cache_entries(function: Any, entries: dict[Any, Any]) -> None:
-    """Fill a new cache that has no maximum size."""
+    """Insert entries into a new, unbounded ``lru_cache``."""
     for part in gc.get_referents(function):
         if type(part) is dict and not part:
             part.update(entries)
@@ -202,7 +237,7 @@ def _add_cache_entries(function: Any, entries: dict[Any, Any]) -> None:
 
 @cache
 def _has_known_cache_layout() -> bool:
-    """Try to copy a cache, since Python does not document how its entries are stored."""
+    """Return whether copying a sample cache works. Python does not document how the entries are stored."""
     source = lru_cache(maxsize=2)(lambda *_key: object())
     target = cache(source.__wrapped__)
     expected = [source(1), source(1, 2)]
@@ -211,7 +246,11 @@ def _has_known_cache_layout() -> bool:
 
 
 def with_copies(content: Content, copies: dict[int, Any]) -> Content:
-    """Replace the objects in a content, which are given by their ids."""
+    """Return a content in which objects are replaced by their copies.
+
+    `copies` maps the ids of originals to their copies. A static method, class method, property or built-in
+    bound method of a copied object is rebuilt around the copy.
+    """
 
     def replace(item: Any) -> object:
         if type(item) in {staticmethod, classmethod} and id(item.__func__) in copies:
@@ -226,14 +265,18 @@ def with_copies(content: Content, copies: dict[int, Any]) -> Content:
 
 
 def write_changed(contents: dict[Cell, Content]) -> None:
-    """Give each cell a content, unless it has that already."""
+    """Write each content to its cell, skipping the cells that already have it."""
     for cell, content in contents.items():
         if cell.changes_since(content):
             cell.write(content)
 
 
 class Namespace(Cell):
-    """The variables of a module, a class, an instance or a closure."""
+    """A cell for the variables of a module, a class, an instance or a closure.
+
+    `is_watched` is called with the cell's path, a variable's name and its initial value. It selects the
+    variables that belong to the content. A variable whose value is a module is always left out.
+    """
 
     def __init__(self, path: str, owner: Any, is_watched: Callable[[str, str, object], bool]) -> None:
         self._is_watched = is_watched
@@ -309,6 +352,7 @@ def _is_iterator(value: object) -> bool:
 
 
 def _is_one_variable(owner: object) -> bool:
+    """Return whether an object is reported as one variable, without the names of its attributes."""
     return issubclass(type(owner), (CellType, *PRIMITIVES))
 
 
@@ -327,7 +371,7 @@ def differ(old: object, new: object) -> bool:
 
 
 def pairs(content: Content) -> Iterator[tuple[Any, Any]]:
-    """Return the keys and values of a content."""
+    """Iterate over a content of alternating keys and values as (key, value) pairs."""
     items = iter(content)
     return zip(items, items, strict=True)
 
@@ -379,7 +423,7 @@ def package_of(module: object) -> str:
 
 
 def is_library(module: ModuleType) -> bool:
-    """Return whether a module belongs to an installed package, other than one from a local project."""
+    """Return whether a module belongs to an installed package that was not installed from a local project."""
     return _is_library_file(vars(module).get("__file__") or "")
 
 
@@ -405,7 +449,7 @@ def _locally_installed(site: Path) -> set[Path]:
 
 
 def modules_used_by(module: ModuleType) -> Iterator[str]:
-    """Yield the names that may be those of modules which a module imports."""
+    """Yield candidates for the names of the modules that a module uses. Not every name is a module's."""
     for value in [*vars(module).values()]:
         if issubclass(type(value), ModuleType):
             yield value.__name__
@@ -424,9 +468,15 @@ def modules_used_by(module: ModuleType) -> Iterator[str]:
 
 
 def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = False) -> list[ModuleType]:
-    """Return the modules that a test uses, and then its own. Libraries of libraries are left out.
+    """Return the modules that a test class uses, with the test's own modules last.
 
-    With `is_direct`, so are the libraries that only the user's other modules import.
+    The standard library, testing and logging tools, and libraries that only other libraries import are left
+    out.
+
+    Args:
+        test: The test class.
+        late: The names of further modules, which were imported during a run.
+        is_direct: Whether to also leave out the libraries that only the user's other modules import.
     """
     own = [base.__module__ for base in test.__mro__]
     direct = [name for method in methods_of(test) for name in sorted(names_in(method.__code__))]
@@ -450,12 +500,13 @@ def program_modules(test: type, late: Iterable[str] = (), *, is_direct: bool = F
 
 
 class CellFinder:
-    """Searches modules breadth first.
+    """Searches modules breadth first, and creates cells for the mutable objects that it reaches.
 
     Args:
-        modules: Where the search starts.
-        is_exempt: Tells by a variable's path that its object is left out, under any other name too.
-        is_skipped: Tells by a variable's path, value and holder that only this name is left out.
+        modules: The modules at which the search starts.
+        is_exempt: Given a variable's path, returns whether to leave it out. The value of an exempt variable
+            of a module is also left out under any other name.
+        is_skipped: Given a variable's path, value and holder, returns whether to leave out only this name.
     """
 
     def __init__(
@@ -480,7 +531,11 @@ class CellFinder:
         }
 
     def cells(self, known: Collection[int] = (), roots: Iterable[Cell] = ()) -> list[Cell]:
-        """Return the cells as they are now. The search also starts at `roots`, and skips the `known` ids."""
+        """Return new cells, whose initial contents are the present ones.
+
+        The search skips the objects whose ids are in `known`. Besides the modules, it also starts at the
+        objects of `roots`.
+        """
         modules = [module for module in self._modules if id(module) not in known]
         seen = {id(sys.modules), *self.exempt_objects(modules)}
         starts: list[_Step] = [(module.__name__, module, 0) for module in modules]
@@ -501,7 +556,7 @@ class CellFinder:
     def _search(
         self, starts: list[_Step], seen: set[int], known: Collection[int]
     ) -> tuple[list[Cell], list[_Step]]:
-        """Return the cells and the bound methods of collections that some objects lead to."""
+        """Return the cells and the bound methods of collections that are reachable from `starts`."""
         queue = deque[_Step]()
 
         def add(path: str, values: Iterable[object], depth: int) -> None:

@@ -1,4 +1,8 @@
-"""Keep track of the state of installed packages. Searching a framework takes longer than several runs."""
+"""Track the global state of installed packages.
+
+Searching a framework for cells takes longer than several runs, so each package is searched once. After that,
+only the objects that have changed are searched again.
+"""
 
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
@@ -18,11 +22,11 @@ from seatrial.aio.restoring.records import is_in_library
 
 
 class InstalledPackages:
-    """The packages that a test or the user's other modules import.
+    """The state of the installed packages that a test or the user's other modules import.
 
     Attributes:
-        modules: Their modules that have been searched.
-        cells: Their state before the first run.
+        modules: The modules of these packages that have been searched.
+        cells: Their cells, whose initial contents are from before the first run that used them.
     """
 
     def __init__(self, test: type, is_listed: Callable[[str], bool]) -> None:
@@ -54,9 +58,10 @@ class InstalledPackages:
         return self._changed
 
     def all_cells(self, is_exempt: Callable[[str], bool], suspected: Collection[str] = ()) -> list[Cell]:
-        """Return the cells of all modules.
+        """Return the cells of both the user's modules and the installed packages.
 
-        In packages, only suspected cells and those that `changed` has last returned are searched again.
+        The user's modules are searched again. In packages, the existing cells are reused, except those whose
+        paths are in `suspected` and those that the last call of `changed` returned.
         """
         owners = {id(cell.owner) for cell in (self.changed() if self._changed is None else self._changed)}
         owners |= {id(cell.owner) for cell in self.cells if cell.path in suspected}
@@ -68,7 +73,11 @@ class InstalledPackages:
 
     @contextmanager
     def experiment(self, reset: Collection[Cell] = ()) -> Iterator[None]:
-        """Set some cells back for extra runs, and then undo all changes. A package may warn of that."""
+        """Return a context for extra runs, which undoes their changes to installed packages on exit.
+
+        On entry, the cells in `reset` get their initial contents. Warnings are ignored within the context,
+        because a package may warn when its state is reset.
+        """
         cells = self.all_cells(self._is_listed) if self.changed() else self.cells
         known = set(self.cells)
         contents = {cell: cell.initial for cell in cells if cell in known or is_in_library(cell.path)}

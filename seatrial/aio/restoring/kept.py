@@ -15,7 +15,11 @@ PLAIN_MODULES = frozenset({"abc", "argparse", "builtins", "collections", "types"
 
 
 class Entry(NamedTuple):
-    """A variable, a key of a dictionary, an item of a set, or with the key None any other whole cell."""
+    """The smallest part of a cell that can be kept on its own.
+
+    The key is the name of a variable, a key of a dictionary or an item of a set. For any other cell, such as
+    a list, the key is None and the entry is the whole content.
+    """
 
     cell: Cell
     key: Any
@@ -25,12 +29,12 @@ Values = dict[Entry, Any]
 
 
 class Setup(NamedTuple):
-    """What ``before_run`` has done.
+    """The changes that ``before_run`` has made to the modules, which are kept for later runs.
 
     Attributes:
-        values: The entries that it has changed.
-        objects: The objects that it has created, with the contents that it gave them.
-        products: The number of files and attributes of the test after it, or None before the first call.
+        values: The entries that it has changed, with their new values.
+        objects: Cells for the objects that it has created, with the contents that it gave them.
+        products: The number of files and of attributes of the test after its first call, or None before that.
     """
 
     values: Values
@@ -39,7 +43,10 @@ class Setup(NamedTuple):
 
 
 def changed_entries(cell: Cell) -> Iterator[tuple[Entry, Any]]:
-    """Yield the entries that differ from the initial ones. A bounded cache has a new cell as its value."""
+    """Yield each entry of a cell that differs from the initial content, with its present value.
+
+    The value of a removed entry is `_DELETED`. The value of a bounded cache is a new cell for it.
+    """
     if isinstance(cell, BoundedCache):
         yield Entry(cell, None), BoundedCache(cell.variable, cell.owner)
         return
@@ -51,7 +58,7 @@ def changed_entries(cell: Cell) -> Iterator[tuple[Entry, Any]]:
 
 
 def can_restore(values: Values, modules: Collection[str]) -> bool:
-    """Return whether all objects in some entries are plain data, or belong to the user's `modules`."""
+    """Return whether the values reach only plain data and instances of classes from the user's `modules`."""
     pending = [value.owner if isinstance(value, BoundedCache) else value for value in values.values()]
     seen = set()
     while pending:
@@ -69,7 +76,7 @@ def can_restore(values: Values, modules: Collection[str]) -> bool:
 
 
 def unchanged(values: Values) -> Values:
-    """Return the entries that still have their values."""
+    """Return the subset of `values` whose entries still have these values in their cells."""
     now = {cell: _entries(cell, cell.read()) for cell in {entry.cell for entry in values}}
 
     def holds(cell: Cell, key: Any, value: Any) -> bool:
@@ -81,7 +88,11 @@ def unchanged(values: Values) -> Values:
 
 
 def write_entries(values: Values, cells: Collection[Cell]) -> None:
-    """Write values. The entries of a bounded cache cannot be set, so its copy replaces it in `cells`."""
+    """Write each value to its entry.
+
+    The entries of a bounded cache cannot be set. Instead, each of `cells` that refers to the cached function
+    gets a copy of it.
+    """
     for (cell, key), value in values.items():
         if isinstance(cell, BoundedCache):
             copies = {id(cell.owner): value.copy()}

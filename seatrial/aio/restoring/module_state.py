@@ -1,4 +1,20 @@
-"""Undo the changes of a run to the user's modules, so that every run begins with the same state."""
+"""Undo the changes of a run to the user's modules, so that every run begins with the same state.
+
+Replaying and shrinking need a plan to behave the same way every time. A global counter or cache that survives
+from one run to the next would break that. `ModuleState` therefore takes a snapshot of the user's modules
+before the first run (see `cells`), and writes it back after each run.
+
+Some changes must survive, and are not undone:
+
+- The test's results, such as a counter that runs only add to (see `records`).
+- The effects of importing a module, because the import is not repeated.
+- The setup that ``before_run`` performs once, and the flags that guard other one-time setup (see `kept` and
+  `sharing.one_time`).
+
+When the test ends, each restored variable gets the total of all runs, so that a later test can read it. For
+example, a counter that each of ten runs raised from 0 to 3 ends at 30. These totals are hidden again while a
+later `FuzzAsyncio` test runs.
+"""
 
 import os
 from collections.abc import Callable, Iterator
@@ -45,20 +61,21 @@ _leftovers: list[tuple[Cell, Content]] = []
 """The contents that earlier tests have left for inspection. The runs of later tests do not see them."""
 
 _filled_caches: list[Cell] = []
-"""The same for bounded caches, which the next test clears."""
+"""The bounded caches that an earlier test has left filled for inspection. The next test clears them."""
 
 _setups: list[tuple[dict[object, Content], Setup]] = []
 """The setups of earlier tests, each with the inputs of its ``before_run``."""
 
 
 class ModuleState:
-    """The state of the user's modules before the first run of a test, apart from the test's results.
+    """A snapshot of the user's modules from before the first run of a test, apart from the test's results.
 
     Attributes:
-        changes: The entries that the last run has changed.
-        setup: What ``before_run`` has done. Each run begins with it.
-        guards: The other entries with which each run begins.
-        earlier_setups: The setups to try if ``before_run`` raises, without what a fixture has reset.
+        changes: The entries that the last run has changed, with their values at its end.
+        setup: The changes by ``before_run`` that are kept. Each run begins with them.
+        guards: Further entries with which each run begins, because they guard one-time setup.
+        earlier_setups: The setups to fall back on if ``before_run`` raises. Entries of earlier tests that
+            have changed since, for example in a fixture, are left out.
     """
 
     def __init__(self, definition: Definition) -> None:
@@ -70,6 +87,7 @@ class ModuleState:
         self.registries = Registries(definition, self._records, self.watches)
         self._other_setups = [Setup(unchanged(old.values), old.objects) for _, old in _setups]
         self.earlier_setups = self._other_setups
+        # The key includes the cell's class, because one object can have both items and attributes.
         self._cells: dict[tuple[type, int], Cell] = {}
         self._totals: dict[Cell, Total] = {}
         self._undone: set[str] = set()
@@ -82,6 +100,7 @@ class ModuleState:
         while _filled_caches:
             cache = _filled_caches.pop()
             cache.write(cache.initial)
+        # Earlier tests have left their totals in the modules. Remove those before the snapshot is taken.
         self._hidden = self._hide_leftovers() if _leftovers else []
         modules = self._modules()
         self._with_results = CellFinder(modules, self._records.is_listed).cells()
@@ -116,7 +135,10 @@ class ModuleState:
         self.restore()
 
     def _replace_warm_caches(self, cleanup: ExitStack) -> None:
-        """A bounded cache can only be emptied, so a test uses copies of those that have entries."""
+        """Replace the bounded caches that already have entries with copies, until `cleanup` is closed.
+
+        A bounded cache can only be restored by emptying it. Emptying a copy keeps the original entries.
+        """
         copies = {id(cell.owner): cell.copy() for cell in self._warm_caches if cell.can_copy}
         for cell in self._with_results:
             content = with_copies(cell.initial, copies)
@@ -134,7 +156,10 @@ class ModuleState:
         return {name for cell in (*caches, *self._warm_caches) for name in cell.unrestored()}
 
     def keep_counted_caches(self) -> bool:
-        """Stop clearing bounded caches if another test reads their statistics. Return whether it does."""
+        """Stop clearing bounded caches if another test or a fixture uses ``cache_info``.
+
+        Return whether that is the case and the runs have used such a cache.
+        """
         if not self._used_caches or "cache_info" not in self._records.named_after_test(self._modules()):
             return False
         self._cells = {key: cell for key, cell in self._cells.items() if cell not in self._used_caches}
@@ -160,12 +185,15 @@ class ModuleState:
         return [(cell, content, cell.read()) for cell, content in shown]
 
     def has_stale_results(self) -> bool:
-        """Return whether the test has records of earlier runs, whose other effects were undone."""
+        """Return whether the test's results hold data from earlier runs whose other changes were undone."""
         return bool(self._totals) and any(cell.changes_since(cell.initial) for cell in self._with_results)
 
     @contextmanager
     def keeping_results(self, *, are_hidden: bool) -> Iterator[None]:
-        """Undo what a run adds to the test's results. It may also begin without those of earlier runs."""
+        """Return a context that undoes, on exit, all changes to the modules, including the test's results.
+
+        If `are_hidden` is true, the results of earlier runs are also removed for the duration of the context.
+        """
         contents = {cell: cell.read() for cell in self._with_results}
         if are_hidden:
             write_changed({cell: cell.initial for cell in contents})
@@ -176,7 +204,10 @@ class ModuleState:
 
     @contextmanager
     def continuing(self) -> Iterator[None]:
-        """Begin a run with the variables and results that the last such run has left."""
+        """Return a context for a run that continues from the final state of the previous run of this kind.
+
+        Such a sequence of runs behaves as if nothing were restored. It does not affect the ordinary runs.
+        """
         with self.keeping_results(are_hidden=True):
             write_changed(self._continued)
             self._on_run_end = self._keep_for_next_run
@@ -187,7 +218,7 @@ class ModuleState:
         self._hides_results = True
 
     def adopt_continued(self) -> None:
-        """Replace the results and totals with those of the runs that have continued each other."""
+        """Replace the results and totals with the final state of the runs that used `continuing`."""
         write_changed(self._continued)
         self._totals.clear()
         self.count_next_run()
@@ -198,7 +229,10 @@ class ModuleState:
         return {name for cell in self._cells.values() for name in cell.unrestored()}
 
     def is_inspected(self) -> bool:
-        """Return whether runs were undone, and another test or a fixture names what they have changed."""
+        """Return whether another test or a fixture may read a variable that the runs have changed.
+
+        Only names are compared. The answer is False if no change had to be undone.
+        """
         if not self._totals:
             return False
         paths = {path for cell in self._with_results for path in cell.changes_since(cell.initial)}
@@ -213,10 +247,16 @@ class ModuleState:
         return (type(cell), id(cell.owner)) in self._cells
 
     def keep_setup(self, count_products: Callable[[], int], *, is_random: bool) -> None:
-        """Keep what the first call of ``before_run`` has changed, except what later calls change again.
+        """Update `setup` after a call of ``before_run``.
 
-        Files and attributes of the test last for one run. If a later call makes fewer, nothing is kept.
-        A random choice, or an object such as a database, would hide bugs, so it is only a last resort.
+        The changes of the first call are kept, except those that a later call overwrites. Random values and
+        objects such as databases would hide bugs if they were kept. A setup with those is only added to
+        `earlier_setups`, as a last resort.
+
+        Args:
+            count_products: Returns the number of files and of attributes of the test, which last for only one
+                run. If a later call of ``before_run`` leaves fewer than the first, nothing is kept.
+            is_random: Whether this call has drawn a random number.
         """
         values, objects, products = self.setup
         if products is None:
@@ -234,12 +274,12 @@ class ModuleState:
             self.setup = Setup(values, objects if values else [], products)
 
     def count_next_run(self) -> None:
-        """Add the changes of the next run to the totals. Repetitions of a plan do not count."""
+        """Have the changes of the next run added to the totals. Do not call this for a repeated plan."""
         self._on_run_end = self._add_to_totals
 
     @contextmanager
     def leaving_totals(self) -> Iterator[None]:
-        """At the end of a test, write the changes of its runs on top of those of earlier tests."""
+        """Return a context for a whole test. On exit, it adds the totals to those of earlier tests."""
         with ExitStack() as cleanup:
             if self._warm_caches:
                 self._replace_warm_caches(cleanup)
@@ -249,7 +289,11 @@ class ModuleState:
             yield
 
     def _write_totals(self) -> None:
-        """An object of a library, such as a lock, gets its state of the last run: a sum may be invalid."""
+        """Give each restored variable the total of all runs.
+
+        An object of a library, such as a lock, gets its state from the last run instead, because a sum may
+        not be a valid state. So does a collection that ``before_run`` names.
+        """
         plain = PLAIN_MODULES | {module.__name__ for module in self._modules()}
         opaque = {cell.path for cell in self._cells.values() if type(cell.owner).__module__ not in plain}
         opaque |= self._packages
@@ -298,7 +342,7 @@ class ModuleState:
 
     @contextmanager
     def restoring(self) -> Iterator[None]:
-        """Return to that state after a run."""
+        """Return a context for one run, which applies the setup and guards, and restores on exit."""
         imports.observers.append(self._keeping_import)
         try:
             with self.keeping_results(are_hidden=True) if self._hides_results else nullcontext():
@@ -312,7 +356,10 @@ class ModuleState:
 
     @contextmanager
     def _keeping_import(self) -> Iterator[None]:
-        """A module is imported only once, so its effects, such as registering a plugin, must last."""
+        """Return a context for an import during a run, whose changes become part of the initial state.
+
+        A module is imported only once, so its effects, such as registering a plugin, must last.
+        """
         cells = (*self._cells.values(), *self._with_results, *self.installed.cells)
         contents = {cell: cell.read() if cell.changes_since(cell.initial) else cell.initial for cell in cells}
         yield
@@ -356,7 +403,7 @@ _states = WeakKeyDictionary[Definition, ModuleState]()
 
 
 def module_state(definition: Definition) -> ModuleState:
-    """Return the state that the modules had at the first call for this test."""
+    """Return the `ModuleState` of a test. The first call creates it, and so takes the snapshot."""
     if definition not in _states:
         _states[definition] = ModuleState(definition)
     return _states[definition]

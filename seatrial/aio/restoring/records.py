@@ -1,4 +1,13 @@
-"""Recognize the global variables in which a test keeps its own records, such as acknowledged writes."""
+"""Tell the global variables of the test from those of the program, by analyzing the code that uses them.
+
+A test may keep its own data in a global, such as a list of acknowledged writes that an invariant reads. This
+is called a *record*. All hosts are meant to share it, so it must not be mistaken for shared state of the
+program. A global that collects data over all runs, such as a counter of elections, is a *result*, and must
+not be restored.
+
+Nothing declares either kind. This module infers them from the bytecode and the source of the test, so its
+answers are heuristics.
+"""
 
 import ast
 import sys
@@ -21,14 +30,18 @@ _GLOBAL_ACCESSES = frozenset({Op.GLOBAL, Op.STORE_GLOBAL, Op.DELETE_GLOBAL})
 _MEMBER_ACCESSES = frozenset({Op.ATTRIBUTE, Op.STORE_ATTRIBUTE, Op.DELETE_ATTRIBUTE})
 
 Variables = set[tuple[str, str]]
-"""The names of variables and attributes, each after its owner: a module, a class, `_SELF` or `_UNKNOWN`."""
+"""A set of (owner, name) pairs. The owner is a module's name, a class's repr, `_SELF` or `_UNKNOWN`."""
 
 _SELF = "<self>"
 _UNKNOWN = ""
 
 
 def split_path(path: str) -> tuple[str, str]:
-    """Return the imported module with which a dotted path begins, and the next name. Each may be empty."""
+    """Split a dotted path into its longest prefix that is an imported module, and the name after that.
+
+    For example, ``"store.Node.peers"`` gives ``("store", "Node")``. The module is empty if there is no such
+    prefix, and the name is empty if the whole path is a module.
+    """
     module = path
     name = ""
     while module and module not in sys.modules:
@@ -37,7 +50,7 @@ def split_path(path: str) -> tuple[str, str]:
 
 
 def is_within(path: str, variables: Collection[str]) -> bool:
-    """Return whether a dotted path leads to one of some variables, or into one."""
+    """Return whether a dotted path, or one of its dotted prefixes, is in `variables`."""
     while variables and path:
         if path in variables:
             return True
@@ -59,9 +72,14 @@ def variables_in(
     receiver: str = "",
     outer: dict[str, str] | None = None,
 ) -> Variables:
-    """Return the globals and attributes that code uses.
+    """Return the globals and attributes that a code object uses.
 
-    `receiver` is a method's name for ``self``. `outer` has the local imports of the enclosing function.
+    Args:
+        code: The code of a function.
+        module: The name of the module that has its globals.
+        is_deep: Whether to include nested functions.
+        receiver: The name of the ``self`` parameter, if the function is a method.
+        outer: The modules that the enclosing function imports, by the names of their local variables.
     """
     found: Variables = set()
     local_modules = {name: item for name, item in (outer or {}).items() if name in code.co_freevars}
@@ -115,7 +133,10 @@ def _class_with(name: str, cls: Any) -> str:
 
 
 def _leads_to(path: str, variables: Variables) -> bool:
-    """Return whether a path begins with one of some variables, or with the object that one has imported."""
+    """Return whether the module variable at the start of a path is in `variables`, under any name.
+
+    Another name counts if it refers to the same object, unless that is a number, a string or None.
+    """
     module, name = split_path(path)
     value = _value_of(module, name)
     is_object = not isinstance(value, int | float | str | None)
@@ -127,7 +148,10 @@ def _value_of(module: str, name: str) -> object:
 
 
 class Records:
-    """A variable is a record if a check uses it, or if it is in the test's module and any method does.
+    """Classifies global variables by the way in which a test uses them.
+
+    A variable is a record if a check uses it. A variable of the test's own module is also a record if an
+    operation, ``boot`` or another method uses it, apart from the set-up methods.
 
     Attributes:
         modules: The modules of the test's classes.
@@ -166,7 +190,7 @@ class Records:
                 self._used_by_others |= variables_in(code, method.__globals__["__name__"], is_deep=False)
 
     def has(self, path: str) -> bool:
-        """Return whether a path leads to a record, or into one."""
+        """Return whether a path names a record, or something inside one. A callable is never a record."""
         module, name = split_path(path)
         return bool(module) and not callable(_value_of(module, name)) and self.is_used(path)
 
@@ -193,10 +217,12 @@ class Records:
         return is_own and not callable(value) and is_named and _leads_to(path, self._used_by_set_up)
 
     def result_filter(self, modules: list[ModuleType]) -> Callable[[str, object, object], bool]:
-        """Return a function that tells whether a variable may collect results over all runs.
+        """Return a predicate that tells whether a variable is a result, which collects data over all runs.
 
-        Such a variable is data of the test's module that its tests name, or data that runs only write.
-        One that ``boot`` or an operation reads, such as a cache, is not, unless the test's set-up names it.
+        The predicate takes the variable's path, value and holder. A result is either data in the test's
+        module that its methods or test functions name, or data that runs write but never read. A variable
+        that ``boot`` or an operation reads, such as a cache, is not a result unless the test's set-up names
+        it.
         """
         visible = {"abc", "argparse", "builtins", "types", *(module.__name__ for module in modules)}
         written: set[str] = set()
@@ -230,7 +256,10 @@ class Records:
         return names
 
     def named_after_test(self, modules: list[ModuleType]) -> set[str]:
-        """Return the names that other tests and fixtures use, also through a function of some modules."""
+        """Return the names that test functions, fixtures and teardown functions use.
+
+        If one of these names is a function in `modules`, the names in that function are included.
+        """
         used = {module.__name__ for module in modules if not is_library(module)} - self.modules
         others = [
             name
@@ -265,12 +294,12 @@ class Records:
 
 
 def source_of(module: ModuleType) -> str:
-    """Return the source of a module, which may be empty."""
+    """Return the source of a module, or ``""`` if it is not available."""
     return "".join(getlines(vars(module).get("__file__") or ""))
 
 
 def statements(source: str) -> list[ast.AST]:
-    """Return the top-level statements of a module."""
+    """Parse a module's source, and return its top-level statements. Invalid source has none."""
     try:
         return [*ast.parse(source).body]
     except (SyntaxError, ValueError):  # a compiled module
@@ -281,7 +310,8 @@ def statements(source: str) -> list[ast.AST]:
 def _accesses(source: str, *, is_test: bool) -> set[tuple[str, bool]]:
     """Return the names that the functions of a module use in a run, each with whether it is a write.
 
-    A function that the module calls belongs to runs even if it is named like a test, as ``test_and_set`` is.
+    In a test module, the functions that pytest calls are left out. A function that the module itself calls is
+    included even if it is named like a test, as ``test_and_set`` is.
     """
     pending = statements(source)
     nodes = chain.from_iterable(map(ast.walk, pending))
@@ -315,7 +345,12 @@ def _is_fixture(node: ast.FunctionDef) -> bool:
 
 
 def _accesses_in(node: ast.AST, written: str = "") -> Iterator[tuple[str, bool]]:
-    """A statement such as ``counts[key] = counts.get(key, 0) + 1`` only writes ``counts``."""
+    """Yield each name that a node uses, and whether that use is only a write.
+
+    A read that only serves to update the same variable counts as a write. For example,
+    ``counts[key] = counts.get(key, 0) + 1`` only writes ``counts``. `written` is the source of the variable
+    that the enclosing statement updates.
+    """
     match node:
         case ast.Assign(targets=[target]) | ast.AugAssign(target=target):
             written = _expression(target)
@@ -335,10 +370,10 @@ def _accesses_in(node: ast.AST, written: str = "") -> Iterator[tuple[str, bool]]
 
 
 def variable_name(target: ast.AST) -> str:
-    """Return the variable or attribute that an assignment changes."""
+    """Return the name of the variable or attribute that an assignment changes: ``b`` for ``a.b[key]``."""
     return _expression(target).rpartition(".")[2]
 
 
 def _expression(target: ast.AST) -> str:
-    """Return the source of that variable or attribute, with its owner."""
+    """Return the source of an assignment's target without its subscripts: ``a.b`` for ``a.b[key]``."""
     return _expression(target.value) if isinstance(target, ast.Subscript) else ast.unparse(target)

@@ -1,4 +1,13 @@
-"""Give each program its own copy of a registry that refuses a second private import, as for a metric."""
+"""Give each program its own copy of a package whose registry rejects a second private import.
+
+``host.import_private`` executes a module once for every boot. If the module registers a metric with
+``prometheus_client``, the second import raises, because all hosts share that package's registry. A real
+deployment has no such problem.
+
+When a private import raises, `Registries` repeats the run with private copies of the packages that may be
+involved, and then drops the copies that are not needed. If no copies prevent the exception, the original
+failure stands.
+"""
 
 import builtins
 import sys
@@ -26,11 +35,17 @@ from seatrial.aio.restoring.records import Records, variables_in
 from seatrial.core.errors import WrongUsage
 
 Ending = tuple[Result, str | None]
-"""The result of a run, and its refusal."""
+"""The result of a run, and the message that refuses the test, if there is one."""
 
 
 class Registries:
-    """Watches the private imports of one test. `is_restored` tells which cells each run restores anyway."""
+    """Watches the private imports of one test, and finds the packages that must be private too.
+
+    `is_restored` returns whether a cell is restored after each run anyway.
+
+    Attributes:
+        copied: The packages of which each program now gets its own copy.
+    """
 
     def __init__(self, definition: Definition, records: Records, is_restored: Callable[[Cell], bool]) -> None:
         self._name = definition.name
@@ -44,7 +59,11 @@ class Registries:
         self.copied: list[str] = []
 
     def separate(self, run: Callable[[], Ending]) -> Ending:
-        """Execute a run. If an import raises, look for the fewest packages whose copies prevent that."""
+        """Call `run`, and return its ending.
+
+        If the run fails because a private import raises, look for a minimal set of packages whose copies
+        prevent that. If there is one, use it from now on, and return the ending of a new run.
+        """
         ending = self._try(run, [])
         failure = ending[0].failure
         if failure is None or not self._suspects:
@@ -81,7 +100,12 @@ class Registries:
             return run()
 
     def _adopt(self, package: str) -> None:
-        """Undo the first host's registration. A check would pass in vain if it read the unused original."""
+        """Copy a package for each program from now on, and undo what the first host registered in it.
+
+        Raises:
+            WrongUsage: The test uses the original package. The hosts no longer write to it, so a check that
+                reads it would pass vacuously.
+        """
         cells = self._cells[package]
         write_changed({cell: cell.initial for cell in cells if not self._is_restored(cell)})
         if use := next(self._uses_of_original(package), None):
@@ -110,7 +134,11 @@ class Registries:
 
     @contextmanager
     def _observe(self) -> Iterator[None]:
-        """Suspect the user's packages that were imported, and then the libraries that raised."""
+        """Return a context for a private import. If the import raises, record the packages to suspect.
+
+        These are the user's packages that private imports have used, and then the imported packages that
+        appear in the traceback.
+        """
         earlier = self._suspects
         try:
             with Patches() as patches:

@@ -13,12 +13,15 @@ _MISSING = object()
 
 
 class Total:
-    """The content of a cell with the changes of all runs.
+    """Accumulates the changes that several runs make to one cell.
+
+    Numbers under the same key are added up, items that runs append are concatenated, and sets are united. In
+    most other cases, the latest value wins.
 
     Args:
-        cell: Each run begins with its initial content.
+        cell: The cell. Each run begins with its initial content.
         content: The content to which the changes are added.
-        overwritten: The variables and keys whose values replace each other.
+        overwritten: The variables and keys that get their latest value, even if it is a number.
     """
 
     def __init__(self, cell: Cell, content: Content, overwritten: Collection[str]) -> None:
@@ -28,7 +31,7 @@ class Total:
         self._items = [] if cell.has_keys else [*content]
 
     def content(self) -> Content:
-        """Return the total in the form that the cell writes."""
+        """Return the total as a content that can be written to the cell."""
         return [*self._items, *chain.from_iterable(self._entries.items())]
 
     def add(self, content: Content) -> None:
@@ -59,6 +62,7 @@ class Total:
 
 
 def _merged(total: Any, start: Any, value: Any) -> Any:
+    """Return `total` combined with one run's change from `start` to `value`, or else just `value`."""
     is_new = start is _MISSING or start is None
     offset = 0 if is_new else start
     if {type(total), type(offset), type(value)} <= {int, float}:
