@@ -1,4 +1,8 @@
-"""Find the packages that a test imports or patches itself. Other tests of the session do not matter."""
+"""Find the packages that a test imports or patches itself.
+
+This module reads the source of the test. `sys.modules` alone would also contain the imports of the other
+tests in the same pytest process.
+"""
 
 import ast
 import sys
@@ -13,7 +17,11 @@ IMPORTING_CALLS = frozenset(
 
 
 def imported_by(modules: Collection[str]) -> set[str]:
-    """Return the loaded packages that some modules, or a ``conftest.py``, import or name in a call."""
+    """Return the loaded packages that the source of `modules`, or of a loaded ``conftest.py``, refers to.
+
+    A reference is an import outside ``if TYPE_CHECKING``, or a dotted name in a call such as
+    ``patch("node.TIMEOUT")``.
+    """
     names = [name for name in list(sys.modules) if name in modules or name.rpartition(".")[2] == "conftest"]
     trees = (syntax_of(getattr(sys.modules[name], "__file__", None)) for name in names)
     return {package_of(name) for tree in trees for name in _references(tree)} & sys.modules.keys()

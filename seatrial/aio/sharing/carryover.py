@@ -1,7 +1,9 @@
-"""Find the installed packages through which one run affects another.
+"""Find the installed packages whose global state lets one run affect another.
 
-Restoring a framework after every run is slow and may corrupt it. Runs are deterministic, so repeating a
-plan shows whether that is needed.
+Restoring a framework after every run is slow and may corrupt it, so installed packages are not restored by
+default. Runs are deterministic, so repeating a plan shows whether a package needs it. For example, a plan may
+fail now, but pass when the changed variables of one package are reset. That package is then restored after
+every further run.
 """
 
 from collections import defaultdict
@@ -18,10 +20,10 @@ from seatrial.aio.sharing.monitors import Observer
 
 
 class Carryover:
-    """Has a package restored from the moment that its state is seen to change a run.
+    """Starts restoring an installed package as soon as its state is seen to affect a run.
 
     Attributes:
-        unrestored: The variables that may have changed a run, and cannot be restored.
+        unrestored: The variables that may have affected a run, but cannot be restored.
     """
 
     def __init__(self, directory: Path, definition: Definition) -> None:
@@ -31,7 +33,13 @@ class Carryover:
         self.unrestored: set[str] = set()
 
     def compare(self, plan: Plan, first: Result, schedule: list[float]) -> None:
-        """Repeat the first run, which has passed."""
+        """Repeat the test's first run, and start restoring the packages that make it behave differently.
+
+        Args:
+            plan: The plan of the first run, which passed.
+            first: The result of that run.
+            schedule: The `Observer.schedule` of that run.
+        """
 
         def is_same() -> bool:
             observer = Observer(list, ())
@@ -42,7 +50,10 @@ class Carryover:
         self._restore_cause(is_same)
 
     def explains_failure(self, plan: Plan) -> bool:
-        """Return whether a plan fails only because of the state that earlier runs have left in packages."""
+        """Return whether a plan fails only because of state that earlier runs have left in packages.
+
+        If so, those packages are restored from now on.
+        """
 
         def passes() -> bool:
             with self._state.keeping_results(are_hidden=False):
@@ -51,6 +62,10 @@ class Carryover:
         return self._restore_cause(passes)
 
     def _restore_cause(self, is_unaffected: Callable[[], bool]) -> bool:
+        """Find the packages whose reset makes `is_unaffected` true, and restore them from now on.
+
+        Each changed package is tried alone, and then all are tried together. Return whether any were found.
+        """
         installed = self._state.installed
         changed = installed.changed()
         if not changed:

@@ -12,7 +12,11 @@ from seatrial.aio.restoring.cells import attributes
 
 
 def clone_of(owner: Any) -> Any:
-    """Copy an object without calling its methods. The caller fills a collection."""
+    """Return a shallow copy of an object's attributes, without calling the object's methods.
+
+    The copy of a collection is empty, and the caller must fill it. A member of an enumeration is returned as
+    it is.
+    """
     cls: Any = type(owner)
     if issubclass(cls, Enum):
         return owner
@@ -35,5 +39,8 @@ def clone_of(owner: Any) -> Any:
 
 @lru_cache
 def _without_finalizer(cls: type) -> type:
-    """Finalizing a copy would close what the original holds."""
+    """Return a subclass whose ``__del__`` does nothing.
+
+    Finalizing a copy would otherwise close the resources that the original still holds.
+    """
     return type(cls.__name__, (cls,), {"__slots__": (), "__del__": lambda _self: None})

@@ -1,4 +1,13 @@
-"""Decide whether a check passes only because it reads one shared variable through several apps."""
+"""Decide whether a check passes only because it reads one shared variable through several apps.
+
+For example, ``assert a.app.data == b.app.data`` can never fail if ``data`` is one global dictionary. To
+detect this, `Comparison` repeats plans that have passed, with a `Duplicator` that gives each host its own
+copy of the dictionary.
+
+A failure of such a run is not yet proof, because the copying itself may have broken the program. The failure
+is therefore compared with the control experiments in `experiments`. It leads to a refusal only if the same
+experiment passes when all programs share one set of copies.
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -23,7 +32,7 @@ from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
-"""The runs that tell whether a check reads a variable through an app."""
+"""The number of plans that are repeated to find out whether a check reads a variable through an app."""
 
 
 @frozen
@@ -31,9 +40,11 @@ class Comparison:
     """Repeats the plans of a test that has passed, with a real copy of some variables for each host.
 
     Attributes:
-        run: Runs a plan with a `kind` of `Separator` for the variables at some paths.
-        refusal: Returns the error for some paths and a reason.
-        unchecked: Collects the paths whose copying alone makes a run fail, so that a pass proves nothing.
+        plans: The plans that have passed.
+        run: Runs a plan in which the variables at the given paths are separated. Its `kind` argument selects
+            the `Separator` class.
+        refusal: Builds the error that refuses the test, from the shared paths and a reason.
+        unchecked: Collects the paths that could not be judged, because copying them already makes a run fail.
     """
 
     plans: list[Plan]
@@ -42,9 +53,13 @@ class Comparison:
     unchecked: set[str]
 
     def judge_variables(self, paths: list[str], least_runs: int) -> set[str]:
-        """Raise WrongUsage if a check needs the hosts to share a variable that it does not name.
+        """Raise WrongUsage if a check passes only because the hosts share one of the variables at `paths`.
 
-        Returns the paths for which that is unclear.
+        These are variables that no check names directly. All plans are repeated if a check gets one of the
+        variables from an app, and otherwise only the first `least_runs`.
+
+        Returns:
+            The paths for which the experiments are inconclusive.
         """
         is_read = any(self._observe(paths, Duplicator, with_records=False))
         unclear: set[str] = set()
@@ -53,7 +68,10 @@ class Comparison:
         return unclear | self._behind_instances(paths, least_runs)
 
     def _judge_plan(self, plan: Plan, paths: list[str]) -> set[str]:
-        """If copying alone makes a run fail, try again with fewer copies."""
+        """Do the work of `judge_variables` for one plan, and return the inconclusive paths.
+
+        If copying alone makes the run fail, try again with fewer objects copied.
+        """
         unclear: set[str] = set()
         unscoped = partial(self.run, plan, with_records=False)
         for run in in_each_scope(unscoped):
@@ -71,9 +89,10 @@ class Comparison:
         return unclear.union(*(group for group in spoiled if unscoped(group, kind=WithoutCopies).failure))
 
     def _behind_instances(self, paths: list[str], runs: int) -> set[str]:
-        """Return the paths that a check may compare with themselves through a global instance.
+        """Return the paths that a check may be comparing with themselves through a global instance.
 
-        Such a failure proves nothing, because the check may only need the identity of that instance.
+        This experiment also copies the instances of the user's classes that hold the variables. A failure is
+        inconclusive, because the check may only depend on the identity of such an instance.
         """
         instances: set[int] = set()
 
@@ -96,7 +115,12 @@ class Comparison:
     def _is_between_hosts(
         self, run: Callable[..., Result], failure: Failure, group: list[str], paths: list[str]
     ) -> bool:
-        """Return whether a failure with a separated group of variables shows that the hosts must share it."""
+        """Return whether `failure` shows that the hosts must share the variables in `group` with each other.
+
+        The failure occurred when `group`, a subset of `paths`, was separated. This method rules out other
+        causes: the separation of the client, copies that no longer compare equal, and the separation of only
+        some of the variables that belong together.
+        """
         client_failure = run(group, kind=SharingHosts).failure
         if failure.is_like(client_failure) or not run(group, kind=EqualCopies).failure:
             return False
@@ -112,9 +136,17 @@ class Comparison:
         return not is_of_client or run(paths, kind=DuplicatorControl).failure is not None
 
     def judge_record(self, path: str, read_from_apps: set[str]) -> str:
-        """Return a warning if a variable that a check names may be a store or a fake service, or else "".
+        """Judge a variable that a check names directly, which may be the program's store and not a record.
 
-        Raises WrongUsage if a check compares it with itself.
+        Args:
+            path: The variable.
+            read_from_apps: The paths that checks are already known to read through ``host.app``.
+
+        Returns:
+            A warning if the variable may be a shared store or a fake service, and otherwise ``""``.
+
+        Raises:
+            WrongUsage: A check compares the variable with itself.
         """
         is_exposed, affects_answers = self._observe([path], RecordDuplicator, with_records=True)
         is_exposed |= path in read_from_apps
@@ -138,7 +170,13 @@ class Comparison:
         )
 
     def _observe(self, paths: list[str], kind: type[Duplicator], *, with_records: bool) -> tuple[bool, bool]:
-        """Return whether a check gets a variable from an app, and whether sharing affects an answer."""
+        """Repeat the plans with the most calls, and watch what the checks read from the apps.
+
+        Returns:
+            Whether a check gets one of the variables itself from an app, and whether separating the variables
+                changes a value that a check reads. The search stops at the first finding, so at most one is
+                true.
+        """
         differs = False
         for plan in nlargest(COMPARED_RUNS, self.plans, key=lambda plan: len(plan.calls)):
             for run in in_each_scope(partial(self.run, plan, paths, with_records=with_records)):
@@ -163,7 +201,8 @@ class Comparison:
 def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tuple[list[str], Failure]]:
     """Yield minimal groups of variables whose separation makes a run fail, each with that failure.
 
-    A group has several if one can replace another, as a cache can replace its store.
+    A group has several variables if the program can use one in place of another, such as a cache and the
+    store behind it.
     """
     while paths and (failure := run(paths, kind=Duplicator).failure):
         group = paths
@@ -177,5 +216,5 @@ def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tu
 
 
 def reason_for(failure: Failure) -> str:
-    """Return the sentence of a refusal that names the failure of a run with separate variables."""
+    """Return the sentence that tells the user how a run failed when each host had its own variables."""
     return f"If each has its own copy, as on real machines, {failure.title}"

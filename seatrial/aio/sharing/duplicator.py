@@ -1,6 +1,18 @@
-"""Let a check see the global variables of several hosts at once.
+"""Give each host real copies of global objects, so that a check can see those of several hosts at once.
 
-A `Separator` swaps the content of one object, so a check that holds it twice compares it with itself.
+A `Separator` keeps one object, and swaps its content whenever another program runs. That is enough for the
+programs, which run one at a time, but not for a check. In ``assert a.app.data == b.app.data``, both sides
+would still be the same dictionary, so the assertion could never fail.
+
+A `Duplicator` therefore does two more things:
+
+- It gives each program its own copy of the object, and of the objects that refer to it (see `holders`).
+- It remembers from which host a check has taken each instance of a user's class, and intercepts it. When the
+  check uses a property, a method or a class attribute, that host's globals are swapped in first.
+
+In the example, the two sides are now different dictionaries. The invariant is that a check sees the globals
+of the host from which it took an object. An object that several hosts hold belongs to none of them, and
+reading it swaps nothing.
 """
 
 import sys
@@ -41,7 +53,7 @@ _OPERATORS = (
 CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
 Copier = Callable[[], dict[int, Any]]
-"""Returns new copies of some objects, by the ids of the originals."""
+"""A function that makes new copies of some objects, and returns them by the ids of the originals."""
 
 
 class _Defaults(Cell):
@@ -59,7 +71,10 @@ def _is_standard(value: object) -> bool:
 
 
 def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
-    """Return another object for a module, so that it can stand for one host."""
+    """Return a proxy for a module that reads attributes with `read`, and writes them to the module.
+
+    Several hosts may have the same module as their app. A proxy for each host tells them apart.
+    """
 
     class StandIn(ModuleType):
         def __getattribute__(self, name: str) -> object:
@@ -74,11 +89,18 @@ def _stand_in(module: ModuleType, read: Callable[[str], object]) -> ModuleType:
 class Duplicator(Separator):
     """Gives each program its own objects, and shows a check the variables of the app that it reads.
 
-    A check may take the apps of all hosts first, or parts of them, and read their attributes later.
-    If `readings` is given, it collects what checks get from the apps. `start_copying` is called at the
-    start of the run, and returns a `Copier` for objects that have no cells. If `instances` is given,
-    the instances of the user's classes that are callable or only hold a variable are copied too, and it
-    collects their ids. `scope` tells which other holders are copied.
+    A check may first collect the apps of all hosts, or parts of them, and read their attributes later.
+
+    Args:
+        find_cells: As for `Separator`.
+        paths: As for `Separator`.
+        first_cells: As for `Separator`.
+        readings: If given, it collects the values that checks read from the apps.
+        start_copying: If given, it is called at the start of the run. It returns a `Copier` for the objects
+            that have no cells, such as databases.
+        instances: If given, instances of the user's classes are also copied if they are callable or merely
+            hold a separated variable. Their ids are added to this set.
+        scope: Selects the other holders of the variables that are copied.
     """
 
     def __init__(
@@ -110,7 +132,11 @@ class Duplicator(Separator):
         self._follow_subtasks()
 
     def _follow_subtasks(self) -> None:
-        """Let the tasks, callbacks and jobs that a host's method starts elsewhere keep its variables."""
+        """Make tasks, callbacks and executor jobs inherit the host of the method that starts them.
+
+        When a check calls a host's method, such work is scheduled on the check's event loop. It would
+        otherwise run with the variables of that loop's program.
+        """
         initialize = Handle.__init__
         run_in_executor = HostLoop.run_in_executor
 
@@ -159,7 +185,10 @@ class Duplicator(Separator):
         return type(owner) is SectionProxy
 
     def _copies_instance(self, owner: object) -> bool:
-        """An object of a library may be a fake service, so it stays shared."""
+        """Return whether an instance of a user's class is to be copied, and record its id if so.
+
+        An object of a library may be a fake service, so it stays shared.
+        """
         if self._instances is None or _is_standard(owner) or is_in_library(str(type(owner).__module__)):
             return False
         self._instances.add(id(owner))
@@ -184,7 +213,10 @@ class Duplicator(Separator):
         return copies
 
     def _on_inspect(self, loop: HostLoop) -> None:
-        """Hosts may have one module as their app, so give each a stand-in."""
+        """Start tracking the app of a host, because ``host.app`` is being read.
+
+        Several hosts may have the same module as their app, so a module is replaced with a proxy.
+        """
         super()._on_inspect(loop)
         app = loop.process.app
         if type(app) is ModuleType and id(app) in self._of_user:
@@ -192,7 +224,10 @@ class Duplicator(Separator):
         self._follow(app, loop)
 
     def _follow(self, value: Any, loop: HostLoop) -> None:
-        """Attribute the later reads of an object to the host from which a check has taken it."""
+        """Record that a value came from the host of `loop`, and intercept later reads of its attributes.
+
+        Only instances of the user's classes are tracked, including those directly in a list, tuple or dict.
+        """
         cls: Any = type(value)
         if cls in (list, tuple, dict):
             for item in value.values() if cls is dict else value:
@@ -203,7 +238,10 @@ class Duplicator(Separator):
             self._intercept(cls)
 
     def _host_of(self, value: object, loop: HostLoop) -> HostLoop | None:
-        """An app belongs to its host. A global, or an object of several apps, belongs to none."""
+        """Return the host that owns a value which was read from `loop`, or None if no single host does.
+
+        An app belongs to its host. A global object, or one that was read from several hosts, belongs to none.
+        """
         _, earlier = self._taken.get(id(value), (None, loop))
         for host in (loop, earlier):
             if host is not None and value is host.process.app:
@@ -211,6 +249,7 @@ class Duplicator(Separator):
         return loop if earlier is loop and id(value) not in self._of_user else None
 
     def _intercept(self, cls: Any) -> None:
+        """Patch a class so that attribute reads and operators of its instances go through `_read`."""
         original = cls.__getattribute__
 
         def read(owner: object, name: str) -> object:
@@ -225,7 +264,10 @@ class Duplicator(Separator):
                 self._cleanup.set(cls, name, self._operator(name, method))
 
     def _operator(self, name: str, method: Callable[..., object]) -> Callable[..., object]:
-        """Python looks up the method of an operator without ``__getattribute__``."""
+        """Wrap a special method, such as ``__getitem__``, so that it runs with the variables of its host.
+
+        This needs its own patch, because Python looks up special methods without ``__getattribute__``.
+        """
 
         def apply(owner: object, /, *args: object, **kwargs: object) -> object:
             _, host = self._taken.get(id(owner), (None, None))
@@ -237,6 +279,7 @@ class Duplicator(Separator):
     def _read(
         self, get: Callable[[Any, str], object], host: HostLoop | None, owner: object, name: str
     ) -> object:
+        """Read an attribute of `owner` as `host` would see it. A method is returned as a `HostMethod`."""
         is_own = host is current.loop and host is self._owner
         if host is None or current.loop is None or self._is_busy or is_own:
             return get(owner, name)
@@ -251,6 +294,7 @@ class Duplicator(Separator):
         return self._note(host, name, (), value)
 
     def _as_host(self, host: HostLoop | None, function: Callable[..., object], *args: object) -> object:
+        """Call a function with the variables of `host` swapped in, and then swap the previous ones back."""
         if not self._is_active:  # a test may keep a method beyond the run
             return function(*args)
         self._callers.add(current.loop)
@@ -264,6 +308,7 @@ class Duplicator(Separator):
             self._switch(previous)
 
     def _note(self, host: HostLoop, name: str, arguments: object, value: object) -> object:
+        """Track a value that a check got from `host`, add it to the readings, and return it."""
         if not self._is_active:
             return value
         self._follow(value, host)
@@ -272,6 +317,7 @@ class Duplicator(Separator):
         self._readings.has_variable |= id(value) in self._duplicates
         if id(value) not in self._taken or isinstance(value, Collection):  # else its parts are noted
             self._is_busy = True
+            # This calls repr(value). The flag keeps the attribute reads of that call from being recorded too.
             self._readings.add(host, (name, arguments), value)
             self._is_busy = False
         return value

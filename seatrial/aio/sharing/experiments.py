@@ -1,4 +1,8 @@
-"""Variations of a `Duplicator`, which tell why a run fails if each host has its own variables."""
+"""Variations of `Duplicator` that show why a run fails when each host has its own variables.
+
+Each class changes one aspect of the experiment. Comparing its result with that of a plain `Duplicator` shows
+whether that aspect causes the failure.
+"""
 
 from collections import Counter
 from typing import Any
@@ -10,7 +14,10 @@ from seatrial.aio.sharing.duplicator import CALLED_HOST, Duplicator
 
 
 class RecordDuplicator(Duplicator):
-    """Shows the client the first host's variables, since a loop over an empty record would check nothing."""
+    """Shows the client the variables of the first host that runs.
+
+    The client's own copy of a record would stay empty, and a loop over an empty record checks nothing.
+    """
 
     _first: HostLoop | None = None
 
@@ -25,7 +32,8 @@ class RecordDuplicator(Duplicator):
 class DuplicatorControl(Duplicator):
     """Lets all programs share one set of copies, to show whether copying alone makes a run fail.
 
-    It does if the program also reaches an original in a way that is not replaced, as by its id.
+    That happens if the program also reaches an original object in a way that copying does not redirect, for
+    example by its id.
     """
 
     _first: HostLoop | None = None
@@ -43,7 +51,7 @@ class WithoutCopies(Duplicator):
 
 
 class SteadyClient(Duplicator):
-    """Shows a check's own code the client's variables, even if it has just read an app."""
+    """Keeps the client's variables in place for a check's own code, even after the check has read an app."""
 
     def _switch(self, loop: HostLoop | None) -> None:
         is_client = loop is not None and loop.world.running == CLIENT
@@ -51,9 +59,10 @@ class SteadyClient(Duplicator):
 
 
 class SharingHosts(SteadyClient):
-    """Lets the hosts share one set of copies, to show whether separating the client makes a run fail.
+    """Separates only the client from the hosts, to show whether that alone makes a run fail.
 
-    It does if a check hands its own connection to a host's method, and both use a global table of requests.
+    All hosts share one set of copies. Such a run fails, for example, if a check passes its own connection to
+    a host's method, and both use a global table of requests.
     """
 
     _first: HostLoop | None = None
@@ -67,9 +76,11 @@ class SharingHosts(SteadyClient):
 
 
 class EqualCopies(Duplicator):
-    """Makes the copies of an object equal, if its class compares by identity and has several such objects.
+    """Makes the copies of an object compare equal, to show whether a check only depends on its identity.
 
-    A check may only ask whether all hosts have chosen the same one of several peers.
+    For example, a check may assert that all hosts have chosen the same one of several global peer objects.
+    This applies to the user's classes that compare by identity. A class must have several copied instances,
+    unless `instances` is given.
     """
 
     def _select(self, cells: list[Cell]) -> None:

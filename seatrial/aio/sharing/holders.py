@@ -1,4 +1,9 @@
-"""Copy the objects that lead to a copied global, so that each host's objects refer only to each other."""
+"""Copy the objects that refer to a copied global, so that each host's objects refer only to each other.
+
+A *holder* of an object is another object that refers to it. Given ``STORE = {}`` and ``TABLES = (STORE,)``,
+copying only ``STORE`` would let a host reach the original through ``TABLES``. The tuple must be rebuilt
+around the copy, and so must the holders of the tuple.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable
@@ -16,7 +21,10 @@ from seatrial.aio.sharing.cloning import clone_of
 
 
 class Scope(Enum):
-    """The holders that are copied, from most to fewest. A program may depend on the identity of one."""
+    """Selects which holders are copied. The members are ordered from the most holders to the fewest.
+
+    A program may depend on the identity of a holder, so an experiment can be retried in a narrower scope.
+    """
 
     CONTAINERS = "constants, and mutable objects of the standard library"
     CONSTANTS = "constants, and sections of a ConfigParser"
@@ -25,10 +33,14 @@ class Scope(Enum):
 
 
 class Holders:
-    """An index of the cells and constants that hold each object.
+    """A reverse index from each object to the mutable objects and constants that refer to it.
 
-    A constant is a tuple, a frozen set, a mapping proxy, a bound method or a ``partial``. All keys are ids
-    of originals. `may_copy` tells whether hosts may get copies of a mutable holder.
+    A constant is a tuple, a frozen set, a mapping proxy, a bound method or a ``partial``. All keys are the
+    ids of original objects.
+
+    Args:
+        cells: The cells whose initial contents are indexed.
+        may_copy: Returns whether hosts may get copies of a mutable holder.
     """
 
     def __init__(self, cells: list[Cell], may_copy: Callable[[object], bool]) -> None:
@@ -48,7 +60,11 @@ class Holders:
                 self._holders[id(item)].append(holder)
 
     def add_copies(self, copies: dict[int, Any]) -> list[Cell]:
-        """Add a copy of each direct or indirect holder. Return their cells, which the caller must fill."""
+        """Add to `copies` a copy of each direct or indirect holder of the objects that it already covers.
+
+        `copies` maps the ids of originals to their copies. Return the cells of the mutable holders that were
+        copied. The caller must write their contents to the copies.
+        """
         pending = [*copies]
         seen = {*copies}
         cells: list[Cell] = []
@@ -62,6 +78,7 @@ class Holders:
                     pending.append(holder)
                     cells += self._cells[holder]
                 seen.add(holder)
+        # A constant cannot be changed after it is built, so its parts must be rebuilt first.
         for key in constants.static_order():
             if key not in copies:
                 copies[key] = _rebuilt(self._constants[key], copies)
@@ -78,7 +95,10 @@ class Holders:
 
 
 def add_clone(owner: object, copies: dict[int, Any]) -> None:
-    """Add a copy of an object, unless it has none, like a module, a class or a member of an enumeration."""
+    """Add a clone of `owner` to `copies`, under the id of the original.
+
+    Do nothing if the object cannot be cloned, as for a module, a class or a member of an enumeration.
+    """
     with suppress(Exception):
         clone = clone_of(owner)
         if clone is not owner:
@@ -86,7 +106,10 @@ def add_clone(owner: object, copies: dict[int, Any]) -> None:
 
 
 def _is_complete(cell: Cell) -> bool:
-    """Return whether no attribute must stay shared. A cell omits such ones, as from ``shared_globals``."""
+    """Return whether a cell covers all attributes of its object, so that the object may be copied.
+
+    A cell omits the attributes that must stay shared, such as those in ``shared_globals``.
+    """
     if not isinstance(cell, Namespace):
         return True
     watched = dict(pairs(cell.read()))
@@ -97,7 +120,7 @@ def _is_complete(cell: Cell) -> bool:
 
 
 def _parts(value: Any) -> Content:
-    """Return the objects that a constant holds, and nothing for any other value."""
+    """Return the objects that a constant holds, or an empty list if the value is not a constant."""
     cls = type(value)
     if cls is tuple or cls is frozenset:
         return [*value]
@@ -113,7 +136,7 @@ def _parts(value: Any) -> Content:
 
 
 def _rebuilt(value: Any, copies: dict[int, Any]) -> object:
-    """Return a constant with copies as its parts, without calling the methods of a subclass."""
+    """Rebuild a constant from the copies of its parts, without calling the methods of a subclass."""
     cls: Any = type(value)
     parts = with_copies(_parts(value), copies)
     if issubclass(cls, tuple):

@@ -1,6 +1,7 @@
-"""Run a method that a check has taken from an app with the variables of that app's host.
+"""Wrap a method that a check takes from an app, so that it runs with the variables of the app's host.
 
-The check may call it later, and may interleave the coroutines or generators of several hosts.
+The check may call the method later, and may interleave the coroutines or generators of several hosts. The
+variables are therefore swapped in for every step of a coroutine or generator, not only for the call.
 """
 
 from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
@@ -16,11 +17,12 @@ _Note = Callable[[object], object]
 
 @frozen(eq=False)
 class HostMethod:
-    """Stands for a function, and is equal to it.
+    """A proxy for a function that runs it with the variables of one host. It compares equal to the function.
 
     Attributes:
+        function: The wrapped function or bound method.
         as_host: Calls a function with the variables of the host.
-        note: Is called with the arguments, and with each result, yielded item or type of exception.
+        note: Receives the arguments of a call, together with each result, yielded item or exception type.
     """
 
     function: Callable[..., object]
@@ -62,7 +64,7 @@ class HostMethod:
 
     @coroutine
     def _resume(self, steps: Any, note: _Note, note_item: _Note) -> Generator[object, object, object]:
-        """Do as ``yield from`` does, but install the host's variables before each step."""
+        """Delegate to `steps` like ``yield from``, but swap in the host's variables for each step."""
         step = partial(steps.send, None)
         count = 0
         while True:
@@ -102,7 +104,7 @@ class HostMethod:
 
 @frozen
 class _Manager:
-    """The result of a method that is decorated with ``contextmanager`` or ``asynccontextmanager``."""
+    """Wraps a ``contextlib`` context manager, so that it is entered and left with the host's variables."""
 
     manager: Any
     method: HostMethod

@@ -1,4 +1,9 @@
-"""Observe which programs of a run change global variables, or give each program its own values."""
+"""Monitors that observe or separate the global variables during one run.
+
+Only one program runs at a time, and the world reports each *switch* from one program to another. At a switch,
+`Observer` looks for changed variables and attributes them to the program that has just run. `Separator` saves
+that program's values and writes those of the next one, like a context switch between processes.
+"""
 
 from collections import defaultdict
 from collections.abc import Callable, Collection
@@ -23,18 +28,26 @@ from seatrial.aio.restoring.cells import (
 from seatrial.aio.sharing.transients import Transients
 
 SCAN_SPACING = 20
-"""The switches between two comparisons of all cells, for each cell."""
+"""The number of switches between two scans of all cells, per cell. This keeps the average cost constant."""
 
 
 class Observer:
-    """Notes the changes of one run. `suspected` has the paths of cells that earlier runs have changed.
+    """Records which global variables change during one run, and which programs change them.
+
+    Cells that are known to change are compared at every switch. The others are compared only occasionally.
+
+    Args:
+        find_cells: Returns the cells to observe. It is called at the start of the run.
+        suspected: The paths of the cells that earlier runs have changed.
+        on_scan: Passed on to `Transients`.
 
     Attributes:
-        changed: The paths of the cells that have changed, with those of their variables.
-        writers: For each variable, the programs that were seen to change it.
-        aliases: The changed variables that are a ``host.app`` or an attribute, as (attribute or "", path).
+        changed: Maps the path of each changed cell to the paths of its changed variables.
+        writers: Maps each variable to the ids of the programs that were seen to change it, except the client.
+        aliases: The changed objects that several hosts have as their app or as an attribute of it. Each item
+            is an (attribute, path) pair, whose attribute is ``""`` for the app itself.
         schedule: The times at which programs ran.
-        transient: The same as `changed`, from the frequent scans of the user's own variables.
+        transient: Like `changed`, but from the frequent scans of the user's own variables by `Transients`.
     """
 
     def __init__(
@@ -57,7 +70,7 @@ class Observer:
         self.transient: dict[str, set[str]] = {}
 
     def start(self, world: World[HostLoop]) -> None:
-        """Take the state before the hosts boot."""
+        """Record the state of the variables before the hosts boot, and start observing."""
         self.schedule = []
         self._cells = self._find_cells()
         self._watched = {cell: cell.initial for cell in self._cells if cell.path in self._suspected}
@@ -116,7 +129,11 @@ class Observer:
 
 
 class PrimitiveObserver(Observer):
-    """Also notes the `primitives`: the paths of changed cells that are or hold a lock or the like."""
+    """An `Observer` that also finds changes to asyncio's locks, events, queues and similar primitives.
+
+    Attributes:
+        primitives: The paths of the changed cells that are such a primitive or hold one.
+    """
 
     primitives: Collection[str] = ()
 
@@ -131,7 +148,13 @@ class PrimitiveObserver(Observer):
 
 
 class Separator:
-    """Swaps the content of some cells at each switch, as if every program had a process of its own."""
+    """Swaps the content of some cells at each switch, as if every program had a process of its own.
+
+    Args:
+        find_cells: Returns all cells. It is called at the start of the run.
+        paths: The paths of the cells to separate.
+        first_cells: The cells as they were found at the start of the test's first run.
+    """
 
     def __init__(
         self, find_cells: Callable[[], list[Cell]], paths: Collection[str], first_cells: list[Cell]
@@ -145,7 +168,7 @@ class Separator:
         self._owner: HostLoop | None = None
 
     def start(self, world: World[HostLoop]) -> None:
-        """Take the state with which every program starts."""
+        """Record the state with which every program starts, and begin to swap at each switch."""
         cells = self._find_cells()
         self._caches = {
             id(cell.owner): cell
@@ -157,7 +180,7 @@ class Separator:
         world.on_inspect = self._on_inspect
 
     def _select(self, cells: list[Cell]) -> None:
-        """Note the cells to swap: the given paths, and the holders of objects that are copied."""
+        """Choose the cells to swap: those at the given paths, and those that refer to a copied object."""
         copies = self._new_copies()
         for cell in cells:
             if cell.path in self._paths and type(cell) is not BoundedCache:
@@ -175,7 +198,7 @@ class Separator:
                 self._cells.append(cell)
 
     def stop(self, world: World[HostLoop]) -> None:
-        """Restore that state."""
+        """Stop swapping, and restore the contents that the cells had at `start`."""
         world.on_switch.remove(self._switch)
         world.on_inspect = None
         self._switch(None)
@@ -186,6 +209,7 @@ class Separator:
             self._switch(loop)
 
     def _switch(self, loop: HostLoop | None) -> None:
+        """Save the contents of the present program, and write those of `loop`. None selects the originals."""
         if loop is self._owner:
             return
         self._contents[self._owner] = [cell.read() for cell in self._cells]
@@ -200,5 +224,8 @@ class Separator:
         return [with_copies(cell.initial, copies) for cell in self._cells]
 
     def _new_copies(self) -> dict[int, Any]:
-        """The entries of a bounded cache cannot be swapped, so each program gets a new cached function."""
+        """Return the objects that a new program gets in place of the originals, by the ids of the originals.
+
+        The entries of a bounded cache cannot be swapped, so each program gets a new cached function.
+        """
         return {key: cell.copy() for key, cell in self._caches.items()}

@@ -1,7 +1,15 @@
-"""Stop restoring the variables that guard setup whose effects cannot be undone, such as a table in SQLite.
+"""Stop restoring the variables that guard setup which cannot be undone.
 
-A run is deterministic, so restoring is to blame if its repetition ends differently. The failure of another
-plan is no such evidence, since keeping a cache could hide it.
+Suppose that a program creates a table in SQLite unless a global flag is set. Restoring resets the flag, but
+does not drop the table, so the second run fails with "table already exists". Such a variable is called a
+*guard*. The remedy is to begin every run with the value that the first run gave it.
+
+To find guards, `OneTimeSetup` repeats a plan. Runs are deterministic, so restoring is to blame if the
+repetition ends differently. It then keeps changed variables, first one at a time and then all together, until
+the plan ends as it did before.
+
+The failure of a different plan is not enough to identify a new guard, because keeping a cache could hide a
+real bug.
 """
 
 from contextlib import suppress
@@ -18,14 +26,14 @@ from seatrial.aio.restoring.module_state import module_state
 from seatrial.core.errors import WrongUsage
 
 MAX_SINGLE_GUARDS = 8
-"""The variables that are each tried alone, before all are kept together."""
+"""The maximum number of variables that are tried alone as the guard, before all are kept together."""
 
 _earlier_guards: Values = {}
 """The guards that earlier tests have found."""
 
 
 class OneTimeSetup:
-    """Runs the plans of one test.
+    """Runs the plans of one test, and adjusts which variables are kept between runs.
 
     Attributes:
         changes: The entries that the runs have changed, with their first values.
@@ -40,7 +48,11 @@ class OneTimeSetup:
         self._setup = self._state.setup  # with which the latest run began
 
     def run(self, plan: Plan, monitor: Monitor | None = None) -> Result:
-        """Execute a plan. If ``before_run`` raises, try without its setup, or with that of other tests."""
+        """Execute a plan, and retry it once with another `Setup` if ``before_run`` raises.
+
+        If changes by ``before_run`` were being kept, the retry drops them. Otherwise it begins with the
+        changes in `ModuleState.earlier_setups`, if there are any.
+        """
         state = self._state
         self._setup = state.setup
         try:
@@ -63,7 +75,11 @@ class OneTimeSetup:
         return result
 
     def explains(self, plan: Plan, failure: Failure) -> bool:
-        """Return whether a failed plan must be run again, because what is kept between runs has changed."""
+        """Return whether the state that is kept between runs may have caused a failure.
+
+        This repeats plans, and may change the guards or the setup. If it returns True, the caller must run
+        the plan again.
+        """
         state = self._state
         is_inherited = self._setup.values and self._setup.products is None
         is_reduced = len(state.setup.values) < len(self._setup.values)
@@ -78,20 +94,28 @@ class OneTimeSetup:
         return is_reduced or self.repair() or (bool(earlier) and self._try(plan, None, earlier))
 
     def repair(self) -> bool:
-        """Repeat up to two runs that have passed. Return whether one needed a repair, and got it."""
+        """Apply `repair_ending` to up to two plans that have passed. Return whether it repaired any."""
         repaired = [plan for plan in self._passed if self.repair_ending(plan, None)]
         return bool(repaired)
 
     def has_spoiled_runs(self) -> bool:
-        """Return whether a run that has passed now fails."""
+        """Repeat up to two plans that have passed, and return whether one of them now fails."""
         return not all(self._try(plan, None, {}) for plan in self._passed)
 
     def names(self, values: Values) -> set[str]:
-        """Return the variables to which entries belong, except those that only ``before_run`` changes."""
+        """Return the variables to which the entries belong, leaving out the entries of the kept setup."""
         return {_variable(entry) for entry in values.keys() - self._state.setup.values.keys()}
 
     def repair_ending(self, plan: Plan, ending: Failure | None) -> bool:
-        """Change what is kept if a plan no longer has its ending. Return whether that has helped."""
+        """Repeat a plan. If it ends differently now, look for guards or a setup that make it end as before.
+
+        Args:
+            plan: A plan that has been run.
+            ending: The failure that it had, or None if it passed.
+
+        Returns:
+            Whether a repair was both needed and found. The repair stays in effect for later runs.
+        """
         state = self._state
         known = state.setup.values | state.guards
         new = {entry: value for entry, value in self.changes.items() if entry not in known}
@@ -104,7 +128,11 @@ class OneTimeSetup:
         return bool(state.setup.values) and self._try(plan, ending, {}, Setup({}, [], 0))
 
     def _try(self, plan: Plan, ending: Failure | None, guards: Values, setup: Setup | None = None) -> bool:
-        """Adopt more guards or another setup, if a plan then has the given ending."""
+        """Run a plan with additional guards or another setup, and return whether it has the given ending.
+
+        The guards and the setup stay in effect only if it does. An `ending` of None means that the run
+        passes.
+        """
         state = self._state
         before = (state.guards, state.setup)
         state.guards = state.guards | guards

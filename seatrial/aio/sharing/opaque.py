@@ -1,4 +1,4 @@
-"""Find the stores whose content no cell can read, such as a SQLite database or an array."""
+"""Find opaque stores: global objects whose content no `Cell` can read, such as a database or an array."""
 
 from collections.abc import Iterator
 from queue import SimpleQueue
@@ -16,12 +16,13 @@ from seatrial.aio.sharing.snapshots import STREAMS, Snapshot, is_sqlite
 
 @define
 class OpaqueStore:
-    """A store to which a global variable leads.
+    """An opaque store that is reachable from a global variable.
 
     Attributes:
-        path: The first such variable.
+        path: The first variable through which the store was found.
+        owner: The store itself.
         handles: The objects through which a program uses the store: itself, its cursors and its methods.
-        is_replaceable: False if an immutable object, such as a tuple, holds one of them.
+        is_replaceable: False if an immutable object, such as a tuple, holds one of the handles.
     """
 
     path: str
@@ -30,7 +31,7 @@ class OpaqueStore:
     is_replaceable: bool = True
 
     def copy_handles(self, snapshot: Snapshot) -> dict[int, Any]:
-        """Return the handles of a new copy, by the ids of the original handles."""
+        """Copy the store from a snapshot, and return the copy's handles by the ids of the originals."""
         new_owner = snapshot()
         return {id(handle): _rebound(handle, new_owner) for handle in self.handles}
 
@@ -39,7 +40,7 @@ class StoreFinder(CellFinder):
     """Finds the opaque stores of some modules. Inside an object of a package, only databases count."""
 
     def stores(self) -> list[OpaqueStore]:
-        """Return the stores to which the variables lead now."""
+        """Return the stores that are now reachable from the modules' variables."""
         self._stores: dict[int, OpaqueStore] = {}
         self._library_objects: set[str] = set()
         self._fixed: set[int] = set()
@@ -63,7 +64,11 @@ class StoreFinder(CellFinder):
         return parts
 
     def _is_opaque(self, value: Any) -> bool:
-        """Each host already has its own ``os.environ``, and a mock stores nothing."""
+        """Return whether a value can store data that no cell covers.
+
+        Objects of ``os`` and ``unittest`` are left out: each host already has its own ``os.environ``, and a
+        mock stores nothing.
+        """
         cls = type(value)
         if issubclass(cls, COLLECTIONS) or package_of(cls.__module__) in {"os", "unittest"}:
             return False

@@ -1,6 +1,10 @@
-"""Decide whether a test passes only because its hosts share an opaque store.
+"""Decide whether a test passes only because its hosts share an opaque store, such as a SQLite database.
 
-Such a store may stand for an external service, so the result is at most a warning.
+The content of such a store can be neither swapped nor restored. `OpaqueStores` therefore takes a snapshot of
+each store before a run uses it, and compares digests to see which stores change. It then repeats plans with a
+fresh copy of each changed store for every program.
+
+The store may stand for an external service, so the result is at most a warning.
 """
 
 from collections import Counter
@@ -33,13 +37,13 @@ from seatrial.aio.sharing.snapshots import (
 from seatrial.aio.sharing.successes import lost_successes, successes_of
 
 MAX_BYTES = 10_000_000
-"""The total size of the stores that are copied. Each program of each repeated run needs a copy."""
+"""The maximum total size of the stores that are copied. Each program of each repeated run needs a copy."""
 
 LEAST_BYTES = 10_000
-"""A smaller store counts as this size, which limits their number."""
+"""The minimum size that a store is charged against `MAX_BYTES`, which limits the number of stores."""
 
 MAX_SCANNED_BYTES = 100_000_000
-"""Limits the comparisons during a run or a check. Each store gets an equal share."""
+"""The budget of bytes for the comparisons during a run or a check. Each store gets an equal share."""
 
 _changed_by_tests: set[tuple[str, int]] = set()
 """The paths and ids of the stores that any test has changed. A later test finds their data in its copies."""
@@ -55,11 +59,12 @@ class _Watched:
 
 
 class OpaqueStores:
-    """The opaque stores that the runs of one test change.
+    """Tracks the opaque stores that the runs of one test change.
 
     Attributes:
-        paths: The variables of those of which each host can get a copy.
-        unchecked: The variables of those for which such an experiment may miss a dependence.
+        paths: The variables of the changed stores that can be copied for each host.
+        unchecked: The variables of the stores for which an experiment with copies is impossible, or may miss
+            that the hosts must share them.
     """
 
     def __init__(self, definition: Definition, records: Records) -> None:
@@ -74,7 +79,10 @@ class OpaqueStores:
         self.unchecked: set[str] = set()
 
     def take_snapshots(self) -> None:
-        """Remember the stores that are new. They are not restored, so call this before a run uses them."""
+        """Take a snapshot of each store that has not been seen before.
+
+        Stores are not restored, so call this before a run uses them.
+        """
         for store in self._find():
             if id(store.owner) in self._watched:
                 continue
@@ -96,7 +104,11 @@ class OpaqueStores:
         self._compare([*self._unchanged.values()])
 
     def scan(self, count: int) -> None:
-        """Notice brief changes, at the first scans of a run. A database counts its own changes."""
+        """Look for changes that a run may soon undo. `count` is the number of this scan, from 1.
+
+        The larger a store is, the sooner it drops out of the scans. Databases are not scanned, because they
+        count their own changes.
+        """
         if not self._scanned:
             return
         affordable = MAX_SCANNED_BYTES / (count * len(self._scanned))
@@ -123,7 +135,7 @@ class OpaqueStores:
 
     @contextmanager
     def watching_imports(self) -> Iterator[None]:
-        """Also remember the stores of the modules that a host imports first."""
+        """Within this context, take snapshots of new stores whenever a run has imported a module."""
 
         @contextmanager
         def observe() -> Iterator[None]:
@@ -137,7 +149,7 @@ class OpaqueStores:
             imports.observers.pop()
 
     def find_leftovers(self, plan: Plan, run: Callable[..., Result]) -> list[str]:
-        """Return the stores in which earlier runs have left something that makes a plan fail."""
+        """Return the paths of the stores in which earlier runs have left data that makes a plan fail."""
 
         def passes(paths: Collection[str]) -> bool:
             start_copying = partial(self._start_copying, separate=(), shared=paths)
@@ -152,7 +164,9 @@ class OpaqueStores:
     def find_dependence(
         self, plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
     ) -> tuple[list[str], str]:
-        """Return the stores that the hosts must share, and the sentence that says why.
+        """Return the paths of the stores that the hosts must share, and a sentence that gives the evidence.
+
+        Both are empty if no dependence is found.
 
         Args:
             plans: The plans that have passed, each with its successes.
@@ -188,7 +202,10 @@ class OpaqueStores:
         return [], ""
 
     def _start_copying(self, separate: Collection[str], shared: Collection[str]) -> Copier:
-        """Give each program a copy of the `separate` stores, and all programs one of the `shared` ones.
+        """Return a `Copier` that makes the copies of the stores for one program.
+
+        Each program gets its own copy of the `separate` stores. All get the same copy of the other `shared`
+        ones.
 
         Call this at the start of a run, since ``before_run`` may have replaced a store.
         """

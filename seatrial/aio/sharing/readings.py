@@ -1,4 +1,4 @@
-"""Collect what the checks of a run get from ``host.app``, to tell whether a shared variable affects that."""
+"""Record the values that checks read from ``host.app``, to see whether a shared variable affects them."""
 
 import re
 from collections import defaultdict
@@ -10,10 +10,14 @@ _ADDRESS = re.compile(r"\b0x[\da-fA-F]{6,}")
 
 
 class Readings:
-    """The answers of the apps in one run, by time, host and question. They are compared as text.
+    """The values that the checks of one run have read from the apps.
+
+    A *question* is the name of an attribute, with the arguments if it is called. The *answer* is the
+    resulting value. Both are compared by their ``repr``, without memory addresses.
 
     Attributes:
-        has_variable: Whether one of them was a separated variable itself.
+        answers: The hashes of the answers, by time, host name and hash of the question.
+        has_variable: Whether an answer was itself one of the separated objects.
     """
 
     def __init__(self) -> None:
@@ -26,7 +30,10 @@ class Readings:
             self.answers[host.world.now, host.machine.name, _digest(question)].add(_digest(answer))
 
     def contradict(self, other: "Readings") -> bool:
-        """Return whether an app has answered the same question differently in another run."""
+        """Return whether this run got an answer that `other` did not get to the same question.
+
+        Only questions that both runs asked of the same host at the same time are compared.
+        """
         common = self.answers.keys() & other.answers.keys()
         return any(self.answers[key] - other.answers[key] for key in common)
 

@@ -1,4 +1,4 @@
-"""Repeat an experiment with fewer copies, if the program depends on the identity of a holder."""
+"""Retry an experiment with fewer objects copied, for programs that depend on the identity of a holder."""
 
 from collections.abc import Callable, Iterator
 from functools import partial
@@ -9,9 +9,10 @@ from seatrial.aio.sharing.holders import Scope
 
 
 def in_each_scope(run: Callable[..., Result]) -> Iterator[Callable[..., Result]]:
-    """Yield versions of `run` whose `kind` of `Duplicator` copies fewer and fewer holders.
+    """Yield a version of `run` for each `Scope`, from the widest to the narrowest.
 
-    Take the next one only if copying alone has spoiled an experiment, since fewer copies reveal less.
+    Each version passes its scope to the `Duplicator` class in its `kind` argument. Take the next version only
+    if copying alone has made the experiment fail, because fewer copies reveal less.
     """
     for scope in Scope:
         yield partial(_run_in_scope, run, scope)

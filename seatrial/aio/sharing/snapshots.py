@@ -21,7 +21,7 @@ _BYTES_PER_ENTRY = 5000
 """Comparing an entry of a weak collection takes about as long as comparing this many bytes."""
 
 _MAX_PAGES = 500
-"""A larger database is not read to its end."""
+"""The maximum number of pages that are read from a database. A larger database gets no snapshot."""
 
 _FORMAT_VERSIONS = slice(18, 20)
 """The bytes of a SQLite header that select write-ahead logging, which needs a file."""
@@ -29,7 +29,7 @@ _FORMAT_VERSIONS = slice(18, 20)
 _ROLLBACK_JOURNAL = b"\1\1"
 
 Snapshot = Callable[[], Any]
-"""Returns a new copy of a store, as it was when the snapshot was taken."""
+"""A function that returns a new copy of a store, as it was when the snapshot was taken."""
 
 
 @define
@@ -40,7 +40,7 @@ class Digest:
     version: Any = 0
 
     def write(self, data: Any) -> None:
-        """Add a part of a pickle."""
+        """Add a chunk of a pickle to the digest. This method lets a `Pickler` use the digest as its file."""
         self.size += memoryview(data).nbytes
         self.version = crc32(data, self.version)
 
@@ -55,12 +55,15 @@ class _CarefulPickler(Pickler):
 
 
 def is_sqlite(value: object, class_name: str) -> bool:
-    """Return whether a value has a class of sqlite3, without importing that optional module."""
+    """Return whether a value is an instance of ``sqlite3.<class_name>``, without importing that module."""
     return issubclass(type(value), getattr(sys.modules.get("sqlite3"), class_name, ()))
 
 
 def digest_of(store: Any) -> Digest:
-    """Summarize a store. If its content cannot be read, the result equals no other."""
+    """Return a digest that changes with the content of a store.
+
+    If a store other than a database cannot be pickled, its digest equals no other, so it counts as changed.
+    """
     if is_sqlite(store, "Connection"):
         return _digest_of_database(store)
     try:
@@ -84,7 +87,10 @@ def take_snapshot(store: Any) -> Snapshot | None:
 
 
 def may_have_rows(snapshot: Snapshot) -> bool:
-    """Return whether a database may have had rows, which an earlier process may have written."""
+    """Return whether the snapshot of a database has any rows, or cannot be queried.
+
+    Such rows were there before the first run, so an earlier process may have written them.
+    """
     sqlite3 = import_module("sqlite3")
     database = snapshot()
     database.text_factory = str
@@ -98,7 +104,11 @@ def may_have_rows(snapshot: Snapshot) -> bool:
 
 
 def _digest_of_pickle(store: Any) -> Digest:
-    """Weak collections cannot be pickled. Their weakly held items belong to others, so only ids count."""
+    """Return the size and checksum of a store's pickle.
+
+    Weak collections cannot be pickled, so a list of their items is used. Weakly held items belong to other
+    objects, so only their ids count.
+    """
     digest = Digest()
     content = store
     if isinstance(store, WeakKeyDictionary):
@@ -114,7 +124,10 @@ def _digest_of_pickle(store: Any) -> Digest:
 
 
 def _database_content(connection: Any) -> bytearray | None:
-    """Read a database without SQL, which its trace callback and its authorizer would see."""
+    """Return the serialized content of a database, or None if it cannot be read now.
+
+    This uses the backup API, because the connection's trace callback and authorizer would see SQL statements.
+    """
     sqlite3 = import_module("sqlite3")
 
     def require_completion(status: int, _remaining: int, _total: int) -> None:

@@ -1,4 +1,12 @@
-"""Judge the runs of a test that remembers earlier runs, which the restored program has forgotten."""
+"""Excuse failures that occur only because the test remembers earlier runs and the program does not.
+
+The program's globals are restored after each run, but the test's results are kept. Suppose that the program
+takes ids from a global counter, and that the test collects them in a set to assert that none repeats. The
+second run repeats the ids of the first, although the program is correct.
+
+Such a failure becomes a warning only if it disappears in both consistent settings: when the results are reset
+along with the program, and when neither is reset and all plans so far are run in sequence.
+"""
 
 from contextlib import suppress
 from pathlib import Path
@@ -30,7 +38,10 @@ class StaleResults:
         self._has_excused = False
 
     def judge(self, plan: Plan, result: Result) -> Result:
-        """Return the result that counts. It must be called for every plan, in order."""
+        """Return the result to report for a plan: `result` itself, or that of a repeated run.
+
+        Call this for every plan, in order.
+        """
         if len(self._pending) >= MAX_PLANS:
             return result
         is_first = not self._pending and not self._has_excused
@@ -53,10 +64,12 @@ class StaleResults:
         return fresh
 
     def finish(self) -> None:
-        """Leave the state of runs that continue each other, if sums of restored runs will not do.
+        """At the end of a test, compute the exact final values of the globals if they are needed.
 
-        Each excused run has stopped early, and code that reads a variable later may need its exact value.
-        A test with a time budget has no time left for the latter.
+        The globals normally get the sum of the changes of all runs. That is not enough if a run was excused,
+        because it stopped early, or if later code reads the variables and may need exact values. In those
+        cases, the plans are repeated without restoring, and their final state is kept if they pass. A test
+        with a time budget has no time left to do this for later code.
         """
         may_repeat = TIME_BUDGET.get() is None and len(self._pending) < MAX_PLANS
         is_read = may_repeat and (self._state.keep_counted_caches() or self._state.is_inspected())
@@ -68,7 +81,10 @@ class StaleResults:
                 self._state.adopt_continued()
 
     def _fail_without_restoring(self) -> Result | None:
-        """Return the first failure if the program remembers earlier runs too. A check may compare runs."""
+        """Run the pending plans in sequence without restoring the program. Return the first failed result.
+
+        This gives a check that compares different runs the chance to fail. Return None if all plans pass.
+        """
         while self._pending:
             with self._state.continuing():
                 result = self._run(self._pending.pop(0))

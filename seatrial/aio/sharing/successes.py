@@ -1,4 +1,8 @@
-"""Find the operations that time out if hosts have their own variables. A timeout does not fail a run."""
+"""Find the operations that succeed less often when each host has its own variables.
+
+An operation that waits for a shared variable then times out. A timeout does not fail a run, so the numbers of
+successes must be compared.
+"""
 
 from collections import Counter
 from collections.abc import Callable
@@ -11,7 +15,10 @@ from seatrial.aio.sharing.retries import in_each_scope
 
 LEAST_LOST_CALLS = 5
 LEAST_LOST_SHARE = 0.1
-"""Separate caches change the timing, so smaller losses prove nothing."""
+"""An operation that still succeeds must lose at least this share of its successes, and `LEAST_LOST_CALLS`.
+
+Separate caches change the timing, so smaller losses prove nothing.
+"""
 
 
 def successes_of(result: Result) -> Counter[str]:
@@ -23,7 +30,16 @@ def successes_of(result: Result) -> Counter[str]:
 def lost_successes(
     plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
 ) -> tuple[set[str], set[str]]:
-    """Return the operations that succeed only if hosts share variables, and those that succeed more often."""
+    """Repeat the plans with separate variables, and return the operations that lose successes.
+
+    Args:
+        plans: The plans, each with the successes of its original run.
+        run: Runs a plan with the `Duplicator` class in its `kind` argument.
+
+    Returns:
+        The operations that never succeed unless the hosts share variables, and the operations that succeed
+            less often. The second set includes the first.
+    """
     original = sum((successes for _, successes in plans), Counter[str]())
     never: set[str] = set()
     rarer: set[str] = set()
@@ -60,6 +76,7 @@ def _count(
 
 
 def _rarer(separate: Counter[str], shared: Counter[str]) -> set[str]:
+    """Return the operations that succeed in `shared`, but never or significantly less often in `separate`."""
     return {
         name
         for name, lost in (shared - separate).items()

@@ -1,4 +1,9 @@
-"""Notice the globals that change only for a moment, such as a mailbox or a table of waiters."""
+"""Detect the globals that change only briefly, such as a mailbox or a table of waiters.
+
+A check can put a message in a global mailbox through one app, and take it out through another, before any
+other program runs. A comparison at the next switch would see no change. `Transients` therefore also compares
+the user's variables in between, until a budget is used up.
+"""
 
 from asyncio import Handle
 from collections import Counter, defaultdict
@@ -17,22 +22,25 @@ from seatrial.aio.restoring.cells import Cell, attributes
 from seatrial.aio.restoring.records import is_in_library
 
 COMPARISONS = 100_000
-"""Limits the cells that are compared, and the items of each. Each check after recovery has its own count."""
+"""The budget for scans: it limits both scans times cells, and scans times the items of one cell.
+
+The number of scans starts again at zero for each check after recovery.
+"""
 
 COMPARISONS_OF_EMPTY = 1_000_000
 """The limit for empty collections, which are cheap to compare."""
 
 LARGE_TABLE = 10
-"""A variable with more cells than this is a table."""
+"""A variable with more cells than this counts as a table, whose cells get a separate budget."""
 
 
 class Transients:
     """Compares the user's cells at each step of a check, and when code turns to the app of another host.
 
-    `on_scan` is called with the number of each such scan.
+    `on_scan` is called with the number of each scan.
 
     Attributes:
-        changed: The paths of the cells that have differed, with those of their variables.
+        changed: Maps the path of each cell that differed in a scan to the paths of its changed variables.
     """
 
     def __init__(self, world: World[HostLoop], cells: list[Cell], on_scan: Callable[[int], None]) -> None:
@@ -115,7 +123,10 @@ class Transients:
         self._patches.set(cls, "__getattribute__", read)
 
     def _intercept_module(self, module: ModuleType) -> None:
-        """Hosts may have one module as their app, so any read may be meant for another host."""
+        """Scan whenever a check or another reader of apps reads an attribute of a module that is an app.
+
+        Several hosts may have the same module as their app, so any read may be meant for another host.
+        """
 
         def read(app: ModuleType, name: str) -> object:
             if self._world.running in self._readers and not name.startswith("__"):

@@ -1,7 +1,19 @@
 """Decide whether a test passes only because its hosts share global variables.
 
-A cache or a counter of requests does no harm. To tell those from a store, some runs are repeated with a
-separate value of each changed variable for every program.
+All hosts run in one Python process. If a replicated store keeps its data in a global dictionary, every
+replica sees every write without a message, and the test passes even if replication is broken. Most shared
+globals are harmless, however: a cache or a counter of requests makes no difference.
+
+`SharedGlobals` tells the two apart by experiment:
+
+1. While the test runs, it observes some of the runs to find the variables that change.
+2. After the test has passed, it repeats some plans with a separate value of each changed variable for every
+   program, as on real machines.
+3. If a plan then fails, or an operation no longer succeeds, it refuses the test. It only warns if the
+   variable may be a fake of an external service, or if the experiments are inconclusive.
+
+Runs are deterministic, so a repetition differs from the original only through the experiment. The variables
+in ``shared_globals`` are never separated.
 """
 
 import sys
@@ -51,26 +63,33 @@ from seatrial.aio.sharing.successes import lost_successes, successes_of
 from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30
-"""The runs that are repeated with separate variables."""
+"""The number of plans that are repeated with separate variables."""
 
 REPEATED_FOR_CHECKS = 1000
-"""The same if a check reads such a variable through an app, so that the original runs show little."""
+"""The number of plans that are repeated if a check reads a shared variable through an app.
+
+The original runs show little in that case, so many more are repeated.
+"""
 
 REPEATED_FOR_CACHES = 5
-"""The same if only private variables and bounded caches of libraries change, as with any use of aiohttp."""
+"""The number of plans that are repeated if only the internals and bounded caches of libraries change.
+
+Any use of aiohttp changes such variables.
+"""
 
 INTERNAL_DEPTH = 6
-"""From this depth on, state inside a library's object is its own, like the server of a fakeredis client."""
+"""The depth from which state inside a library's object is internal, like a fakeredis client's server."""
 
 COMPARED_AFTER = frozenset({1, 8, 64, 512, 4096})
-"""The runs after which the first is repeated, if the state of installed packages has changed."""
+"""The run counts at which the first run is repeated, if the state of installed packages has changed."""
 
 
 class SharedGlobals:
-    """Runs the plans of one test, and observes a sample of them.
+    """Runs the plans of one test, and finds out whether their results depend on shared variables.
 
     Attributes:
-        failed: The plan that has failed, from before the runs that may excuse it.
+        failed: The latest plan and its result if it failed, and otherwise None. It is already set during the
+            repetitions that may excuse the failure.
     """
 
     def __init__(self, directory: Path, definition: Definition, stale: StaleResults) -> None:
@@ -98,7 +117,11 @@ class SharedGlobals:
         self._first_run: tuple[Plan, Result, list[float]] | None = None
 
     def run(self, plan: Plan) -> Result:
-        """Execute a plan. The first, second, fourth, eighth run and so on are observed."""
+        """Execute a plan, and return the result to report.
+
+        Runs 1, 2, 4, 8 and so on are observed for changes to globals. A failed plan may be repeated, to rule
+        out that restoring too much or too little state has caused the failure.
+        """
         self._runs += 1
         module_state(self._definition).count_next_run()
         is_observed = self._runs.bit_count() == 1
@@ -133,7 +156,10 @@ class SharedGlobals:
         return result
 
     def _shares_environment(self, plan: Plan, failure: Failure) -> bool:
-        """Stop separating ``os.environ`` if a shared flag lets only the first host set its variables."""
+        """Let all hosts share ``os.environ`` if separating it has caused a failure. Return whether it has.
+
+        That happens if a shared flag lets only the first host set its environment variables.
+        """
         if not environment.changed or environment.is_shared:
             return False
         observer = Observer(self._find_cells, self._changed)
@@ -163,7 +189,10 @@ class SharedGlobals:
         return lines
 
     def note(self) -> str:
-        """Name the variables that are shared or not restored. After a failure, name only possible causes."""
+        """Return a text that names the variables that are shared or not restored. It may be empty.
+
+        After a failure, it names only the variables that may have caused the failure.
+        """
         notes = []
         if shared := (self._causes if self.failed else self._written):
             notes.append(f"globals that hosts share (see host.import_private): {_listed(shared)}")
@@ -179,9 +208,12 @@ class SharedGlobals:
         return "; ".join(notes)
 
     def require_independence(self) -> str:
-        """Raise WrongUsage if the runs have passed only because of shared variables. Warn of fakes.
+        """Raise WrongUsage if the runs have passed only because the hosts share variables.
 
-        Returns the part of the summary that names the variables that could not be judged.
+        Doubtful cases, such as a variable that may be a fake service, cause a `ModelWarning` instead.
+
+        Returns:
+            The part of the summary that names the variables that could not be judged, or ``""``.
         """
         self._check_shared_globals()
         self._setup.repair()
@@ -214,6 +246,8 @@ class SharedGlobals:
         try:
             self._judge()
         except WrongUsage:
+            # The cause may be a fake service. Judge again with all possible fakes left shared. If the test is
+            # then accepted, it only gets a warning.
             changed = set[str]().union(*self._all_changes().values())
             fakes = {
                 cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
@@ -243,7 +277,7 @@ class SharedGlobals:
         return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
     def _check_shared_globals(self) -> None:
-        """Refuse an unknown item, and warn of a private package that needs one."""
+        """Validate ``shared_globals``, and warn of private packages that the test also imports normally."""
         listed = self._definition.shared_globals
         for path in listed:
             if path not in imports.private and not path.startswith(PREFIX):
@@ -265,7 +299,10 @@ class SharedGlobals:
             )
 
     def _judge_opaque_stores(self) -> set[str]:
-        """Return the unchecked stores. Other variables are separate too, as a cache can replace its store."""
+        """Warn if the hosts must share an opaque store. Return the paths of the stores that were not judged.
+
+        The other changed variables are separated too, because a shared cache could stand in for the store.
+        """
         self._opaque.note_changes()
         paths: list[str] = []
         if self._opaque.paths:
@@ -284,14 +321,21 @@ class SharedGlobals:
             return self._run_separately(plan, paths, with_records=False, kind=separator)
 
     def _hidden_paths(self) -> set[str]:
-        """Return the variables that lead to a collection without a holder, unless a run has assigned them."""
+        """Return the variables that reach a collection only through its bound method, as in ``{}.get``.
+
+        Variables that a run has assigned are left out.
+        """
         # The items of a collection have its path, so only the first cell of a path is the variable.
         owners = {cell.path: cell.owner for cell in reversed(self._first_cells or [])}
         assigned = {name for path, names in self._all_changes().items() for name in names if name != path}
         return {path for path, owner in owners.items() if is_hidden(owner)} - assigned
 
     def _find_causes(self, plan: Plan, failure: Failure) -> None:
-        """Find the shared variables that a failure needs. Raise WrongUsage for a lock or the like."""
+        """Record the shared variables and the leftover data without which a plan would not have this failure.
+
+        Raises:
+            WrongUsage: The cause is an asyncio lock, event or queue that the hosts share.
+        """
         observer = PrimitiveObserver(self._find_cells, self._changed)
         result = run_plan(self._directory, self._definition, plan, monitor=observer)
         _add_changes(self._changed, observer.changed)
@@ -310,6 +354,7 @@ class SharedGlobals:
         self._leftovers = self._opaque.find_leftovers(plan, partial(self._run_with_copies, paths=()))
 
     def _judge(self) -> None:
+        """Run the experiments with separate variables, and raise WrongUsage if the hosts must share one."""
         for name, path in sorted(self._aliases):
             is_compared = self._records.may_check(name or "app") and not self._records.has(path)
             if is_compared and self._changed[path] & self._shared and not is_within(path, self._excused):
@@ -355,7 +400,7 @@ class SharedGlobals:
         )
 
     def _judge_checked(self, paths: list[str]) -> list[str]:
-        """Return a warning if several hosts change variables of the program that a check names."""
+        """Return a list with a warning if a check names variables at `paths` that several hosts change."""
         changed = {name for path in paths for name in self._changed.get(path, ())} & self._shared
         names = sorted(
             name for name in changed if self._records.has(name) and not is_within(name, self._excused)
@@ -368,13 +413,17 @@ class SharedGlobals:
         return [message] if names else []
 
     def _all_changes(self) -> dict[str, set[str]]:
-        """Return the changed variables by their cells, including those that were soon changed back."""
+        """Map the path of each changed cell to its changed variables, including brief changes."""
         changes = dict(self._transient)
         _add_changes(changes, self._changed)
         return changes
 
     def _is_internal(self, path: str) -> bool:
-        """Return whether a package's variable is out of the test's sight. It may fake a service."""
+        """Return whether a variable is internal state of an installed package, which may fake a service.
+
+        This covers private names, packages that the test does not import directly, and state deep inside a
+        library's object.
+        """
         if not is_in_library(path):
             return path in self._deep_in_library_objects
         if path in self._held_by_user:
@@ -390,7 +439,7 @@ class SharedGlobals:
 
     @cached_property
     def _held_by_user(self) -> set[str]:
-        """The changed variables of the objects that the user's modules hold, as after ``from a import b``."""
+        """The changed variables of library objects that the user holds, as after ``from a import b``."""
         first_holders = {
             id(value): module
             for module in reversed(self._direct_modules)
@@ -418,7 +467,11 @@ class SharedGlobals:
         return {name for path in paths for name in changed.get(path, ())}
 
     def _repeat(self, *, with_records: bool) -> None:
-        """Repeat the first plans. If the test's records are separate too, only the history is judged."""
+        """Repeat the first plans with separate variables, and raise WrongUsage if that makes one fail.
+
+        Without `with_records`, it also raises if an operation no longer succeeds at all. With it, the test's
+        records are separated too, so only a history that is not linearizable counts as a failure.
+        """
         if all(is_within(name, self._excused) for names in self._changed.values() for name in names):
             return
         expected: set[str] = set()
@@ -451,7 +504,11 @@ class SharedGlobals:
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
 
     def _judge_successes(self, paths: list[str], *, with_records: bool) -> list[str]:
-        """Raise WrongUsage if an operation waits for a shared mailbox or store. Return any warnings."""
+        """Raise WrongUsage if an operation never succeeds with separate variables. Return any warnings.
+
+        Such an operation may be waiting for a shared mailbox or store. It only causes a warning if it
+        succeeds less often, or if records are separated too.
+        """
         if not paths:
             return []
         run = partial(self._run_separately, paths=paths, with_records=with_records)
@@ -479,7 +536,11 @@ class SharedGlobals:
         with_records: bool,
         kind: Callable[..., Separator] = Separator,
     ) -> Result:
-        """Run a plan from the state of the first run, also that of results and libraries."""
+        """Run a plan in which each program has its own values of the variables at `paths`.
+
+        The changed cells are first reset to their state before the first run, including the test's results
+        and the state of libraries. The test's records are separated only if `with_records` is true.
+        """
         first_cells = self._first_cells or []
         paths = {path for path in paths if not is_within(path, self._excused)}
         separator = kind(partial(self._find_cells, with_records=with_records), paths, first_cells)
@@ -491,7 +552,11 @@ class SharedGlobals:
             return run_plan(self._directory, self._definition, plan, monitor=separator)
 
     def _first_content(self, cell: Cell) -> Content:
-        """Leave out restored collections, and the variables that only ``before_run`` has changed."""
+        """Return the content that a cell must have at the start of a repeated run.
+
+        This is its content before the first run, with two exceptions that keep their present values:
+        collections that are restored anyway, and variables that only ``before_run`` has changed.
+        """
         changed = self._changed[cell.path]
         if type(cell) is Cell and module_state(self._definition).watches(cell):
             return cell.read()
