@@ -13,4 +13,16 @@ seeds, each of which gives a `plan` of faults and operations. `replay` runs a sa
 - `raft` checks Raft's safety properties, if the test has a ``raft_view``.
 - `restoring` undoes a run's changes to global variables, and `sharing` notices when hosts or runs share one.
 - `reporting` shrinks, saves and shows a failure, and says what the runs have covered.
+
+These terms are used throughout:
+
+- A *run* is one execution of a plan. Repeating it should give exactly the same events.
+- A *program* is the code on one machine, from its boot until it crashes. It has its own event loop.
+- The *client* is an extra machine that runs client operations and checks, and never crashes.
+- A *check* is an invariant or an ``after_recovery`` method of the test.
+- An *iteration* is one pass of an event loop over its ready callbacks.
+- A *job* is a function call that is submitted to an executor.
+- A *refusal* ends the test with a usage error, for example because the program starts a thread. A *failure*,
+  in contrast, reports a bug in the program.
+- The *timeline* is the list of the events of a run. Only a *recorded* run has one.
 """

@@ -17,7 +17,7 @@ PREFIXES = json.loads(Path(__file__).with_name("key_prefixes.json").read_text(en
 
 
 def example_keys(test_name: bytes) -> list[bytes]:
-    """Return the key of a test, followed by the keys that earlier releases gave it."""
+    """Return a test's key in Hypothesis's example database, followed by its keys in earlier releases."""
     return [sha384(prefix.encode() + test_name).digest() for prefix in PREFIXES.values()]
 
 

@@ -1,4 +1,4 @@
-"""What the methods of a `FuzzAsyncio` class work with: `Host`, `Rejected` and the decorators."""
+"""The public names that the methods of a `FuzzAsyncio` class use: `Host`, `Rejected` and the decorators."""
 
 from collections.abc import Callable
 from pathlib import Path

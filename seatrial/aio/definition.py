@@ -43,7 +43,7 @@ from seatrial.testing.unchecked import ignored_methods
 MAX_HOSTS = 100
 
 MESSAGE = "message"
-"""In ``never``: the hosts need not send each other anything."""
+"""The item of ``never`` that allows a test to pass although no message is sent between machines."""
 
 _HOST_NAME = re.compile(r"[a-z][a-z0-9-]{0,62}")
 
@@ -58,11 +58,12 @@ _SYNONYMS = {
 
 
 class Operation(NamedTuple):
-    """A method with `operation` or `client_operation`.
+    """A method that is decorated with `operation` or `client_operation`.
 
     Attributes:
+        is_remote: Whether it runs on the client machine, and not on its host.
         defaults: Its parameters after the host, with their defaults.
-        drawn: The parameters that a plan gives it.
+        drawn: The names of the parameters whose values come from the plan.
     """
 
     name: str
@@ -87,7 +88,12 @@ class Check:
 
 
 def literal(value: object, owner: str) -> str:
-    """Return the source text of an argument, as a saved failure stores it."""
+    """Return the ``repr`` of an operation's argument, which is how plans and saved failures store it.
+
+    Raises:
+        WrongUsage: ``ast.literal_eval`` cannot turn the text back into the value. The message names the
+            operation `owner`.
+    """
     text = repr(value)
     with suppress(ValueError, SyntaxError):
         if type(parsed := literal_eval(text)) is type(value) and parsed == value:
@@ -99,14 +105,18 @@ def literal(value: object, owner: str) -> str:
 
 
 class Definition:
-    """The validated contents of a test.
+    """The validated settings, operations and checks of a `FuzzAsyncio` test.
+
+    Args:
+        test: An instance of the test class.
+        settings: The names of the settings of `FuzzAsyncio`.
 
     Attributes:
-        values: The listed values of parameters.
-        strategies: The strategies of other parameters.
+        values: The literals of each parameter that has a list of values, by operation and parameter.
+        strategies: The Hypothesis strategy of each parameter that has one, by operation and parameter.
         codes: The code objects of the operations and checks.
-        files: The files that define them, `boot`, and the test's classes.
-        linked: The machines whose links can be cut.
+        files: The files that define the operations, the checks, ``boot`` and the test's classes.
+        linked: The machines whose links can be cut: the hosts, and the client if an operation runs on it.
 
     Raises:
         WrongUsage: A setting or a method is invalid, or would be ignored.
@@ -188,6 +198,7 @@ class Definition:
         return WrongUsage(f"invalid {self.name}.{name}: {getattr(self.test, name)!r}; {remedy}")
 
     def _unbound(self, name: str) -> Any:
+        """Return a setting of the test without binding it as a method, in case it is a function."""
         return vars(self.test).get(name, getattr(type(self.test), name))
 
     def _positive(self, name: str, below: float = inf) -> float:
@@ -306,12 +317,13 @@ class Definition:
         self._refuse_ignored(settings, used)
 
     def _is_used(self, name: str, used: Collection[str]) -> bool:
-        """Return whether a member has a purpose. A fixture that assigns a value does not give it one."""
+        """Return whether the test calls or reads a member. Being assigned by a fixture does not count."""
         if callable(getattr_static(self.test, name)):
             return name in used
         return is_read(type(self.test), name) or (name in used and name not in vars(self.test))
 
     def _refuse_ignored(self, settings: Collection[str], entry_points: Sequence[str]) -> None:
+        """Raise WrongUsage for methods that would never run, and report attributes that look misspelled."""
         ignored, used = ignored_methods(self.test, entry_points)
         if ignored:
             raise WrongUsage(

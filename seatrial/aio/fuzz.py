@@ -47,7 +47,7 @@ from seatrial.testing.settings import gather_settings
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8
-"""The values that one run takes from a strategy."""
+"""The maximum number of values that one run draws from a strategy."""
 
 MAX_SEED = 2**48
 
@@ -204,6 +204,7 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
     try:
         with sandbox() as directory, module_state(definition).leaving_totals():
             if found := search(directory, definition, coverage, seconds):
+                # This short message remains if Ctrl-C interrupts the full report.
                 message = _unreported(found[1])
                 message = report_failure(directory, definition, *found)
     except KeyboardInterrupt:
@@ -222,7 +223,7 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
 
 
 def _unreported(result: Result) -> str:
-    """Return the message that remains if Ctrl-C ends the report of a failure."""
+    """Return a short message for a failure, to use if Ctrl-C interrupts the full report."""
     assert result.failure is not None
     return f"{result.failure.title}\n{result.failure.traceback or result.failure.message}"
 
@@ -230,7 +231,13 @@ def _unreported(result: Result) -> str:
 def search(
     directory: Path, definition: Definition, coverage: Coverage, seconds: float | None
 ) -> tuple[Plan, Result] | None:
-    """Run the plans whose seeds Hypothesis chooses, and return the first that fails."""
+    """Run the plans whose seeds Hypothesis chooses. Return the first that fails and its result, or None.
+
+    Each run is added to `coverage`. If `seconds` is given, no new plan is drawn after that much real time.
+
+    Raises:
+        WrongUsage: A run is refused, or the test passes only because its hosts share variables.
+    """
     cls, deadline = type(definition.test), inf if seconds is None else clock.now() + seconds
     stale = StaleResults(directory, definition)
     sharing = SharedGlobals(directory, definition, stale)
@@ -279,9 +286,11 @@ def search(
 
 
 def _stages(test: FuzzAsyncio, options: Settings) -> Iterator[tuple[st.SearchStrategy[int], Settings]]:
-    """Yield the seeds and settings for stored examples, for a run without faults, and for the other runs.
+    """Yield a strategy for seeds and the Hypothesis settings for each stage of a test.
 
-    Each stage rejects its simplest example, with which Hypothesis begins whatever its own seed is.
+    Normally there are three stages: the stored examples, one run without faults (a negative seed), and the
+    remaining runs. The last two reject the seed 0, because Hypothesis would begin with that simplest example
+    whatever its own seed is. A test that is derandomized, or only replays examples, has a single stage.
     """
     any_seed = st.integers(-MAX_SEED, MAX_SEED)
     phases = set(options.phases)
@@ -298,6 +307,9 @@ def _stages(test: FuzzAsyncio, options: Settings) -> Iterator[tuple[st.SearchStr
 
 
 def _plan_seed(number: int, values: Values) -> int:
-    """Mix the drawn values into the seed. Hypothesis often varies only them, and faults would repeat."""
+    """Return the seed of a plan, by mixing the drawn argument values into Hypothesis's `number`.
+
+    Hypothesis often varies only the values. Without this, such examples would all have the same faults.
+    """
     is_simplest = number == 0 and all(len(items) == 1 for items in values.values())
     return number if is_simplest or not values else number ^ crc32(repr([*values.values()]).encode())

@@ -34,10 +34,10 @@ CRASHES = frozenset({"crash", "reboot", "power"})
 """The faults that kill a program."""
 
 TRIGGERS = ("leader", "election", "vote", "append", "commit")
-"""What a fault can be aimed at: the present leader of Raft, or the next server that takes such a step."""
+"""The triggers that a fault can wait for: Raft's present leader, or the next server to take such a step."""
 
 SLOW_JOB_SECONDS = (0.01, 0.02)
-"""The longest waits for a job of an executor, on the slow disks below ``max_job_seconds``."""
+"""The values of `Plan.job_seconds` that simulate a slow disk, besides the test's ``max_job_seconds``."""
 
 CLIENT = "client"
 """The machine that runs client operations and checks. It never fails, but its links do."""
@@ -51,12 +51,15 @@ class Fault:
     """A fault that starts `at` seconds into a run, and is repaired `seconds` later.
 
     Attributes:
+        kind: One of `ALL_FAULTS`.
         hosts: The hosts that it affects: one side of a partition, or the source and destination of a cut.
-        amount: A probability, the longest delay, a clock's rate, or its error in seconds.
-        before_write: If positive, a crash waits for the host's file operation or socket write with this
-            number, and strikes just before it. It waits for at most half of `seconds`.
-        trigger: If set, one of `TRIGGERS`. The fault waits for that for at most `patience` seconds. The host
-            that triggers it then changes places with the first of `hosts`.
+        amount: Depending on the kind, a probability, the longest delay, a clock's rate, or its error in
+            seconds.
+        before_write: If this is a positive number n, a crash strikes just before the host's nth file
+            operation or socket write from `at` on. It waits for that for at most half of `seconds`.
+        trigger: If set, one of `TRIGGERS`, for which the fault waits. The host that triggers it then changes
+            places with the first of `hosts`.
+        patience: The most seconds to wait for the trigger. After that, the fault is dropped.
     """
 
     at: float
@@ -81,13 +84,15 @@ class Call:
 
 @frozen
 class Plan:
-    """The steps of a run, the longest wait for a job of an executor, and the seed of everything else.
+    """Everything that determines one run, apart from the code: its faults, its calls and a seed.
 
     Attributes:
-        has_exact_timers: Whether timers count from a host's last reading of its clock. In the plans of
-            format 1 they do not, so a sleep can seem microseconds too short.
-        keeps_page_cache: Whether a power failure can lose what has survived the crash of a process. In the
-            plans of formats 1 and 2 it cannot.
+        seed: The seed of all other choices, such as latencies and the programs' random numbers.
+        job_seconds: The longest wait for a job of an executor. A larger value simulates a slow disk.
+        has_exact_timers: Whether timers count from a host's last reading of its clock. In the plans of format
+            1 they do not, so a sleep can seem microseconds too short.
+        keeps_page_cache: Whether a power failure can lose unsynced data that has survived the crash of a
+            process. In the plans of formats 1 and 2 it cannot.
     """
 
     seed: int
@@ -105,7 +110,7 @@ class Plan:
 
     @property
     def end(self) -> float:
-        """The time of the last repair or call."""
+        """The time by which every call has started and every fault has been repaired."""
         repairs = (fault.at + fault.patience + fault.seconds for fault in self.faults)
         return max((0.0, *repairs, *(call.at for call in self.calls)))
 

@@ -12,7 +12,7 @@ from seatrial.core.errors import WrongUsage
 
 
 def find_test(reference: str) -> Definition:
-    """Return the test ``module:Class`` of a module that has been imported."""
+    """Return the definition of the test that ``module:Class`` names. The module must be imported already."""
     module, _, path = reference.partition(":")
     found: object = sys.modules[module]
     for name in path.split("."):
