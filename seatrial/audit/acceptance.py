@@ -1,4 +1,4 @@
-"""The names of the unknowns that a user can accept."""
+"""Support ``--accept``, with which a user declares by name that a doubt is harmless."""
 
 from collections.abc import Iterator
 from shlex import quote
@@ -12,7 +12,7 @@ from seatrial.support.text import Identifier, say
 
 
 def check_accepted(cluster: Cluster) -> None:
-    """Raise WrongUsage if an accepted name refers to nothing in the cluster."""
+    """Raise WrongUsage if a name given to ``--accept`` matches no possible doubt about the cluster."""
     names = set(filter(None, _names(cluster))) if cluster.accepted else set()
     if unmatched := cluster.accepted - names:
         raise unknown_name(
@@ -25,7 +25,7 @@ def check_accepted(cluster: Cluster) -> None:
 
 
 def with_option(cause: Cause) -> Cause:
-    """Add to the remedy of a named doubt how to accept it."""
+    """Return a cause with a hint about ``--accept`` added to its remedy, if it is a doubt with a name."""
     if not (isinstance(cause, Doubt) and cause.name):
         return cause
     option = say("if it is harmless, pass --accept {}", Identifier(quote(cause.name)))
@@ -33,6 +33,7 @@ def with_option(cause: Cause) -> Cause:
 
 
 def _names(cluster: Cluster) -> Iterator[str]:
+    """Yield every name that ``--accept`` could apply to in this cluster. Unnamed doubts yield ""."""
     unmodelled = cluster.unmodelled
     for doubts in (
         *unmodelled.pods.values(),

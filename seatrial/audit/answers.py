@@ -1,4 +1,4 @@
-"""The answers for one failure."""
+"""The results for one failure: a `Case` for the cluster, with an `Answer` for each workload."""
 
 from collections import ChainMap
 from collections.abc import Mapping
@@ -20,11 +20,11 @@ if TYPE_CHECKING:
 
 
 class Recovery(StrEnum):
-    """Whether a workload gets back as many ready pods as it had. The worst comes first."""
+    """Whether a workload gets back as many ready pods as it had. Members are ordered from worst to best."""
 
     NEVER = "never"
     NOT_ALWAYS = "not-always"
-    """A bad order was found. A good one was not, but may exist."""
+    """It fails to recover in some order. No order in which it recovers was found, but one may exist."""
     SOMETIMES = "sometimes"
     UNKNOWN = "unknown"
     ALWAYS = "always"
@@ -39,7 +39,7 @@ class Drain(StrEnum):
 
 
 class Impact(StrEnum):
-    """How bad the worst known outcome is. The worst comes first."""
+    """The severity of the worst known outcome. Members are ordered from worst to best."""
 
     DOWN = "down"
     """A workload has no ready pod, the control plane has stopped, or a drain is blocked."""
@@ -50,7 +50,7 @@ class Impact(StrEnum):
 
 
 class Method(StrEnum):
-    """How the bounds of an answer were obtained. In each case, no order leaves them."""
+    """How the bounds on a workload's ready pods were obtained. No order ever ends outside the bounds."""
 
     EXHAUSTED = "exhausted"
     """All orders are accounted for, and each bound is attained."""
@@ -66,12 +66,14 @@ class Answer:
 
     Attributes:
         name: ``namespace/name``.
-        lost: Its ready pods on the lost or drained nodes.
-        ready_min: The fewest ready pods once the cluster has settled.
-        ready_max: The most.
+        wanted: The number of pods that its controller wants.
+        lost: The number of its ready pods on the lost or drained nodes.
+        ready_min: A lower bound on its ready pods once the cluster has settled.
+        ready_max: An upper bound on the same number.
         cause: Why it does not always recover.
         is_ignored: Whether the user has left it out of the verdict.
-        is_outage: Whether it is known that it can end without a ready pod.
+        run: A run in which it does not recover, if one was found.
+        is_outage: Whether it is known that it can end with no ready pod.
     """
 
     name: str
@@ -96,7 +98,7 @@ class Answer:
 
     @property
     def needed(self) -> int:
-        """The number of ready pods with which it has recovered."""
+        """The number of ready pods that the workload needs to count as recovered."""
         return min(self.wanted, self.ready_before)
 
     @property
@@ -121,12 +123,12 @@ class Answer:
 
     @property
     def trace(self) -> "Trace | None":
-        """A bad order, which `seatrial.replay` accepts, or None."""
+        """A trace for `seatrial.replay` in which the workload does not recover, or None if none was found."""
         return None if self.run is None else trace_of(self.run, self.name)
 
     @cached_property
     def _json(self) -> Json:
-        """Shared by all cases that do not affect the workload."""
+        """The answer as JSON, cached because all cases that do not affect a workload share one answer."""
         names = (
             "kind",
             "wanted",
@@ -178,7 +180,7 @@ class Case:
 
     @property
     def causes(self) -> tuple[Cause, ...]:
-        """The problems of the control plane and of the drain."""
+        """The reasons why the control plane or the drain fails, or may fail."""
         return (*filter(None, [self.control_plane]), *self.drain_causes)
 
     @property
@@ -188,7 +190,7 @@ class Case:
 
     @property
     def trace(self) -> "Trace | None":
-        """An order in which the drain blocks, or None."""
+        """A trace in which the drain blocks, or None if none was found."""
         return None if self.drain_run is None else trace_of(self.drain_run, None)
 
     def as_json(self) -> Json:

@@ -27,10 +27,13 @@ if TYPE_CHECKING:
     from seatrial.checker.trace.file import Trace
 
 MAX_STATES = 30_000
-"""The default limit of each search. With many cases it is lower, except for the loss of a zone."""
+"""The default state limit of each search. An audit of many failures lowers it, except for zone losses."""
 
 _TOTAL_STATES, _MIN_STATES = 200_000, 1000
-"""The cases divide the total to limit an audit's time, but each gets enough to search a small group."""
+"""The states that the failures of an audit share by default, and the minimum that each one gets.
+
+The total limits the time of an audit. The minimum is enough to search a small group of replicas.
+"""
 
 
 @frozen(repr=False)
@@ -189,7 +192,10 @@ def _named(
 
 
 def _upgradable(cluster: Cluster, loss: Failure) -> list[str]:
-    """Return the nodes of a rolling drain: those of the control plane first, as in an upgrade."""
+    """Return the default nodes of a rolling drain: those that are ready, uncordoned and not lost.
+
+    Control-plane nodes come first, as in an upgrade. Raises WrongUsage if there is no such node.
+    """
     nodes = [
         node
         for node in cluster.nodes
@@ -203,7 +209,7 @@ def _upgradable(cluster: Cluster, loss: Failure) -> list[str]:
 
 
 def _ignored(cluster: Cluster, patterns: Sequence[str]) -> dict[str, set[Workload]]:
-    """Return the workloads that each of some comma-separated patterns matches."""
+    """Map each ``--ignore`` pattern to the workloads that it matches. A string may hold several patterns."""
     return {
         pattern: {
             workload

@@ -1,4 +1,4 @@
-"""Answer one failure: check the control plane, then translate the failure and solve it."""
+"""Analyse one failure: check the control plane, then translate the failure into a problem and solve it."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -25,7 +25,10 @@ from seatrial.audit.victims import keeps_partners, with_victims
 from seatrial.checker.search.verdict import Verdict
 
 _STATES_PER_VICTIM, _MIN_VICTIMS = 30, 200
-"""Possible victims are identified individually up to one per this many states, and up to this minimum."""
+"""These set how many possible victims of preemption are identified one by one.
+
+The limit is one victim for every `_STATES_PER_VICTIM` states of the search, but at least `_MIN_VICTIMS`.
+"""
 
 _FROZEN = Cause("no pod is replaced without a working control plane")
 _LAST_DAEMON = Cause(
@@ -39,7 +42,11 @@ _UNDUMPED = Doubt("the node has pods, but is not in the dump", "dump all nodes")
 
 
 class Auditor:
-    """Answers failures of one cluster. An impact of `fail_on` or worse violates a case."""
+    """Analyses the failures of one cluster. Call `case` for each failure.
+
+    A case is violated if its impact is `fail_on` or worse. The `ignored` workloads do not count in the
+    verdict.
+    """
 
     def __init__(
         self, cluster: Cluster, control_plane: ControlPlane, ignored: Collection[Workload], fail_on: Impact
@@ -69,6 +76,10 @@ class Auditor:
         }
 
     def case(self, failure: Failure, max_states: int) -> Case:
+        """Return what a failure does to the control plane, the drain and each workload.
+
+        `max_states` limits each search that the analysis makes.
+        """
         writes = self._control_plane.writes(failure.lost, is_zone=failure.has_zone)
         outage = self._control_plane.outage(failure.lost, is_zone=failure.has_zone)
         cluster = self._index.cluster
@@ -116,7 +127,11 @@ class Auditor:
     def _solve(
         self, situation: Situation, failure: Failure, max_states: int
     ) -> tuple[Situation, Translation, Solution]:
-        """Solve a failure again and again, until the solution reveals no further complication."""
+        """Solve a failure, and repeat with the side effects that were found until no new one appears.
+
+        The side effects, or `Complications`, are pods that may be preempted, budgets that an operator may
+        relax, and webhooks that may stay down. Each changes the problem, and so may reveal further ones.
+        """
         effort = Effort(max_states, seeks_outages=self._fail_on is Impact.DOWN)
         while True:
             translation = translate(situation, self._unexplained)
@@ -128,6 +143,7 @@ class Auditor:
                 situation, problem, analysis, max(max_states // _STATES_PER_VICTIM, _MIN_VICTIMS)
             )
             if complications == situation.complications:
+                # These are the nodes at which something outside the model may stop the drain.
                 held = mask_of(situation.index.node_of(pod) for pod in endless_pods(situation))
                 held |= situation.drained if any(WebhookOutages(situation).drain_doubts()) else 0
                 held |= situation.drained if unmodelled_eviction(situation) else 0
@@ -139,11 +155,15 @@ class Auditor:
             situation = Situation(situation.index, failure, complications)
 
     def _judge(self, of_cluster: Impact, answers: Sequence[Answer]) -> tuple[Impact, Verdict]:
-        """Return the worst impact, and the verdict. `of_cluster` covers the control plane and the drain."""
+        """Return the worst impact of a case, and its verdict.
+
+        `of_cluster` is the impact on the control plane and the drain.
+        """
         impact = min((of_cluster, *(answer.impact for answer in answers)), key=list(Impact).index)
         if impact in {Impact.DOWN, self._fail_on}:
             return impact, Verdict.VIOLATED
         if self._fail_on is Impact.DOWN:
+            # Only an outage fails, so a workload leaves the verdict open only if it may have no ready pod.
             doubted = (answer for answer in answers if answer.impact is not Impact.NONE)
             is_open = of_cluster is Impact.UNKNOWN or any(answer.ready_min == 0 for answer in doubted)
         else:
@@ -153,7 +173,11 @@ class Auditor:
     def _unmoved(
         self, situation: Situation, more: Iterable[Workload | None]
     ) -> Iterator[tuple[Workload, Answer]]:
-        """Yield the workloads on the failed nodes, and `more`, each with its answer if no pod moves."""
+        """Yield ``(workload, answer)`` with the answer that each workload would have if no pod moved.
+
+        This covers the workloads that have ready pods to lose or evict on the failed nodes, and those in
+        `more`.
+        """
         displaced, lost = Counter[Workload | None](), Counter[Workload | None]()
         for node in nodes_in(situation.lost | situation.drained):
             is_lost = contains(situation.lost, node)
@@ -168,7 +192,11 @@ class Auditor:
 
 
 def _revealed_by(solution: Solution, situation: Situation) -> Complications:
-    """Add the managed budgets that may block the drain, and the webhooks whose pods may not recover."""
+    """Return the complications of a situation, extended by those that its solution reveals.
+
+    These are the budgets managed by an operator that may block the drain, and the webhooks whose pods may not
+    recover.
+    """
     known, cluster, ranges = situation.complications, situation.index.cluster, solution.possible.ranges
     relaxed = {
         budget.name
@@ -193,7 +221,10 @@ def _revealed_by(solution: Solution, situation: Situation) -> Complications:
 
 
 def _with_last_daemon(answer: Answer) -> Answer:
-    """A DaemonSet needs no pod for a lost node, but it is down without any."""
+    """Return the answer, changed to an outage if it is for a DaemonSet that loses all of its ready pods.
+
+    A DaemonSet otherwise counts as unaffected, because it needs no pod for a lost node.
+    """
     if answer.kind == Kind.DAEMON_SET and answer.lost and not answer.ready_max:
         return evolve(answer, recovery=Recovery.NEVER, cause=_LAST_DAEMON, is_outage=True)
     return answer
@@ -211,7 +242,10 @@ def _severity(answer: Answer) -> tuple[object, ...]:
 
 
 def _without_controllers(situation: Situation, unmoved: Answer) -> Answer:
-    """Return the answer for a workload when pods are no longer replaced, though a drain may evict them."""
+    """Return the answer for a workload when the control plane has stopped, so that no pod is replaced.
+
+    The lower bound assumes that a drain still evicts the workload's pods.
+    """
     if unmoved.kind in PER_NODE_KINDS:
         return unmoved
     method = Method.BOUNDED if situation.drain else Method.EXHAUSTED

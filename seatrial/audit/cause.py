@@ -13,8 +13,9 @@ class Cause:
     """Why something goes wrong.
 
     Attributes:
-        summary: The reason without its particulars, if it has any. Reports group causes by it.
-        subject: The workload that keeps a drain from completing.
+        summary: The reason without specific names or numbers, or "" if `reason` has none. Reports group
+            causes by it.
+        subject: The name of the workload that keeps a drain from completing, if there is one.
     """
 
     reason: str
@@ -25,13 +26,16 @@ class Cause:
 
 @frozen
 class Doubt(Cause):
-    """Something unsupported or missing that could change an answer. ``--accept`` takes its `name`."""
+    """Something unsupported or missing from the dump that could change an answer.
+
+    If it has a `name`, the user can pass that name to ``--accept`` to declare it harmless.
+    """
 
     name: str = ""
 
 
 def first_open(doubts: Iterable[Doubt], accepted: Collection[str]) -> Doubt | None:
-    """Return the first doubt that the user has not accepted."""
+    """Return the first doubt whose name is not in `accepted`, or None if there is none."""
     return next((doubt for doubt in doubts if doubt.name not in accepted), None)
 
 

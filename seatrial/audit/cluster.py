@@ -13,11 +13,14 @@ from seatrial.audit.selectors import CORDON, NodeSelector, Selector, Taint, Tole
 TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX = "topology.kubernetes.io/", "failure-domain.beta.kubernetes.io/"
 
 OBJECT_COUNT = "count/pods"
-"""Unlike the other resources of a quota, it counts a pod for as long as the object exists."""
+"""The quota resource that counts pod objects. Unlike the others, it counts a pod until it is deleted."""
 
 PORT_PREFIX = "host port "
 PORT_CAPACITY = 1000
-"""Host ports count as resources. A pod takes all of a port, or one unit if it binds a single address."""
+"""The amount of each host port that a node has, since ports are modelled as resources.
+
+A pod that binds a port on all addresses takes the whole amount. One that binds a single address takes 1.
+"""
 
 
 @frozen(eq=False)
@@ -32,9 +35,9 @@ class Node:
     addresses: frozenset[str]
     operating_system: str = ""
     drivers: frozenset[str] | None = None
-    """Its CSI drivers, if its CSINode is in the dump."""
+    """The names of its CSI drivers, or None if its CSINode is not in the dump."""
     lacks_network: bool = False
-    """Whether its kubelet reports that it is not ready for want of a network plugin."""
+    """Whether its kubelet reports that it is not ready because the network plugin is not."""
 
     @property
     def is_ready(self) -> bool:
@@ -82,9 +85,10 @@ class SpreadConstraint:
 
 @frozen(cache_hash=True)
 class Claim:
-    """A claim that only one node, or if it `is_single_pod` only one pod, can use at a time.
+    """A PersistentVolumeClaim that only one node can use at a time.
 
     Attributes:
+        is_single_pod: Whether it is also limited to one pod (``ReadWriteOncePod``).
         is_attachable: Whether its volume must be attached to a node, or None if the dump does not tell.
         attached_to: The nodes that list the volume in ``volumesAttached``.
     """
@@ -104,7 +108,7 @@ class PodSpec:
         volume_selectors: The nodes from which each of its volumes can be reached.
         drivers: The CSI drivers of its volumes.
         doubts: Constraints that are not modelled. They may keep the pod from running anywhere.
-        system: The operating system that it names. The kubelet checks it, but the scheduler does not.
+        system: The operating system in ``spec.os``. The kubelet checks it, but the scheduler does not.
     """
 
     requests: frozenset[tuple[str, int]]
@@ -133,7 +137,10 @@ class Kind(StrEnum):
     INSTANCE_MANAGER = "InstanceManager"
     """Longhorn's pod for one node. A drain evicts it, and it comes back with the node."""
     GUARD = "GuardPod"
-    """OpenShift's stand-in for a static pod in a budget. It has no owner, but comes back in the same way."""
+    """An OpenShift pod that represents a static pod in a disruption budget.
+
+    It has no owner. Like an instance manager, it is evicted by a drain and comes back with its node.
+    """
 
 
 PER_NODE_KINDS = frozenset({Kind.DAEMON_SET, Kind.INSTANCE_MANAGER, Kind.GUARD})
@@ -146,12 +153,13 @@ class Workload:
     Attributes:
         name: ``namespace/name``.
         kind: A `Kind`, or the kind of another controller.
+        wanted: The number of pods that it should have.
         is_ordered: Whether it creates a pod only when all earlier ones are ready.
         has_scale: Whether `wanted` was read from the controller, as disruption budgets require.
         doubt: Why the controller may behave differently from the model.
-        waits_for_old_pod: Whether it replaces a pod only once that has ended.
+        waits_for_old_pod: Whether it creates a replacement only after the old pod has ended.
         retries: How many pods a Job can lose without failing, or None if there is no limit.
-        is_incomplete: Whether it has ready pods that are not in the dump, on any node.
+        is_incomplete: Whether its status reports more ready pods than the dump has. They may be on any node.
         all_doubts: Every candidate for `doubt`, including the accepted ones.
         template: The constraints of a DaemonSet's pod for a new node, if the dump has them.
     """
@@ -179,14 +187,15 @@ class Pod:
     """A pod, or a replica that its controller has yet to create.
 
     Attributes:
-        workload: None for a static pod.
+        workload: The workload that it belongs to, or None for a static pod.
         replacement: The constraints of the pod that would replace it, or its own if it has no node yet.
-        gets_ready: Whether that pod will become ready, or None if it may or may not.
+        gets_ready: Whether its replacement will become ready, or None if it may or may not.
         added_labels: The keys of its labels that its template lacks.
-        takes_room: False if it is terminating, and nothing holds it back.
-        is_overdue: Whether it is still terminating after its grace period.
-        started: When it started, in seconds.
+        takes_room: Whether its requests count against its node. They do not if it is terminating and nothing
+            delays its end.
         is_unschedulable: Whether the scheduler has reported that no node fits.
+        is_overdue: Whether it is still terminating after its grace period.
+        started: When it started, in seconds since the epoch.
         is_running: Whether a kubelet that still answers reports it as ready, even if the node is not.
     """
 
@@ -223,7 +232,7 @@ class Pod:
 
     @property
     def is_node_bound(self) -> bool:
-        """Whether it belongs to its node, so that a drain leaves it there and nothing replaces it."""
+        """Whether it is a static pod or belongs to a DaemonSet, so that a drain leaves it on its node."""
         return self.workload is None or self.workload.kind == Kind.DAEMON_SET
 
 
@@ -233,10 +242,10 @@ class DisruptionBudget:
 
     Attributes:
         desired: The number of pods that must stay ready, or None if it cannot be computed from the dump.
-        is_relative: Whether that number depends on the scale of the pods' controllers.
-        is_broken: Whether Kubernetes cannot compute it either, and so allows no disruption.
+        is_relative: Whether `desired` depends on the scale of the pods' controllers.
+        is_broken: Whether Kubernetes cannot compute the budget, and so allows no disruption.
         evicts_unready: Whether ``unhealthyPodEvictionPolicy`` is ``AlwaysAllow``.
-        operator: What manages it, and so may relax it or move its pods during a drain.
+        operator: The operator that manages it and may relax it or move its pods during a drain, or "".
         doubts: Its fields that are not modelled, and a status that is out of date.
     """
 
@@ -252,7 +261,7 @@ class DisruptionBudget:
 
     @property
     def doubt_name(self) -> str:
-        """The name by which a user accepts that its operator lifts it."""
+        """The name to pass to ``--accept`` to assume that the budget's operator lets a drain proceed."""
         return f"budget:{self.name}"
 
     @property
@@ -263,14 +272,17 @@ class DisruptionBudget:
 
 @frozen(eq=False)
 class Quota:
-    """The part of a ResourceQuota that applies to pods. All amounts are by the quota's resource names.
+    """The part of a ResourceQuota that applies to pods. Amounts are keyed by the quota's resource names.
 
     Attributes:
-        used: The least and the most that is in use, by the dumped pods and by the quota's status.
-        held: What each pod in its scope contributes to that.
-        charged: What the replacement of each such pod would take.
-        unspecified: For a pod that lacks a request or limit that the quota requires, its name.
-        unsure: The pods whose replacements may yet be out of its scope, or get what they lack.
+        used: A lower and an upper bound on the current usage. The lower one sums the dumped pods, and the
+            upper one also considers the quota's status.
+        held: How much each pod in its scope uses now.
+        charged: How much the replacement of each pod would use, if it may be in scope.
+        unspecified: For each pod whose replacement lacks a request or limit that the quota requires, the name
+            of that request or limit.
+        unsure: The pods whose replacements may be out of scope after all, or may get the missing request or
+            limit from admission.
     """
 
     name: str
@@ -283,7 +295,7 @@ class Quota:
 
 
 class Refusal(NamedTuple):
-    """What certainly refuses a new pod, and its name."""
+    """A certain refusal of a new pod: the kind of obstacle, and the name of the object that causes it."""
 
     obstacle: Obstacle
     name: str
@@ -310,14 +322,16 @@ class Need(Enum):
 
 @frozen(eq=False)
 class Webhook:
-    """A webhook that refuses requests unless one of its `backends` is ready.
+    """An admission webhook that refuses requests unless one of its pods is ready.
 
     Attributes:
-        covered: The pods whose replacements it may be called for, each with whether it certainly is.
-        needs: The other steps that may call it, with the pods that they concern and one request for each.
+        backends: The pods that serve it.
+        covered: The pods whose replacements it may be called for. The value is True if it certainly is.
+        needs: For each other step that may call it, the pods concerned, each with a description of one
+            request.
         is_replaceable: Whether its Service also selects the replacements of its backends.
-        doubt: Why its backends are not known.
-        is_unserved: Whether its Service is absent or selects no pod, and no condition can spare a request.
+        doubt: Why its backends are not known, or None if they are.
+        is_unserved: Whether its Service is absent or selects no pod, and it has no ``matchConditions``.
         has_conditions: Whether it has ``matchConditions``, which are not evaluated.
     """
 
@@ -333,7 +347,7 @@ class Webhook:
 
 @frozen(eq=False)
 class Admission:
-    """What can refuse a new pod, or an eviction.
+    """The admission controls that can refuse a new pod or an eviction.
 
     Attributes:
         refused: The pods whose replacements a built-in admission plugin refuses, whatever the failure.
@@ -346,9 +360,14 @@ class Admission:
 
 @frozen(eq=False)
 class Unmodelled:
-    """What the model leaves out about the replacements of pods, about their evictions, and about nodes.
+    """The doubts that arise from fields and objects that the model does not cover.
 
-    `elsewhere` has those doubts of `pods` that do not apply on the node where the pod already runs.
+    Attributes:
+        pods: The doubts about the replacement of each pod.
+        evictions: The doubts about the eviction of each pod.
+        nodes: The doubts about each node, by name.
+        elsewhere: The doubts in `pods` that apply only on other nodes than the one where the pod already
+            runs.
     """
 
     pods: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
@@ -359,7 +378,7 @@ class Unmodelled:
 
 @frozen
 class Platform:
-    """The managed service and the autoscaler, if any, and whether the nodes are in a cloud."""
+    """Where a cluster runs: the names of its managed service and autoscaler, and whether it is in a cloud."""
 
     service: str = ""
     autoscaler: str = ""
@@ -372,10 +391,10 @@ class Cluster:
 
     Attributes:
         gaps: Parts missing from the dump that could change any answer.
-        is_damaged: Whether it is known to lack whole lists, so that no failure is known to be survived.
+        is_damaged: Whether whole lists of objects may be missing from the dump. If so, no failure can pass.
         strays: The pods of each node that is not in the dump.
         remarks: What was skipped or assumed in reading the dump.
-        assumptions: Those remarks on which a verdict rests, in a few words each.
+        assumptions: Short forms of the assumptions about the dump on which the verdict rests.
         accepted: The names of the doubts that the user takes to be harmless.
     """
 

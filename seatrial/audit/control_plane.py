@@ -26,7 +26,10 @@ _SERVER_LABELS = (
 
 _ROLE_LABELS = ("kubernetes.io/role", "node.kubernetes.io/role", "node.k0sproject.io/role", "k8sd.io/role")
 _DQLITE_VOTERS = 3
-"""MicroK8s has this many voters once it has as many servers, and until then one. Other servers stand by."""
+"""The number of dqlite voters in a MicroK8s cluster with at least this many servers.
+
+A smaller cluster has one voter. Any other servers stand by.
+"""
 
 _LOOPBACK = re.compile(r"localhost|127\..*|::1")
 
@@ -41,9 +44,12 @@ _INVISIBLE = {
 
 @frozen
 class Voter:
-    """A voting etcd member. `host` is its node or, if it `is_external`, its own name.
+    """A voting member of etcd or dqlite.
 
-    A member that `may_be_stale` is listed, but the dump suggests that it no longer runs.
+    Attributes:
+        host: The name of its node, or its own name if it is external.
+        is_external: Whether it matches no node of the cluster.
+        may_be_stale: Whether the dump suggests that it no longer runs, although the member list has it.
     """
 
     name: str
@@ -55,15 +61,16 @@ class Voter:
 
 @frozen
 class ControlPlane:
-    """The hosts of a control plane. There are no `servers` if it is managed, or was not found.
+    """The hosts on which the components of the control plane run.
 
     Attributes:
-        servers: For the apiserver, the scheduler and the controller manager, the nodes on which it is up.
-        voters: Empty if etcd is not visible.
-        suspects: Nodes that may host a member although none could be matched to them.
-        tolerance: How many of the `suspects` can be lost in any case.
+        servers: The nodes on which the apiserver, the scheduler and the controller manager are up, by
+            component. It is empty if the control plane is managed or was not found.
+        voters: The voting members of the store. It is empty if they are not visible.
+        suspects: The nodes that may host a member although no member could be matched to them.
+        tolerance: How many of the `suspects` can certainly be lost without losing the quorum.
         service: The name of the managed service, if one was recognised.
-        is_incomplete: Whether some of its pods are on nodes that are not in the dump.
+        is_incomplete: Whether some control-plane pods are on nodes that are not in the dump.
     """
 
     servers: Mapping[str, frozenset[str]]
@@ -92,7 +99,7 @@ class ControlPlane:
         return {voter.host for voter in self.remaining_voters(())}.union(*self.servers.values())
 
     def runs(self, component: str, lost: Collection[str]) -> bool:
-        """Return whether an instance of a component is left. One that is not visible is assumed to be."""
+        """Return whether a component still runs after a loss, or True if no servers are visible."""
         return not self.servers or any(node not in lost for node in self.servers[component])
 
     def remaining_voters(self, lost: Collection[str]) -> list[Voter]:
@@ -124,7 +131,10 @@ class ControlPlane:
         return self.is_incomplete and (is_zone or not hosts.isdisjoint(lost))
 
     def outage(self, lost: Collection[str], *, is_zone: bool) -> Cause | None:
-        """Return why pods are no longer replaced after a loss, a `Doubt` if they may not be, or else None."""
+        """Return why the control plane stops replacing pods after the loss of some hosts.
+
+        The result is a `Cause` if it certainly stops, a `Doubt` if it may stop, and otherwise None.
+        """
         if self._is_undecidable(lost, is_zone=is_zone):
             return Doubt("some nodes of the control plane are not in the dump", "dump all nodes")
         writes, spread = self.writes(lost, is_zone=is_zone), "run it on three nodes in three zones"
@@ -170,7 +180,12 @@ class ControlPlane:
         return fatal if fatal is not None and (is_located or len(fatal) <= 1) else None
 
     def _smallest_fatal(self, units: Mapping[str, Collection[str]]) -> tuple[str, ...] | None:
-        """Writes stop without any apiserver, or without the units that have the most voters."""
+        """Return the names of a smallest set of units whose loss stops writes, or None if none is known.
+
+        `units` maps a name, such as that of a zone, to its hosts. Writes stop without a quorum or without an
+        apiserver. It is therefore enough to try the units with the most voters, and all units with an
+        apiserver.
+        """
         by_voters = sorted(units, key=lambda unit: len(self.remaining_voters(units[unit])))
         apiservers = self.servers.get("kube-apiserver", frozenset())
         candidates = [by_voters[:count] for count in range(len(units) + 1)]
@@ -225,10 +240,10 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
 
 
 def _component_pods(cluster: Cluster, servers: Collection[str]) -> list[tuple[str, str, Pod]]:
-    """Return the pods of the control plane, each after its component and its node.
+    """Return ``(component, node, pod)`` for each pod of the control plane.
 
-    A workload counts only if the hosts do not run the component. Otherwise it is an application's own etcd,
-    or a second scheduler.
+    A pod that belongs to a workload counts only if no static pod or host service runs that component.
+    Otherwise it is taken to be an application's own etcd, or a second scheduler.
     """
     found = [
         (name, pod.node, pod)
@@ -252,12 +267,15 @@ def is_server(node: Node) -> bool:
 
 
 def _runs_etcd(node: Node) -> bool:
-    """k3s, RKE and RKE2 label the members. On Talos, etcd is a service of every control-plane node."""
+    """Return whether a node's labels or operating system show that it runs an etcd member.
+
+    k3s, RKE and RKE2 label such nodes. On Talos, etcd is a service of every control-plane node.
+    """
     return _ROLE + "etcd" in node.labels or (node.operating_system.startswith("Talos") and is_server(node))
 
 
 def _component(pod: Pod, node: str | None) -> str:
-    """Return the component that a pod's labels name or, for a static pod, its own name. Else return ""."""
+    """Return the control-plane component that a pod runs, judging by its labels and name, or ""."""
     names = [pod.labels[key] for key in _COMPONENT_LABELS if key in pod.labels]
     own_name = pod.name.removesuffix(f"-{node}")
     if pod.workload is None:
@@ -269,11 +287,12 @@ def _component(pod: Pod, node: str | None) -> str:
 
 
 def _is_up(node: Node) -> bool:
-    """Return whether the services of a host run, as far as its kubelet tells."""
+    """Return whether a node's control-plane services can run: it is ready, or lacks only a network plugin."""
     return node.is_ready or node.lacks_network
 
 
 def _with_dqlite(plane: ControlPlane, cluster: Cluster) -> ControlPlane:
+    """Return the control plane with dqlite as its store if the cluster is MicroK8s, or else unchanged."""
     servers = [node for node in cluster.nodes if _MICROK8S in node.labels]
     if len(servers) in {1, _DQLITE_VOTERS}:
         voters = tuple(Voter(node.name, node.name, _is_up(node)) for node in servers)
@@ -289,7 +308,7 @@ def _voter(member: Member, node: Node | None, etcd_hosts: Mapping[str, bool]) ->
 
 
 def _node_of(member: Member, nodes: Sequence[Node]) -> Node | None:
-    """Match a member to a node by its name, its address, or a host name without the domain."""
+    """Return the only node that matches an etcd member by name, address or short host name, or None."""
     hosts = {host for host in member.hosts if not _LOOPBACK.fullmatch(host)}
     short_names = _short_names({member.name, *hosts})
     for matching in (

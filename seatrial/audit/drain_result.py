@@ -46,7 +46,10 @@ def endless_pods(situation: Situation) -> Iterator[Pod]:
 
 
 def unmodelled_eviction(situation: Situation) -> Doubt | None:
-    """Return a doubt about a drained node, or the eviction of a pod that is or may come to be on one."""
+    """Return the first unaccepted doubt about a drained node or an eviction by the drain, or None.
+
+    This includes the evictions of pods that may only arrive on a drained node later.
+    """
     index = situation.index
     doubts = [doubt for doubt, nodes in index.doubted.items() if nodes & situation.drained]
     for pod in situation.movers if situation.drain else ():

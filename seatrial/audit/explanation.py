@@ -75,7 +75,7 @@ REFUSALS = {
         "a {} waits for the old pod to end, which a lost node cannot confirm", MARK_OUT_OF_SERVICE
     ),
 }
-"""The obstacles that have a name, for which the reason has a place."""
+"""The cause for each obstacle that involves a name. Each reason has a placeholder for that name."""
 
 _OBSTACLES = {
     Obstacle.BACKOFF_LIMIT: BACKOFF,
@@ -108,7 +108,11 @@ TOLERATES_LOSS = Cause(
 
 
 def why_not_ready(rules: Rules, workload: str) -> Cause:
-    """Explain the most telling of a workload's replicas that are not ready."""
+    """Return the reason why a workload lacks ready pods in the current state of `rules`.
+
+    Only one replica is explained. Pending replicas are preferred, and then those that are never replaced.
+    Within a phase, preempted replicas come first.
+    """
     problem, places = rules.problem, rules.state.places
     replicas = [
         index
@@ -176,7 +180,11 @@ def _cause_of_loss(rules: Rules, replica: Replica) -> Cause:
 
 
 def _why_pending(rules: Rules, spec: Spec) -> Cause:
-    """Count the nodes that each filter rules out, as the scheduler's message does. The last one decides."""
+    """Return why no node fits a pod, with the number of nodes that each filter rules out.
+
+    The counts resemble the scheduler's own message. The last filter to rule out a node usually determines the
+    summary and the remedy.
+    """
     problem = rules.problem
     remaining = ((1 << len(problem.nodes.names)) - 1) & ~problem.schedule[rules.state.stage].absent
     failed: dict[str, Mask] = {}
@@ -228,7 +236,7 @@ def _is_repelled_by_lost_pod(rules: Rules, spec: Spec, nodes: Mask) -> bool:
 
 
 def why_blocked(rules: Rules) -> Iterator[Cause]:
-    """Explain what keeps the drain at its current nodes."""
+    """Yield a cause for each down node and each pod that blocks the drain in the current state of `rules`."""
     problem, names = rules.problem, rules.problem.nodes.names
     for node in nodes_in(problem.stuck & problem.schedule[rules.state.stage].draining):
         reason = "{} is down, so its pods never finish terminating"

@@ -1,4 +1,4 @@
-"""The failures to try, and the taints that the node lifecycle controller answers them with."""
+"""Define the failures to audit, and find the zones in which Kubernetes stops evicting after a loss."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -16,7 +16,7 @@ from seatrial.support.text import Identifier, joined, say
 ZONE_PREFIX = "zone="
 
 _EXCLUDED = "node.kubernetes.io/exclude-disruption"
-"""Leaves a node out of the health of its zone."""
+"""The label that excludes a node when the node lifecycle controller judges the health of a zone."""
 
 _HOSTNAME, _CONDITION_TAINTS = "kubernetes.io/hostname", "node.kubernetes.io/"
 
@@ -26,11 +26,12 @@ class Failure:
     """Nodes that are lost together, and nodes that are then drained in turn.
 
     Attributes:
-        lost: Nodes, or external etcd members.
-        has_zone: Whether a whole zone is lost, with anything in it that is not a node.
+        lost: The names of the lost nodes and external etcd members.
+        has_zone: Whether a whole zone is lost, including any hosts in it that are not nodes.
         is_fenced: Whether the lost nodes are then marked out of service.
         batch: How many nodes are drained at a time and then uncordoned, or 0 if none is uncordoned.
-        has_surge: Whether each of them is replaced by a new node instead, which is added first.
+        has_surge: Whether each drained node is removed instead of uncordoned, after a new node has been
+            added.
     """
 
     name: str
@@ -43,10 +44,14 @@ class Failure:
 
 
 def default_failures(cluster: Cluster, *, is_fenced: bool, hosts: Collection[str] = ()) -> list[Failure]:
-    """Return the loss of each zone, and the loss and the drain of each node that is up.
+    """Return the failures to try if the user names none.
 
-    The control plane's `hosts` are lost too, even if they are external, or nodes that are not ready.
-    Nothing survives the loss of all nodes, so that is left out, and an only node is uncordoned again.
+    These are the loss of each zone, and the loss and the drain of each ready node. The loss of each host in
+    `hosts` is tried too, even if it is external or not ready. So is the loss of each node that is missing
+    from the dump but has pods that could move.
+
+    Nothing survives the loss of all nodes, so the loss of the only zone is left out. For a cluster of one
+    node, a rolling drain replaces the loss and the drain of that node.
     """
     up = [node.name for node in cluster.nodes if node.is_ready] or [cluster.nodes[0].name]
     undumped = [node for node, pods in cluster.strays.items() if not all(pod.is_per_node for pod in pods)]
@@ -90,7 +95,10 @@ def rolling(loss: Failure, nodes: Sequence[str], *, batch: int, has_surge: bool)
 
 
 def with_surge_nodes(cluster: Cluster, replaced: Collection[str]) -> Cluster:
-    """Add a new node like each of some nodes, with only the pods that belong to a node."""
+    """Return the cluster with a new copy of each node in `replaced`, for a rolling drain with surge.
+
+    A new node is ready, and has copies of only the per-node pods, such as those of DaemonSets.
+    """
     nodes = []
     for node in (node for node in cluster.nodes if node.name in replaced):
         name = surge_name(node.name)
@@ -118,7 +126,11 @@ def surge_name(node: str) -> str:
 def named_failure(
     cluster: Cluster, lose: Sequence[str], drain: Sequence[str], members: Collection[str], *, is_fenced: bool
 ) -> Failure:
-    """Return the failure with these comma-separated names. `members` are the external etcd members."""
+    """Return the failure that the values of ``--lose`` and ``--drain`` describe.
+
+    Each value is a comma-separated list of nodes or ``zone=NAME``. `lose` may also name the external etcd
+    members in `members`. Raises WrongUsage if a name is empty or unknown.
+    """
     known = {*(node.name for node in cluster.nodes), *members}
     lose = _split("--lose", lose, known)
     drain = _split("--drain", drain, known)

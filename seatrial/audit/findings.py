@@ -22,7 +22,7 @@ if TYPE_CHECKING:
 FORMAT_VERSION = 1
 
 MAX_EMBEDDED_STEPS = 400
-"""The longest trace that is part of a JSON report. Longer ones are slow to build and of no use to read."""
+"""The most steps of a trace in a JSON report. Longer traces are slow to build and too long to read."""
 
 
 @frozen
@@ -40,7 +40,12 @@ class BadOrder:
 
 @frozen(repr=False)
 class Findings:
-    """The cases of an audit, worst first, and their cluster. `is_default` if the user named no failure."""
+    """The results of all failures that an audit has tried.
+
+    Attributes:
+        cases: The result of each failure, worst first.
+        is_default: Whether the default failures were tried, because the user named none.
+    """
 
     cluster: Cluster = field(repr=False)
     control_plane: ControlPlane
@@ -65,7 +70,10 @@ class Findings:
                     )
 
     def main_order(self) -> BadOrder | None:
-        """Return the first short bad order, preferring one in which the order makes the difference."""
+        """Return the bad order to show in a report, or None if none has at most `MAX_EMBEDDED_STEPS` steps.
+
+        Prefer the first one whose outcome another order may avoid.
+        """
         short = (order for order in self.bad_orders() if len(order.run.steps) <= MAX_EMBEDDED_STEPS)
         return max(short, key=lambda order: order.is_avoidable, default=None)
 

@@ -26,7 +26,11 @@ class CauseGroup:
 
 
 def group_by_cause(cases: Sequence[Case]) -> list[CauseGroup]:
-    """Return the groups, worst first: by impact, then those of the control plane, then by their reach."""
+    """Return a group for each cause in the cases, worst impact first.
+
+    Within an impact, causes that name no workload, such as those of the control plane, come first. The others
+    are ordered by how many workloads, and then how many cases, they affect.
+    """
     groups: dict[tuple[Impact, str], CauseGroup] = {}
     for case in cases:
         for impact, summary, cause, answer in _harms(case):

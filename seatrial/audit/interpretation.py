@@ -29,13 +29,17 @@ _RETURNS = Cause(
 
 
 def _ending(run: Run) -> tuple[Rules, Collection[str]]:
-    """Return the last state of a run, and the workloads that lack ready pods in it."""
+    """Return the rules at the last state of a run, and the names of the workloads that are short of pods."""
     rules = Rules(run.problem, run.state)
     return rules, rules.shortfalls()
 
 
 class Interpretation:
-    """The answers of a solution. `doubt`, if any, applies to everything that moves."""
+    """Turns a solution into an `Answer` for each workload.
+
+    `doubt` is a doubt about the whole cluster, or None. It makes the recovery of every affected workload
+    unknown.
+    """
 
     def __init__(
         self, situation: Situation, translation: Translation, solution: Solution, doubt: Doubt | None
@@ -122,7 +126,7 @@ class Interpretation:
         return evolve(answer, cause=doubt or TOLERATES_LOSS)
 
     def _bounds(self, workload: Workload, unmoved: Answer, *, may_deviate: bool) -> Range:
-        """Widen the solved bounds for a controller that `may_deviate` from the model."""
+        """Return the bounds on a workload's ready pods, widened if it may behave unlike the model."""
         low, high = self._solution.possible.ranges.get(workload.name, (unmoved.ready_min, unmoved.ready_max))
         if not may_deviate:
             return Range(low, high)
@@ -130,7 +134,10 @@ class Interpretation:
         return Range(min(low, kept), max(high, unmoved.ready_max, workload.wanted))
 
     def _with_returns(self, answer: Answer) -> Answer:
-        """Allow for new pods on drained nodes. They are ready, but only until the node is shut down."""
+        """Adjust the answer for a workload whose new pods tolerate the cordon and may land on a drained node.
+
+        The model counts such pods as ready, but they last only until the node is shut down.
+        """
         returning = self._returning[answer.name]
         low = max(answer.ready_min - len(returning), min(answer.ready_min, self._targets[answer.name].fixed))
         widened = evolve(answer, ready_min=low, method=Method.BOUNDED) if low < answer.ready_min else answer
@@ -142,7 +149,7 @@ class Interpretation:
         return evolve(widened, recovery=Recovery.NOT_ALWAYS, cause=_RETURNS, is_outage=answer.needed == 1)
 
     def _can_return(self, replica: int) -> bool:
-        """Return whether the first node of the drain takes a pod's replacement, if nothing else moves."""
+        """Return whether a replica's new pod can be bound to the first drained node if no other moves."""
         problem = self._translation.problem
         rules = Rules(problem)
         rules.take(Step(Verb.CORDON, node=problem.drain[0]))
@@ -152,7 +159,11 @@ class Interpretation:
 
 
 def doubt_about(name: str, translation: Translation, solution: Solution) -> Doubt | None:
-    """Return the doubt about a workload, or else about one whose pods or budget its own depend on."""
+    """Return the doubt that makes the result for the workload `name` uncertain, or None.
+
+    This is the workload's own doubt if it has one. Otherwise it comes from another workload in its group, or
+    from an uncertain disruption budget.
+    """
     doubts = translation.doubts
     if name in doubts or name not in solution.doubtful:
         return doubts.get(name)

@@ -37,7 +37,7 @@ def notes_on(
 
 
 def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequence[Case]) -> Iterator[str]:
-    """Yield what the dump cannot show, although the verdict rests on it."""
+    """Yield the assumptions on which the verdict rests, and which the dump cannot confirm."""
     if not plane.servers:
         yield say(
             "the control plane (managed) keeps working"
@@ -52,7 +52,10 @@ def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequenc
 
 
 def _on_named_unknowns(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
-    """An answer gives only its first doubt, so list them all."""
+    """Yield a note with all names for ``--accept`` among the unknown workloads, if there are several.
+
+    An answer shows only its first doubt, so the user would otherwise discover the names one at a time.
+    """
     unknown = {answer.name for case in cases for answer in case.affected if answer.is_unknown}
     names = {
         doubt.name
@@ -99,7 +102,7 @@ def _on_eviction(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
 
 
 def _hints(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:
-    """Say which answers an autoscaler or a cloud controller would change."""
+    """Yield notes on the answers that an autoscaler or a cloud controller might change."""
     causes: list[tuple[str, Cause]] = [
         (cause.subject, cause) for case in cases for cause in case.drain_causes
     ]

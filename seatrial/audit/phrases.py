@@ -36,7 +36,10 @@ DRAINS = {
 
 
 def headline(findings: Findings) -> str:
-    """Return the verdict line, whose form programs rely on, and whether a list of assumptions follows."""
+    """Return the verdict line. It ends in "with assumptions" if a list of assumptions follows it.
+
+    Programs parse this line, so its form must not change.
+    """
     line = say("{}: {}", Identifier(findings.verdict.name), _result(findings))
     return say("{}, with assumptions", line) if stated_assumptions(findings) else line
 
@@ -128,7 +131,7 @@ def settled(answer: Answer) -> str:
 
 
 def settled_fraction(answer: Answer) -> str:
-    """Return the same in the form that programs read, such as ``2-3/3``."""
+    """Return the ready and wanted pods in the form that programs read, such as ``2-3/3``."""
     return f"{_ready(answer)}/{answer.wanted}"
 
 
@@ -164,14 +167,20 @@ def recovery(answer: Answer) -> str:
 
 
 def marked(answer: Answer) -> str:
-    """Return a workload and its ready pods, and whether they are sampled."""
+    """Return a workload's name with its ready pods, such as ``default/db (2 of 3 pods ready)``.
+
+    The word "sampled" is added if a known recovery rests on sampled orders.
+    """
     is_sampled = answer.method is Method.SAMPLED and answer.recovery is not Recovery.UNKNOWN
     name = Identifier(answer.name)
     return say("{} ({} pods ready, sampled)" if is_sampled else "{} ({} pods ready)", name, settled(answer))
 
 
 def harms(case: Case) -> Iterator[str]:
-    """Yield a few words for each thing that goes wrong, or may, worst first."""
+    """Yield a short phrase for each thing that goes wrong in a case, or may go wrong.
+
+    The control plane comes first, then the drain, and then the workloads.
+    """
     if case.control_plane:
         is_doubt = isinstance(case.control_plane, Doubt)
         yield writes(case) if is_doubt or case.writes is False else case.control_plane.reason

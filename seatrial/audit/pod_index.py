@@ -10,7 +10,10 @@ from seatrial.audit.selectors import Selector, matches
 
 
 class PodIndex:
-    """Pods, indexed by namespace and label. `select` is memoized."""
+    """An index of pods by namespace and label.
+
+    ``select(namespaces, selector)`` returns the pods in those namespaces that match. It is memoized.
+    """
 
     def __init__(self, pods: Iterable[Pod]) -> None:
         self._by_namespace: dict[str, list[Pod]] = defaultdict(list)

@@ -31,7 +31,11 @@ _CLUSTER, _BEGIN = ProcessId("cluster"), "failure"
 
 @frozen(cache_hash=True)
 class Begin:
-    """The failure, the workload that the trace is about, and the stage of the drain at its end."""
+    """The first event of an audit's trace, which holds the whole problem.
+
+    `workload` names the workload that does not recover, or is None if the trace shows a blocked drain.
+    `cordoned` is the stage of the drain at which the trace ends.
+    """
 
     problem: Problem
     workload: str | None
@@ -78,7 +82,7 @@ class Snapshot(Opaque):
         )
 
     def settled(self) -> Rules | None:
-        """Return the rules of the state if it is the end of the run."""
+        """Return the rules at this state if it is settled at the trace's final stage, or else None."""
         if self.state is None or self.state.stage != self.begin.cordoned:
             return None
         rules = Rules(self.begin.problem, self.state)
@@ -142,7 +146,11 @@ AUDIT = _AuditScenario(
 
 
 def trace_of(run: Run, workload: str | None) -> "Trace | None":
-    """Return a run as a trace in which a workload does not recover or, for None, the drain blocks."""
+    """Convert a run to a trace that shows a workload failing to recover.
+
+    If `workload` is None, the trace shows a blocked drain instead. Return None if the run does not end that
+    way.
+    """
     from seatrial.checker.search.verdict import Violation  # noqa: PLC0415  # only needed for traces
     from seatrial.checker.trace.file import make_trace  # noqa: PLC0415
 
@@ -156,7 +164,7 @@ def trace_of(run: Run, workload: str | None) -> "Trace | None":
 
 
 def _system(begin: Begin, steps: Sequence[Step]) -> System:
-    """Return the model with only the actions of one trace, since a large cluster has millions."""
+    """Return a system that has only the actions of one trace. A large cluster has millions of actions."""
     problem = begin.problem
 
     def react(_: ProcessId, snapshot: Snapshot, event: Begin | tuple[Any, ...]) -> Outcome | None:

@@ -71,7 +71,11 @@ OUT_OF_SERVICE = Taint("node.kubernetes.io/out-of-service", "NoExecute", "nodesh
 
 @frozen(cache_hash=True)
 class Toleration:
-    """An empty `key` or `effect`, or a `value` of None, matches any. If it `expires`, it lasts `seconds`."""
+    """A pod's toleration of taints.
+
+    An empty `key` or `effect`, or a `value` of None, matches any taint's. If `expires` is true, the
+    toleration lasts for `seconds`.
+    """
 
     key: str
     effect: str
@@ -98,7 +102,10 @@ def is_evicted_by(tolerations: Iterable[Toleration], taint: Taint) -> bool:
 
 
 def tolerated_seconds(tolerations: Iterable[Toleration], taint: Taint) -> int | None:
-    """Return how long a pod tolerates a taint, or None if for ever. Only the first match counts."""
+    """Return for how many seconds a pod tolerates a taint, or None if it does so for ever.
+
+    Only the first matching toleration counts. Without one, the result is 0.
+    """
     first = next((toleration for toleration in tolerations if toleration.tolerates(taint)), None)
     if first is None:
         return 0

@@ -66,7 +66,10 @@ def _qualifications(findings: Findings, impact: Impact) -> Iterator[str]:
 
 
 def assumptions(findings: Findings) -> list[str]:
-    """Return the stated assumptions, in plainer words than those that the JSON report has to keep."""
+    """Return the assumptions to show in a terminal.
+
+    One is reworded for clarity here, because the JSON report must keep its released wording.
+    """
     plainer = {ABSENT_KINDS: say("no new pod is blocked by the kinds of object that are not in the dump")}
     return [plainer.get(text, text) for text in stated_assumptions(findings)]
 
@@ -141,7 +144,7 @@ def next_steps(findings: Findings, *, is_complete: bool) -> Iterator[str]:
 
 
 def describe_saved(findings: Findings, path: Path, form: str) -> str:
-    """Say where the report is, and how to replay its trace."""
+    """Return a sentence that says where the report was saved and, if it has a trace, how to replay it."""
     if form == "json" and findings.main_order():
         template = "The report is in {}; to replay a bad order: seatrial replay {}"
         return say(template, Identifier(str(path)), Identifier(quote(path.as_posix())))

@@ -18,7 +18,7 @@ from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
 _MAX_GROUPS, _MAX_CAUSES, _MAX_ROWS, _MAX_STEPS = 3, 8, 12, 12
-"""How much of each list is shown without ``--all``. The report counts what it leaves out."""
+"""The number of items of each list that are shown without ``--all``. The report counts the omitted ones."""
 
 _HEADINGS = {
     Impact.DOWN: "Down (no ready pod, no control plane, or a blocked drain):",
@@ -30,9 +30,10 @@ _HEADINGS = {
 def render_text(
     findings: Findings, *, is_complete: bool = False, is_terminal: bool = False, language: str = ENGLISH
 ) -> str:
-    """Return the report. Unless it `is_complete`, long lists are cut to fit a screen.
+    """Return the report as text.
 
-    Programs may read the text unless it `is_terminal`, so it then keeps the released verdict line and labels.
+    Long lists are shortened to fit a screen unless `is_complete` is true. If `is_terminal` is false, a
+    program may be reading the output, so the report keeps the verdict line and labels of earlier releases.
     """
     sections = map("\n".join, _Report(findings, language, is_complete, is_terminal).sections())
     return "\n\n".join(filter(None, sections))
@@ -148,7 +149,7 @@ class _Report:
         return self._wrap(say("and {}: add --all", counted(count, noun)), indent="  ") if count else []
 
     def _fitted(self, label: str, names: Sequence[str]) -> list[str]:
-        """Return a line with as many of some names as fit."""
+        """Return the wrapped lines of a label with as many names as fit in the fewest lines, usually one."""
         limits = range(min(max(len(names), 2), 12), 1, -1)
         choices = [self._wrap(say(label, some_of(names, limit)), indent="    ") for limit in limits]
         return min(choices, key=len)
@@ -177,7 +178,7 @@ class _Report:
         return [line for text in texts for line in paragraph(self._shown(text), indent, rest, width=_width())]
 
     def _shown(self, text: str) -> str:
-        """Translate a text, and escape whatever in a name could forge a line."""
+        """Translate a text, and escape newlines and control characters so that a name cannot forge a line."""
         return printable(localize(text, self.language).replace("\n", "\\n"))
 
 

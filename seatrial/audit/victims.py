@@ -1,7 +1,16 @@
-"""Find the pods that preemption can reach, so that only those have to become replicas.
+"""Find the pods that may be preempted, so that only those have to be added to the model.
 
-`with_victims` widens the exposed pods by one round. Victims may preempt in turn, so the auditor repeats it
-until nothing is added. No other pod can be the first victim outside the set, and so none ever is.
+A displaced pod of high priority could in principle preempt any pod of lower priority. Making a replica of
+each such pod would make the problem as large as the cluster. This module finds a smaller set, the *exposed*
+pods, by ruling out the pods that the scheduler would never choose.
+
+For example, if a displaced pod always finds free room, it exposes nothing. If it may not, but can always make
+room by preempting pods of the lowest priority that have no budget, the pods of middle priority are safe,
+provided that the scheduler compares all nodes.
+
+`with_victims` extends the set by one round. The replacement of a victim may preempt in turn, so the auditor
+repeats the call until nothing is added. At that point no pod outside the set can be the first such pod to be
+preempted, and so none ever is.
 """
 
 from collections import Counter, defaultdict
@@ -22,10 +31,10 @@ from seatrial.audit.translation.situation import Complications, Situation
 
 
 def with_victims(situation: Situation, problem: Problem, analysis: Analysis, limit: int) -> Complications:
-    """Return the complications of a situation, with the pods that its movers may preempt.
+    """Return the complications of a situation, extended by the pods that its moving pods may preempt.
 
-    If those are more than `limit`, it saves the further rounds, and exposes all pods of the lowest priority,
-    or else all that could ever be preempted.
+    If there are more than `limit` such pods, stop identifying them one by one. Instead, expose all pods of
+    the lowest priority if that seems to be enough, or else all pods that could ever be preempted.
     """
     known = situation.complications
     if known.is_coarse and known.ceiling is None:
@@ -51,7 +60,7 @@ def with_victims(situation: Situation, problem: Problem, analysis: Analysis, lim
 
 
 def keeps_partners(situation: Situation) -> bool:
-    """Return whether no mover has an affinity for a pod that it could preempt."""
+    """Return whether no moving pod has a required affinity for a pod of lower priority."""
     specs = {pod.replacement for pod in situation.movers if pod.replacement.affinity}
     return all(
         min(partner.spec.priority, partner.replacement.priority) >= spec.priority
@@ -62,6 +71,10 @@ def keeps_partners(situation: Situation) -> bool:
 
 
 def _coarse(situation: Situation, ceiling: int | None) -> Complications:
+    """Return complications that expose every pod of a workload below the highest preemptor's priority.
+
+    If `ceiling` is not None, only the pods below that priority are exposed.
+    """
     index, movers = situation.index, set(situation.movers)
     top = max(pod.replacement.priority for pod in movers if pod.replacement.may_preempt)
     lower = [pod for pod in index.cluster.pods if pod.workload and pod.spec.priority < top]
@@ -85,7 +98,11 @@ def _coarse(situation: Situation, ceiling: int | None) -> Complications:
 
 
 class _Finder:
-    """`ceilings` has the replicas that may preempt, each with a priority that its victims are below."""
+    """Finds the pods that the preemptors of one problem may choose as victims.
+
+    Attributes:
+        ceilings: For each replica that may preempt, a priority that all of its victims are below.
+    """
 
     def __init__(self, situation: Situation, problem: Problem, analysis: Analysis) -> None:
         self._situation, self._index, self._problem, self._room = (
@@ -123,7 +140,12 @@ class _Finder:
         return spec.candidates & ~problem.down & ~(1 << problem.drain[0] if stays_closed else 0)
 
     def _ceiling(self, replica: int, priority: int, options: Options) -> int:
-        """The scheduler prefers the node with the lowest victims, so it spares higher pods if it can."""
+        """Return a priority that all victims of a replica are below. At worst, this is its own `priority`.
+
+        The scheduler prefers the node whose victims have the lowest priority. If it compares all nodes, and
+        the unprotected pods below some level always make enough room, it preempts no pod at or above that
+        level.
+        """
         spec = self._problem.spec_of(replica)
         compares_all = spec.candidates.bit_count() <= SHORTLIST and self._room.can_displace(spec)
         for level in self._index.priorities[1:] if compares_all else ():
@@ -136,7 +158,10 @@ class _Finder:
         return all(ceiling <= priority for ceiling in self.ceilings.values())
 
     def likely_ceiling(self) -> int | None:
-        """Return the second lowest priority, if it is worth trying to prove that all victims are below it."""
+        """Return the cluster's second lowest priority if all victims are likely to be below it, or else None.
+
+        This is only a guess, which the next call of `with_victims` verifies.
+        """
         replacements = [pod.replacement for pod in self._situation.movers]
         top = max(spec.priority for spec in replacements)
         ceiling = self._index.priorities[1]
@@ -164,7 +189,7 @@ class _Finder:
         )
 
     def arrivals(self) -> Iterator[Pod]:
-        """Yield the movers that may be preempted where they are, or where they go."""
+        """Yield the moving pods that may be preempted on their current node or on a future one."""
         for number, pod in enumerate(self._situation.movers):
             if self._is_at_risk(pod, self._problem.spec_of(number).candidates) or self._is_at_risk_in_place(
                 pod
@@ -172,7 +197,7 @@ class _Finder:
                 yield pod
 
     def in_conflict(self) -> Iterator[Pod]:
-        """Yield the pods that the placement rules of a preemptor refer to."""
+        """Yield the preemptible pods that a preemptor's affinity, anti-affinity or spread refers to."""
         index, related = self._index, set[frozenset[Pod]]()
         for pod in (self._situation.movers[replica] for replica in self.ceilings):
             spec, own = pod.replacement, frozenset({pod.namespace})
@@ -182,12 +207,19 @@ class _Finder:
         return filter(self._is_at_risk_in_place, frozenset[Pod]().union(*related))
 
     def sharing_budgets(self, exposed: set[Pod]) -> Iterator[Pod]:
-        """Yield the pods that decide whether the scheduler takes an exposed pod to be protected."""
+        """Yield the preemptible pods that share a disruption budget with a pod in `exposed`.
+
+        They affect whether the scheduler considers the exposed pod to be protected by that budget.
+        """
         budgets = {budget for pod in exposed for budget in self._index.budgets_of.get(pod, ())}
         return (pod for budget in budgets for pod in budget.pods if self._is_at_risk_in_place(pod))
 
     def crowded_out(self) -> Iterator[Pod]:
-        """Yield the pods that may not fit back when the scheduler puts back the most important ones first."""
+        """Yield the pods that may be preempted for their resources.
+
+        The scheduler removes all pods of lower priority from a node, and puts them back in order of
+        importance. A pod is safe if it still fits after all new pods that could come before it have arrived.
+        """
         index, problem, arriving = self._index, self._problem, self._arriving()
         wanted = {resource for replica in self.ceilings for resource, _ in problem.spec_of(replica).requests}
         for node in nodes_in(index.all_nodes):
@@ -205,7 +237,10 @@ class _Finder:
                         free.update(requests)
 
     def _arriving(self) -> Sequence[tuple[Mask, int | None, Counter[int]]]:
-        """Sum the requests of new pods by their nodes and priority, which is None if they have a budget."""
+        """Return the total requests of the new pods, as ``(candidate nodes, priority, requests)`` tuples.
+
+        The priority is None for pods with a budget, which may be put back before pods of any priority.
+        """
         sums: dict[tuple[Mask, int | None], Counter[int]] = defaultdict(Counter)
         for number, pod in enumerate(self._situation.movers):
             if self._may_be_pending(number):
@@ -236,7 +271,10 @@ def _importance(pod: Pod) -> tuple[int, int]:
 def _total(
     arriving: Sequence[tuple[Mask, int | None, Counter[int]]], node: int, priority: int, *, is_new: bool
 ) -> Counter[int]:
-    """Return the most that new pods can take of a node before a pod of some priority is put back."""
+    """Return the most that new pods can request on a node before a pod of this priority is put back.
+
+    If that pod `is_new`, it has no earlier start time, so new pods of equal priority count too.
+    """
     total = Counter[int]()
     for nodes, other, requests in arriving:
         if contains(nodes, node) and (other is None or other + is_new > priority):
