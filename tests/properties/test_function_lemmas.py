@@ -87,13 +87,13 @@ PROVED = {
     "all": "a, b, c: min(a, b, c) < 1 or all(a + b + c > lost for lost in (a, b, c))",
     "divmod": "n, k: k == 0 or divmod(n, k)[0] * k + divmod(n, k)[1] == n",
     "negative-divisor": "n: n % -3 <= 0 and n // -2 == -n // 2",
-    "ceil": "n: math.ceil((n + 1) / 2) == majority(n)",
-    "floor": "n: math.floor(n / 2 + 0.5) == (n + 1) // 2",
-    "trunc": "n: math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
-    "round-to-even": "n: round((2 * n + 1) / 2) % 2 == 0",
-    "ratio": "votes, n: n < 1 or (votes / n > 0.5) == (votes >= majority(n))",
-    "fraction-remainder": "n: (n / 2 % 1 == 0) == (n % 2 == 0)",
-    "is-integer": "n: (n / 2).is_integer() == (n % 2 == 0)",
+    "ceil": "n: abs(n) > 10**9 or math.ceil((n + 1) / 2) == majority(n)",
+    "floor": "n: abs(n) > 10**9 or math.floor(n / 2 + 0.5) == (n + 1) // 2",
+    "trunc": "n: abs(n) > 10**9 or math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
+    "round-to-even": "n: abs(n) > 10**9 or round((2 * n + 1) / 2) % 2 == 0",
+    "ratio": "votes, n: not 1 <= n <= 10**9 or (votes / n > 0.5) == (votes >= majority(n))",
+    "fraction-remainder": "n: abs(n) > 10**9 or (n / 2 % 1 == 0) == (n % 2 == 0)",
+    "is-integer": "n: abs(n) > 10**9 or (n / 2).is_integer() == (n % 2 == 0)",
     "bits": "n: (n >> 1) + 1 == majority(n) and (n >> 2 << 2) + (n & 3) == n",
     "copy": "a, b: dataclasses.astuple(Log(a, b)) == (copy.copy(a), b)",
     "square": "n: n**2 >= n and n * (n - 1) % 2 == 0",
@@ -118,14 +118,12 @@ PROVED = {
 TESTED = {
     "loop": ("n: n < 0 or sum(range(n)) == n * (n - 1) // 2", "range"),
     "while": ("n\nwhile n > 0:\n n -= 1\nreturn n <= 0", "more than"),
-    "int": ("n: n < 0 or int(n / 2) + 1 == majority(n)", "math.trunc"),
     "set": ("n: n not in {3, 5} or n % 2 == 1", "use a tuple"),
     "dictionary": ("n: {3: 2, 5: 3}.get(n, majority(n)) == majority(n)", "use a tuple"),
     "cache": ("n: 2 * cached_majority(n) > n", "cache"),
     "power": ("n: n < 0 or 2**n > n", "2 ** n"),
     "text": ("n: f'{n}' != ''", "text"),
-    "float": ("n: n < 1 or 2 / 3 * n < n", "floats"),
-    "root": ("n: n < 0 or math.sqrt(n) <= n", "floats"),
+    "root": ("n: n < 0 or math.sqrt(n) <= n", "math.sqrt"),
     "fraction": ("n: n < 1 or Fraction(2, 3) * n < n", "needs the value"),
     "type": ("n: type(n) is not int or n != 7**9", "type()"),
     "identity": ("a, b: a is not b or a == b", "`is`"),
@@ -137,7 +135,6 @@ TESTED = {
     "library": ("a, b: statistics.mean([a, b]) <= max(a, b)", "only plain numbers"),
     "used-up-iterator": ("n: n not in ODD_SIZES", "iterator"),
     "iterator-in-a-default": ("n, sizes=iter([3, 5]): n not in sizes", "iterator"),
-    "only-with-rounding": ("n: n != 1 or n / 49 * 49 != n", "exact"),
 }
 
 REFUTED = {
@@ -350,7 +347,7 @@ def test_formula():
     return Or(len({a, b}) == 2, a == b)
 @lemma()
 def test_halves(n):
-    assert n / 2 + n / 2 == n
+    assert n // 2 + n - n // 2 == n
 """
 
 
@@ -372,8 +369,7 @@ def test_a_refused_lemma_does_not_stop_its_file(run):
     assert 2 == code
     assert "test-forgetful returned None" in errors
     assert "test-halves: PROVED" in text
-    assert "exact division" in text
-    assert "    def test_halves(n):\n        assert n / 2 + n / 2 == n\n" in text
+    assert "    def test_halves(n):\n        assert n // 2 + n - n // 2 == n\n" in text
     assert "4 lemmas: 1 proved, 0 refuted by a counterexample, 2 only tested, 1 refused; NOT" in text
 
 

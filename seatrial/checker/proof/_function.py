@@ -4,22 +4,24 @@ import gc
 import inspect
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager, redirect_stdout
+from contextlib import ExitStack, contextmanager, redirect_stdout
 from io import StringIO
 from itertools import pairwise, product
 from pathlib import Path
 from random import Random
 from time import thread_time
 from traceback import extract_tb
-from types import CodeType
+from types import CodeType, FunctionType
 from typing import Any
 
 import z3
 
+from seatrial.checker.proof._numbers import Integer, RecordingInt
 from seatrial.checker.proof._source import only_asserts
 from seatrial.checker.proof.terms import InvalidLemmaError
 from seatrial.core.lemma import Lemma
 from seatrial.objects.inspection.instructions import Op, instructions_of
+from seatrial.objects.inspection.origin import is_user_module
 from seatrial.support.bindings import can_be_used_up, reachable
 from seatrial.support.text import Identifier, say
 
@@ -94,6 +96,17 @@ class IntegerFunction:
             simplified = z3.simplify(result)
             return z3.is_true(simplified) if z3.is_true(simplified) or z3.is_false(simplified) else result
         return True if result is None and self._accepts_none else result
+
+    def recorded_result(self, numbers: Sequence[Integer]) -> Any:
+        """Call the function on recording numbers. It and its helpers see a stand-in for `int`."""
+        with ExitStack() as stack:
+            for function in self._objects:
+                if type(function) is FunctionType:
+                    namespace = function.__globals__
+                    if "int" not in namespace and is_user_module(namespace):
+                        namespace["int"] = RecordingInt
+                        stack.callback(namespace.pop, "int")
+            return self.result(numbers)
 
     def holds(self, point: Point) -> bool:
         """Return the result for plain integers. Raises InvalidLemmaError if that is not True or False."""

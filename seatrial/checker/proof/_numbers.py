@@ -4,12 +4,14 @@ An `Integer` has a value and an SMT-LIB term. A comparison returns an ordinary b
 the `Path`. Any operation that has no term *fixes* its operands: the path then applies only to their present
 values. A deterministic function therefore does the same for all arguments that satisfy the path's conditions.
 
-`Integer` is no subclass of int, because C code would read the value of one without recording that.
+`Integer` is no subclass of int, because C code would read the value of one without recording that. A
+float is a `Ratio`, which is not rounded; `_rounding` finds out where that makes no difference.
 """
 
 import math
 import operator
 from collections.abc import Callable
+from fractions import Fraction
 from typing import Any
 
 from attrs import Factory, define
@@ -23,7 +25,10 @@ MAX_TERM_LENGTH = 10_000
 MAX_EXPONENT = 16
 
 MAX_DENOMINATOR = 1024
-"""Floats such as 0.5 and 0.75 count as exact fractions. Those that are rounded, such as 0.1, do not."""
+"""Constants such as 0.5 and 0.75, which are multiples of its inverse, count as not rounded."""
+
+MAX_DECIMAL = 10**6
+"""A constant such as 66.7 or 2 / 3 stands for the fraction that was meant, up to this denominator."""
 
 COMPARISONS = {"eq": "=", "ne": "distinct", "lt": "<", "le": "<=", "gt": ">", "ge": ">="}
 ARITHMETIC = {"add": "+", "sub": "-", "mul": "*", "floordiv": "div", "mod": "mod"}
@@ -33,7 +38,7 @@ AS_INDEX = say("range(n), an index or a function such as math.comb needs the val
 AS_KEY = say("a set, a dictionary or a cache needs the value of a number; use a tuple or a list")
 AS_TEXT = say("a number is converted to text")
 AS_INT = say("int() needs the value of a number; use // or math.trunc instead")
-AS_FLOAT = say("floats need the value of a number, as in math.sqrt(n) or 2 / 3 * n, but not in 2 * n / 3")
+AS_FLOAT = say("float(n), a power or a function such as math.sqrt needs the value of a number")
 AS_OPERAND = say("an operation needs the value of a number, as 2 ** n, a & b and Fraction(n, 3) do")
 TOO_LONG = say("a loop or a recursion depends on a number")
 
@@ -46,12 +51,17 @@ class Path:
         conditions: SMT-LIB formulas, as the keys of a dictionary, which keeps their order.
         narrowed_by: The first reason for which a value was fixed.
         has_fractions: Whether an exact fraction has stood in for a float.
+        has_decimals: Whether one has stood in for a constant that is rounded, such as 0.1.
+        comparisons: The pairs of numbers that must compare in Python as their fractions do, for floats to
+            take this path too. A number that must not be rounded at all is paired with None.
         is_recording: False after the call, and once the path has become too long.
     """
 
     conditions: dict[str, None] = Factory(dict)
     narrowed_by: str | None = None
     has_fractions: bool = False
+    has_decimals: bool = False
+    comparisons: list[tuple[Any, Any]] = Factory(list)
     is_recording: bool = True
 
     def require(self, condition: str) -> None:
@@ -117,14 +127,21 @@ class _Number:
         return -math.floor(-self)
 
     def __floor__(self) -> Any:
-        numerator, denominator = _parts(self)
-        return numerator // denominator
+        numerator, denominator = parts_of(self)
+        floor = numerator // denominator
+        if isinstance(self, Ratio):
+            _rely_on(self, floor)
+            _rely_on(self, floor + 1)
+        return floor
 
     def __round__(self, digits: int | None = None) -> Any:
         if digits is not None:
             return round(_fixed(self, AS_OPERAND), digits)
-        numerator, denominator = _parts(self)
+        numerator, denominator = parts_of(self)
         nearest, rest = divmod(2 * numerator + denominator, 2 * denominator)
+        if isinstance(self, Ratio):
+            _rely_on(self, nearest - 0.5)
+            _rely_on(self, nearest + 0.5)
         return nearest - nearest % 2 if rest == 0 else nearest  # a tie goes to the even neighbour
 
 
@@ -145,24 +162,37 @@ class Integer(_Number):
         return -self - 1
 
 
-class _Ratio(_Number):
-    """The exact value of a float, as two integers of which the second is positive."""
+class Ratio(_Number):
+    """The exact value of a float, as two integers of which the second is positive.
+
+    `origin` has the name of the operator and the two operands that gave it.
+    """
 
     __class__ = float  # type: ignore[assignment]  # for isinstance
 
-    def __init__(self, top: Any, bottom: Any) -> None:
+    def __init__(self, top: Any, bottom: Any, origin: tuple[str, Any, Any]) -> None:
         self.parts = (top, bottom)
+        self.origin = origin
         for part in self.parts:
             if isinstance(part, Integer):
                 part.path.has_fractions = True
+                part.path.has_decimals |= any(map(_is_decimal, origin))
 
     def is_integer(self) -> bool:
-        return bool(_apply("mod", self, 1) == 0)
+        return bool(math.floor(self) == self)
+
+
+def _rely_on(left: Any, right: Any) -> None:
+    """Add a pair to the `comparisons` of its path."""
+    if live := [*filter(_is_live, (*parts_of(left), *parts_of(0 if right is None else right)))]:
+        live[0].path.comparisons.append((left, right))
+        live[0].path.has_decimals |= _is_decimal(left) or _is_decimal(right)
 
 
 def _fixed(number: Any, reason: str) -> Any:
     """Return the plain value of a number, and restrict its path to that value."""
-    if isinstance(number, _Ratio):
+    if isinstance(number, Ratio):
+        _rely_on(number, None)
         top, bottom = number.parts
         return _fixed(top, reason) / _fixed(bottom, reason)
     if not isinstance(number, Integer):
@@ -179,16 +209,24 @@ def _term(number: Any) -> str:
     return str(int(number)) if number >= 0 else f"(- {-number})"
 
 
-def _parts(number: Any) -> tuple[Any, Any]:
-    if isinstance(number, _Ratio):
+def parts_of(number: Any) -> tuple[Any, Any]:
+    """Return the numerator and the denominator of a number."""
+    if isinstance(number, Ratio):
         return number.parts
-    return (number, 1) if isinstance(number, int) else number.as_integer_ratio()
+    if isinstance(number, int):
+        return number, 1
+    meant = Fraction(number).limit_denominator(MAX_DECIMAL)
+    return (meant if float(meant) == number else number).as_integer_ratio()
 
 
-def _is_exact(number: Any) -> bool:
+def _is_decimal(number: Any) -> bool:
+    return type(number) is float and number.as_integer_ratio()[1] > MAX_DENOMINATOR
+
+
+def _has_parts(number: Any) -> bool:
     if type(number) is float:
-        return math.isfinite(number) and number.as_integer_ratio()[1] <= MAX_DENOMINATOR
-    return isinstance(number, int | _Ratio)
+        return number == 0 or 1e-30 < abs(number) < 1e30  # far from overflow and underflow
+    return isinstance(number, int | Ratio)
 
 
 def _apply(name: str, left: Any, right: Any) -> Any:
@@ -198,7 +236,7 @@ def _apply(name: str, left: Any, right: Any) -> Any:
         return result
     if name in COMPARISONS and type(right) is float and not math.isfinite(right):
         return function(0, right)
-    if name in (*COMPARISONS, *ARITHMETIC, "truediv") and _is_exact(left) and _is_exact(right):
+    if name in (*COMPARISONS, *ARITHMETIC, "truediv") and _has_parts(left) and _has_parts(right):
         if name != "truediv" and isinstance(left, int) and isinstance(right, int):
             return _apply_to_integers(name, left, right)
         return _apply_to_fractions(name, left, right)
@@ -247,18 +285,37 @@ def _is_live(number: Any) -> bool:
 
 
 def _apply_to_fractions(name: str, left: Any, right: Any) -> Any:
-    a, b = _parts(left)
-    c, d = _parts(right)
+    a, b = parts_of(left)
+    c, d = parts_of(right)
+    origin = name, left, right
     if name == "mul":
-        return _Ratio(a * c, b * d)
+        return Ratio(a * c, b * d, origin)
     if name == "truediv":
-        if c == 0:
+        if right == 0:
             raise ZeroDivisionError("division by zero")
-        return _Ratio(a * d, b * c) if c > 0 else _Ratio(-a * d, -b * c)
+        return Ratio(a * d, b * c, origin) if c > 0 else Ratio(-a * d, -b * c, origin)
     result = getattr(operator, name)(a * d, c * b)
     if name in COMPARISONS:
+        _rely_on(left, right)
         return result
-    return _Ratio(result, 1 if name == "floordiv" else b * d)
+    ratio = Ratio(result, 1 if name == "floordiv" else b * d, origin)
+    if name in {"floordiv", "mod"}:
+        _rely_on(ratio, None)
+    return ratio
+
+
+class _IntType(type):
+    def __call__(cls, *args: Any, **kwargs: Any) -> Any:
+        if len(args) == 1 and not kwargs and isinstance(args[0], _Number):
+            return math.trunc(args[0])
+        return int(*args, **kwargs)
+
+    def __instancecheck__(cls, instance: object) -> bool:
+        return isinstance(instance, int)
+
+
+class RecordingInt(int, metaclass=_IntType):
+    """Stands in for the name ``int`` in a lemma. The real one accepts only a plain result of `__int__`."""
 
 
 def _method(name: str, *, is_reflected: bool = False) -> Callable[[Any, Any], Any]:

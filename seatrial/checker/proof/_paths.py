@@ -3,6 +3,9 @@
 Z3 chooses arguments that no path covers yet. The function runs on them twice: as plain integers, which decide
 whether it holds there, and as `_numbers`, which record the conditions of the path. The lemma is proved when
 Z3 shows that no arguments remain. After a counterexample, the search goes on among the smaller arguments.
+
+The paths take floats for exact fractions. If a function has any, its arguments are therefore covered a second
+time, with paths on which rounding changes nothing. Any other arguments need a plain run of their own.
 """
 
 from contextlib import suppress
@@ -14,6 +17,7 @@ import z3
 from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly, size_of
 from seatrial.checker.proof._numbers import Integer, Path
 from seatrial.checker.proof._queries import SEED, minimize, sizes_of, solve_until
+from seatrial.checker.proof._rounding import is_unaffected_by_rounding
 from seatrial.checker.proof._source import unreached_claim
 from seatrial.checker.proof.solver import solve, solver_limit
 from seatrial.core.lemma import Lemma
@@ -23,6 +27,11 @@ MAX_PATHS = 1000
 
 SHARE = 0.1
 """The part of a lemma's time that one call may take. So may the samples, and an incremental query."""
+
+LARGE = 10**9
+"""Arguments beyond this size get no runs of their own, since every float is rounded from some size on."""
+
+NEAR_TIE = say("a rounded float is too close to a number that it is compared with, or to an integer")
 
 
 class _UndecidedError(Exception):
@@ -39,6 +48,9 @@ class PathSearch:
         tested: The plain arguments for which the function was true.
         with_fractions: The arguments of each path that has used exact fractions for floats.
         is_rounded: Whether the counterexample is one only because floats are rounded.
+        has_decimals: Whether the function uses a constant that is rounded, such as 0.1.
+        rounding_gap: The reason for which a proof for exact fractions may not hold for floats, or None.
+        is_rounded_only_if_large: Whether that concerns only arguments beyond `LARGE`.
     """
 
     def __init__(self, lemma: Lemma, seconds: float) -> None:
@@ -53,6 +65,7 @@ class PathSearch:
         self._signs = [z3.If(variable < 0, 1, 0) for variable in self._variables]
         self._remaining = z3.Solver(ctx=self._context)
         self._remaining.set("random_seed", SEED, "timeout", solver_limit(self._share * 1000))
+        self._remaining.push()
         self._radius = 0
         self._narrowed_by: str | None = None
         self._failing: Any = None
@@ -62,6 +75,10 @@ class PathSearch:
         self.tested: set[Point] = set()
         self.with_fractions: list[Point] = []
         self.is_rounded = False
+        self.has_decimals = False
+        self.rounding_gap: str | None = None
+        self.is_rounded_only_if_large = False
+        self._checks_rounding = False
 
     def run(self) -> "PathSearch":
         """Search until the paths cover all arguments or a limit is reached, and return this search."""
@@ -69,8 +86,22 @@ class PathSearch:
         gap = self._cover()
         if self.with_fractions and not gap and self.counterexample is None:
             self._test(self._function.rounding_samples(self.with_fractions))
+            if self.counterexample is None:
+                self._cover_with_rounding()
         self.gap = self.gap or gap
         return self
+
+    def _cover_with_rounding(self) -> None:
+        """Cover the arguments again. If that succeeds, the gaps of the exact fractions do not matter."""
+        gap = self.gap
+        self.gap = self._function.blind_spot()
+        self._remaining.pop()
+        self._radius = 0
+        self._narrowed_by = None
+        self._checks_rounding = True
+        self.rounding_gap = self._cover()
+        if self.rounding_gap:
+            self.gap = gap
 
     @property
     def formula(self) -> Any:
@@ -102,6 +133,9 @@ class PathSearch:
             if point is None:
                 return None
             try:
+                if self._checks_rounding and self._radius > 2 * LARGE and self._record(point)[1] is None:
+                    self.is_rounded_only_if_large = True
+                    return say("Python rounds the floats of very large numbers")
                 self._visit(point)
             except TooCostly:
                 return say(
@@ -121,27 +155,36 @@ class PathSearch:
                 "the function calls code that accepts only plain numbers, and raises {} on symbolic ones",
                 Identifier(min(error.__name__ for error in errors)),
             )
-        elif result is not True:
+        elif result is not True and condition is not None:
             self.gap = self.gap or say(
                 "for {}, the function is true on plain integers, but not on exact or symbolic numbers",
                 self._function.describe(point),
             )
-        if errors or result is not True:
+        if errors or result is not True or condition is None:
             condition = self._exactly(point)
-        self.paths.append(condition)
+        if not self._checks_rounding:
+            self.paths.append(condition)
         self._remaining.add(z3.Not(condition))
 
     def _record(self, point: Point) -> tuple[Any, Any]:
-        """Return the function's result on recording numbers, and the condition of its path."""
+        """Return the function's result on recording numbers, and the condition of its path.
+
+        The condition is None if rounding is being checked, and may change the path.
+        """
         path = Path()
         numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
         result = None
         with suppress(Exception):  # a library may accept only a real int
-            result = self._function.result(numbers)
+            result = self._function.recorded_result(numbers)
+        is_safe = not self._checks_rounding or is_unaffected_by_rounding(path)
         is_complete = path.is_recording
         path.is_recording = False
         if path.has_fractions:
             self.with_fractions.append(point)
+        self.has_decimals |= path.has_decimals
+        if not is_safe:
+            self._narrowed_by = self._narrowed_by or NEAR_TIE
+            return result, None
         self._narrowed_by = self._narrowed_by or path.narrowed_by
         if not is_complete:
             return result, self._exactly(point)
@@ -155,6 +198,7 @@ class PathSearch:
         with suppress(TooCostly):
             result, condition = self._record(point)
             self.is_rounded = result is True and point in self.with_fractions
+            condition = self._failing if condition is None else condition
             status, model = solve_until(z3.And(condition, self._failing), self._deadline)
             if result is False and status == z3.sat:
                 self._failing = condition

@@ -31,6 +31,7 @@ from seatrial.checker.proof.terms import (
 from seatrial.core.errors import ModelWarning
 from seatrial.core.lemma import Lemma
 from seatrial.core.lemma_origin import Origin
+from seatrial.core.view import warn_without_raising
 from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
 from seatrial.support.former import former_fields
@@ -63,7 +64,8 @@ class Proof:
 
     A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous, unknown or
     tested outcome has a `reason`, and so has a counterexample that may not be the smallest. `notes` say what
-    the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples.
+    the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples,
+    and a function that is proved for exact fractions, but not for all of Python's floats.
     """
 
     lemma: Lemma
@@ -132,33 +134,57 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
     notes = []
-    if search.with_fractions:
-        notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
     if search.counterexample is not None:
+        if search.with_fractions:
+            notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
         values = dict(zip(lemma.variables, search.counterexample, strict=True))
         reason = search.gap and say("a smaller counterexample may exist, because {}", search.gap)
         if search.is_rounded:
             reason = say("it fails here only for Python's rounded floats; a smaller counterexample may exist")
         explanation = lemma.format_counterexample(values)
         return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
-    if search.gap:
+    # A claim that is proved for exact division has always passed. One that needs a rounded constant has not.
+    is_doubtful = search.has_decimals and not search.is_rounded_only_if_large
+    gap = search.gap or (search.rounding_gap if is_doubtful else None)
+    is_sampled = bool(search.rounding_gap) and not gap
+    if gap:
         outcome = ProofOutcome.TESTED
         scope = say(
             'This is no proof. Inputs tested: {}. To accept that, set expected="tested".', len(search.tested)
         )
     else:
         outcome = ProofOutcome.PROVED
-        names = [Identifier(name) for name in lemma.variables]
-        paths = len(search.paths)
-        if search.with_fractions:
-            scope = say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
-        else:
-            scope = say("It holds for all integers {}. Paths checked: {}.", names, paths)
+        scope = _proved_scope(lemma, search)
+        if is_sampled:
+            warn_without_raising(f"lemma {lemma.name}: {scope}", stacklevel=1)
     if claim := search.unreached_claim():
         problem = f"reaches its claim on no path that ran: {claim}; check whether its premises can be met"
         warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
         notes.append(say("No path reaches `{}`, so the verdict says nothing about it.", Identifier(claim)))
-    return Proof(lemma, outcome, monotonic() - start, reason=search.gap, notes=(scope, *notes))
+    reason = gap or search.rounding_gap
+    seconds = monotonic() - start
+    return Proof(lemma, outcome, seconds, reason=reason, notes=(scope, *notes), is_sampled=is_sampled)
+
+
+def _proved_scope(lemma: Lemma, search: PathSearch) -> str:
+    """Say for which values a lemma holds, given that its paths cover all of them."""
+    names = [Identifier(name) for name in lemma.variables]
+    paths = len(search.paths)
+    if search.is_rounded_only_if_large:
+        return say(
+            "It is proved while the absolute values of {} add up to at most 10**9, and beyond that only for "
+            "exact fractions. For a full proof, bound them in a premise, or use // instead of floats.",
+            names,
+        )
+    if search.rounding_gap:
+        return say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
+    if search.with_fractions:
+        return say(
+            "It holds for all integers {} unless a float overflows or underflows. Paths checked: {}.",
+            names,
+            paths,
+        )
+    return say("It holds for all integers {}. Paths checked: {}.", names, paths)
 
 
 def _prove_formula(lemma: Lemma, origin: Origin | None, seconds: float) -> Proof:

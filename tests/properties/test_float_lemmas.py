@@ -1,0 +1,112 @@
+"""A lemma with floats is PROVED only if it is true of Python's own arithmetic, which is the oracle."""
+
+import math
+import warnings
+from random import Random
+
+import pytest
+
+from seatrial import ModelWarning, lemma
+from seatrial.checker.proof import _function, _paths
+from seatrial.checker.proof.lemmas import prove
+
+
+@pytest.fixture(autouse=True)
+def _no_samples(monkeypatch):
+    """Leave all the work to the paths, and give up on them early."""
+    monkeypatch.setattr(_function.IntegerFunction, "samples", lambda _: [])
+    monkeypatch.setattr(_function.IntegerFunction, "rounding_samples", lambda *_: [])
+    monkeypatch.setattr(_paths, "MAX_PATHS", 60)
+
+
+def claim_of(expression):
+    namespace = {"math": math, "__name__": "claims"}
+    exec(f"def claim(n): return {expression}", namespace)  # noqa: S102
+    return lemma()(namespace["claim"])
+
+
+def decide(expression):
+    return prove(claim_of(expression), 600)
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "n < 1 or (n - (n - 1) // 3) * 100 > 66.6 * n",
+        "n < 1 or 2 / 3 * n < n",
+        "not 0 <= n <= 10**9 or int(n / 2) == n // 2",
+        "not 1 <= n <= 10**9 or 2 * math.ceil(2 * n / 3) > n",
+        "not 1 <= n <= 1000 or 2 * math.ceil(0.67 * n) > n",
+        "n != 1 or n / 49 * 49 != n",
+        "isinstance(n, int) and int('7') + int(n) > n",
+    ],
+)
+def test_a_claim_that_rounding_cannot_change_is_proved(expression):
+    assert "proved" == decide(expression).verdict.value
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "n < 1 or (n - (n - 1) // 3) * 100 > 66.7 * n",
+        "n < 5000 or 2 * int(n / 2) >= n",
+        "n < 0 or n < 1234.5678",
+        # These are true of exact fractions.
+        "not 0 <= n <= 150 or math.ceil(0.07 * n) == -(-7 * n // 100)",
+        "not 0 <= n <= 150 or int(n * 0.29) == 29 * n // 100",
+        "not 0 <= n <= 150 or round(n * 0.35) == round(35 * n / 100)",
+        "not 0 <= n <= 50 or n // 0.1 == 10 * n",
+        "not 0 <= n <= 50 or n * 0.1 + 0.2 == (n + 2) / 10",
+        "not 0 <= n <= 50 or f'{n * 0.1}' == f'{n / 10}'",
+        "not 0 <= n <= 50 or (n / 10 * 3 * 10).is_integer()",
+        "not 1 <= n <= 50 or 1 / (n / 3 + 1e-15 - n / 3) < 1.01e15",
+    ],
+)
+def test_a_false_claim_has_its_smallest_counterexample(expression):
+    proof = decide(expression)
+    claim = proof.lemma.claim
+    assert {"n": next(n for n in range(10_000) if not claim(n))} == proof.counterexample
+
+
+def test_a_claim_that_only_huge_numbers_refute_passes_but_is_not_called_proved():
+    with pytest.warns(ModelWarning, match=r"add up to at most 10\*\*9"):
+        proof = decide("n < 0 or int(n / 2) == n // 2")
+    assert not proof.lemma.claim(2**54 + 2)
+    assert ("tested", True) == (proof.verdict.value, proof.as_expected)
+
+
+def test_a_rounded_constant_with_endless_ties_does_not_pass():
+    proof = decide("n < 1 or 2 * math.ceil(0.67 * n) > n")
+    assert ("tested", False) == (proof.verdict.value, proof.as_expected)
+    assert "too close" in proof.reason
+
+
+def test_the_name_int_is_restored():
+    claim = claim_of("n < 0 or n > 9 or int(n / 2) <= n")
+    prove(claim)
+    assert "int" not in claim.claim.__globals__
+
+
+def random_number(random, depth):
+    if depth == 0:
+        return "n"
+    constant = random.choice(["0.1", "0.5", "0.07", "66.7", "(2 / 3)", "3", "10", "0.75"])
+    forms = ["({x} * {c})", "({x} / {c})", "({x} + {c})", "({c} - {x})", "({x} - n / {c})", "({x} // {c})"]
+    forms += ["int({x})", "math.ceil({x})", "round({x})", "abs({x})", "({x} % {c})"]
+    return random.choice(forms).format(x=random_number(random, depth - 1), c=constant)
+
+
+@pytest.mark.parametrize(
+    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(12, 400))]
+)
+def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
+    random = Random(seed)
+    start = random.choice([-6, 1, 95, 10**6, 10**8])
+    number = random_number(random, 2)
+    constant = random.choice(["0.1", "3", "0.5", "49", "0.07"])
+    form = random.choice(["{x} * {c} / {c} {op} {x}", "int({x} + {c} - {c}) {op} int({x})"])
+    body = form.format(x=number, c=constant, op=random.choice(["==", "<=", ">="]))
+    with warnings.catch_warnings(action="ignore"):
+        proof = decide(f"not {start} <= n < {start + 12} or {body}")
+    is_true = all(map(proof.lemma.claim, range(start, start + 12)))
+    assert ("proved" if is_true else "refuted") == proof.verdict.value, body
