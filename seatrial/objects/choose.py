@@ -11,6 +11,7 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
+from seatrial.objects.runtime.attempt import memoized
 from seatrial.objects.runtime.comprehensions import unordered_options
 from seatrial.objects.runtime.proxy import unwrapped
 from seatrial.objects.runtime.sets import UnorderedDict, members
@@ -88,7 +89,7 @@ def choose(options: Iterable[T]) -> T:
     except ValueError:  # an option is not made of built-in types
         known = None
     if known is None or not (known[2] or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
-        known = _options(items)
+        known = memoized(_options, items, SCOPE.get())
     indexes, ordered, _ = known
     if choices := step["choices"]:
         if (index := indexes.get(choices[-1])) is not None:

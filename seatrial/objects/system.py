@@ -147,6 +147,8 @@ class System:
             different senders are the same. It excludes `ordered`, `cuts`, `partitions` and `InFlight.source`.
         fair_loss: Assume that a message that can be delivered again and again is not lost every time. On
             ordered links, this applies to each link as a whole.
+        compare_all_orders: Repeat code that iterates over a set in other orders in every state. By default,
+            a long search only reverses the sets of lines whose orders have always agreed, and says so.
         limits: Bounds on the ``messages`` in flight, those on one ordered ``link``, the ``copies`` of one
             message, or the value or length of ``<process, list or class>.<field>``. A step that exceeds one
             is pruned.
@@ -167,7 +169,7 @@ class System:
     starts: Any = None
     """Its transition function and its initial states, once it is compiled; see `seatrial.objects.steps`."""
 
-    def __init__(
+    def __init__(  # noqa: PLR0915  # one statement for each attribute
         self,
         /,
         *,
@@ -181,6 +183,7 @@ class System:
         merge_messages: bool = False,
         anonymous_messages: bool = False,
         fair_loss: bool = False,
+        compare_all_orders: bool = False,
         limits: Mapping[str, int] | None = None,
         **processes: Participant | Sequence[Participant],
     ) -> None:
@@ -192,7 +195,8 @@ class System:
             "ordered": ordered, "merge_messages": merge_messages, "anonymous_messages": anonymous_messages,
             "fair_loss": fair_loss,
         }  # fmt: skip
-        _check_options(budgets, switches, limits)
+        _check_options(budgets, {**switches, "compare_all_orders": compare_all_orders}, limits)
+        self.compare_all_orders = bool(compare_all_orders)
         self.limits = dict(limits or {})
         self.ordered, self.merge_messages, self.anonymous_messages, self.fair_loss = map(
             bool, switches.values()
@@ -268,7 +272,7 @@ class System:
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
             if not isinstance(process, Participant):
                 options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "fair_loss", "limits"]
-                options.append("anonymous_messages")
+                options += ["anonymous_messages", "compare_all_orders"]
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({suggest_name(group, options)})"
@@ -638,7 +642,8 @@ def _check_options(faults: Mapping[str, object], switches: Mapping[str, object],
         check_budget(fault, budget)
     for switch, value in switches.items():
         if not isinstance(value, int | None):
-            raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all links")
+            scope = "sets" if switch == "compare_all_orders" else "links"
+            raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all {scope}")
     for option in ("ordered", "cuts", "partitions") if switches["anonymous_messages"] else ():
         if {**faults, **switches}[option]:
             raise WrongUsage(

@@ -135,6 +135,8 @@ class Result:
         method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
         doubt: Why a reduction could not decide, if one was tried.
         bounds: For a reduction, its own bounds, which take precedence over the parameters.
+        sampled_orders: The lines of a Python model whose sets were only reversed in some states, instead of
+            being tried in all orders.
     """
 
     verdict: Verdict
@@ -160,6 +162,7 @@ class Result:
     doubt: str | None = field(default=None, kw_only=True)
     bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     stop: Stop | None = field(default=None, kw_only=True)
+    sampled_orders: tuple[str, ...] = field(default=(), kw_only=True)
 
     def __attrs_post_init__(self) -> None:
         # Both are released arguments of the constructor, so they cannot become properties.

@@ -361,6 +361,7 @@ class Cells:
     def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], Cell]:
         cells, note = self._cells, self._mutable_ids.append
         constants = self._constants
+        shared_cell = self._shared.get
 
         def of_set(value: Any) -> Cell:
             if is_mirror:
@@ -370,7 +371,8 @@ class Cells:
             note(identity)
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
-                members = frozenset(self._immutable_parts(members))
+                known = frozenset(map(shared_cell, map(id, members)))
+                members = frozenset(self._immutable_parts(members)) if None in known else known
             return cells[_set, members]  # type: ignore[no-any-return]
 
         return of_set

@@ -4,6 +4,7 @@ from collections import Counter
 
 from seatrial.core.view import warn_without_raising
 from seatrial.objects.guard.proof import Proof
+from seatrial.objects.runtime._budget import BUDGET
 from seatrial.support.cleanup import on_finish
 
 MAX_SLOW_RUNS = 20_000
@@ -21,7 +22,10 @@ on_finish(_shown.clear)
 
 def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
     """Count the runs that some choice points cause, given the alternatives and the location of each."""
+    budget = BUDGET.get()
     for alternatives, where in choices:
+        if budget and where in budget.sampled_lines:
+            continue
         before = _extra_orders[where]
         _extra_orders[where] += alternatives - 1
         if where and before <= MAX_EXTRA_ORDERS < _extra_orders[where]:

@@ -8,7 +8,8 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import user_location
-from seatrial.objects.runtime.attempt import Attempt, Plan, current, other_plans
+from seatrial.objects.runtime._budget import other_plans
+from seatrial.objects.runtime.attempt import REVERSED, Attempt, Plan, current
 from seatrial.objects.runtime.watchdog import CallTimeoutError, call_with_timeout
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
@@ -28,6 +29,7 @@ def evaluate(
     key: Callable[[T], object] | None = None,
     *,
     cache_key: Hashable = None,
+    subject: str | None = None,
     is_setup: bool = False,
 ) -> T:
     """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
@@ -35,10 +37,11 @@ def evaluate(
     `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
     results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that it times out
     sooner when repeated. With `is_setup` the code may have side effects, but must give the same result twice.
+    `subject` names the method or property whose `OrderBudget` applies.
 
     Raises ModelError with the file and line, also for a ModelError that the model caught.
     """
-    evaluation = _Evaluation(attempt, cache_key, is_setup=is_setup)
+    evaluation = _Evaluation(attempt, cache_key, subject, is_setup=is_setup)
     try:
         first, result = evaluation.run()
         if first.choices or is_setup:
@@ -71,8 +74,14 @@ class _Evaluation(Generic[T]):
     _has_timed_out = False
 
     def __init__(
-        self, body: Callable[[Callable[..., Any]], T], cache_key: Hashable, *, is_setup: bool
+        self,
+        body: Callable[[Callable[..., Any]], T],
+        cache_key: Hashable,
+        subject: str | None,
+        *,
+        is_setup: bool,
     ) -> None:
+        self._subject = subject
         self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
@@ -80,7 +89,11 @@ class _Evaluation(Generic[T]):
         while True:
             self._has_timed_out = False  # a discarded attempt does not count
             attempt = self._attempt = Attempt(is_same)
-            attempt.plan, attempt.unordered, attempt.is_locating = plan, self._unordered, is_locating
+            attempt.plan, attempt.unordered, attempt.is_locating = (
+                plan,
+                self._unordered,
+                is_locating or not plan,
+            )
             attempt.is_setup, attempt.use_shortcuts = self._is_setup, self._use_shortcuts
             try:
                 current.attempt = attempt
@@ -115,12 +128,14 @@ class _Evaluation(Generic[T]):
             raise ModelError("it builds a different system each time; use only its parameters and constants")
         self._attempt = first
         # After a timeout the result is a failure, and an endless loop may have any number of orders.
-        plans = () if self._has_timed_out else other_plans(lambda: self._attempt)
-        for plan in plans:
+        plans = () if self._has_timed_out else other_plans(lambda: self._attempt, self._subject)
+        for number, plan in enumerate(plans):
             other, other_result = self.run(plan)
             if other.use_shortcuts != first.use_shortcuts:  # the choice points are numbered differently now
                 return self.compare_orders(*self.run(), key)
             if key(other_result) != expected:
+                if plan is REVERSED and number == 0:  # one that varies a single set will show its line
+                    return self.compare_orders(first, result, key)
                 reordered = Counter(first.dict_orders) - Counter(other.dict_orders)
                 if keys := set(map(frozenset, reordered)) & set(map(frozenset, other.dict_orders)):
                     self._unordered |= keys

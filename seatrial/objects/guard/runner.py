@@ -108,7 +108,7 @@ class Runner:
             self._current["attempt"] = None
         if not (is_usual and self.is_open) or attempt.must_repeat:
             raise DetourError
-        if attempt.choices:
+        if attempt.choices and not plan:
             count_orders(attempt.choices, self._proof)
         return result
 
@@ -163,7 +163,7 @@ class ProvenRunner(Runner):
                 skipping.discard(attempt)
             has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
             if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
-                self._idle = self._new_attempt(())
+                self._idle = self._idle if plan else self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
         try:
             is_same = self._sample() == self._expected
@@ -175,7 +175,7 @@ class ProvenRunner(Runner):
             self._take_sample()
         if not (is_usual and self.is_open):
             raise DetourError
-        if attempt.choices:
+        if attempt.choices and not plan:
             count_orders(attempt.choices, self._proof)
         return result
 

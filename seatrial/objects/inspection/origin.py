@@ -1,11 +1,11 @@
 """Distinguish a model's code from that of libraries and of seatrial."""
 
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterator, Mapping
 from functools import cache
 from inspect import unwrap
 from pathlib import Path
-from traceback import walk_stack, walk_tb
+from traceback import walk_tb
 from types import CodeType, FrameType
 from typing import Any
 
@@ -98,13 +98,19 @@ def is_implicitly_called(name: str, member: object) -> bool:
 
 def user_location(error: BaseException | None = None) -> str:
     """Return the model's innermost file and line, in a traceback or on the stack; "" if there is none."""
-    frames: Iterable[tuple[FrameType, int]] = (
-        reversed(list(walk_tb(error.__traceback__))) if error else walk_stack(sys._getframe(1))
-    )
+    frames = reversed(list(walk_tb(error.__traceback__))) if error else _callers(sys._getframe(1))
     for frame, line in frames:
         if is_user_module(frame.f_globals) and not is_generated(frame.f_code):
             return location(frame.f_code, line)
     return ""
+
+
+def _callers(frame: FrameType | None) -> Iterator[tuple[FrameType, int]]:
+    """Like `walk_stack`, but only for the model's frames, since finding the line of a frame takes long."""
+    while frame:
+        if is_user_module(frame.f_globals):
+            yield frame, frame.f_lineno
+        frame = frame.f_back
 
 
 def drop_internal_frames(error: BaseException) -> None:

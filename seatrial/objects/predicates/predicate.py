@@ -22,7 +22,8 @@ from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.reason import under_both_readings, was_tested
-from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
+from seatrial.objects.runtime._budget import other_plans
+from seatrial.objects.runtime.attempt import DetourError, Plan
 from seatrial.objects.system import Read, System
 
 States = Mapping[Any, Any]
@@ -150,7 +151,7 @@ class Predicate:
         except (Exception, ModelError):  # noqa: BLE001  # the truth of a user's object
             raise DetourError from None
         if runner.attempt.choices and not plan:
-            for other in other_plans(lambda: runner.attempt):
+            for other in other_plans(lambda: runner.attempt, self._name, result[0]):
                 if self.evaluate_directly(binding, states, views, runner, other, part=part)[0] != result[0]:
                     raise DetourError
         return result
@@ -161,7 +162,7 @@ class Predicate:
     def _guarded(self, attempt: Callable[[Callable[..., Any]], Result], inputs: Sequence[Any]) -> Result:
         try:
             # A replay builds a new Predicate, so the key must not depend on this one's identity.
-            return evaluate(attempt, itemgetter(0), cache_key=(self._name, *inputs))
+            return evaluate(attempt, itemgetter(0), cache_key=(self._name, *inputs), subject=self._name)
         except ModelError as error:
             raise WrongUsage(located(self._name, self._function, error)) from error
 

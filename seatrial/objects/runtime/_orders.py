@@ -18,7 +18,11 @@ def count_of_orders(size: int) -> int:
 
 
 def arranged(items: list[T], number: int) -> list[T]:
-    """Return some items in the order that has a number."""
+    """Return some items in the order that has a number. Order -1 is the reverse of order 0."""
+    if number == 0:
+        return items
+    if number == -1:
+        return items[::-1]
     if len(items) <= MAX_COVERED:
         return [items[index] for index in _orders(len(items))[number]]
     return _rotated(items, number)

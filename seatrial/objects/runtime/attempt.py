@@ -1,27 +1,26 @@
 """One run of a model's code, with one iteration order for each set."""
 
 import threading
-from collections import deque
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from enum import Enum
-from itertools import islice
 from types import FrameType, FunctionType, MappingProxyType
-from typing import Any, Protocol
+from typing import Any, Protocol, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import is_process, user_location
 from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.support.cleanup import on_finish
 
+T = TypeVar("T")
+
 _SORTABLE = {int}, {str}
 
 Plan = tuple[int, ...]
 """The alternative to take at each choice point. Choice points beyond its end take alternative 0."""
 
-
-MAX_COMBINATIONS = 64
-"""How many runs may vary several sets at once, after each set has been varied on its own."""
+REVERSED: Plan = (-1,)
+"""The plan that reverses the order at every choice point."""
 
 
 class DetourError(Exception):
@@ -59,6 +58,8 @@ class Attempt:
     plan: Plan = ()
     choices: tuple[tuple[int, str], ...] = ()
     """The number of alternatives and the source location of each choice point so far."""
+    ties: tuple[tuple[int, int, int], ...] = ()
+    """The results of `_ties_among` for the sets at those points."""
     unordered: frozenset[Hashable] = frozenset()
     """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
@@ -100,16 +101,23 @@ class Attempt:
         self._orders: dict[frozenset[Any], int] = {}
 
     def choose(self, alternatives: int) -> int:
-        """Record a choice point, and return the alternative to take."""
+        """Record a choice point, and return the alternative to take. -1 is the opposite of the first."""
         index = len(self.choices)
         self.choices += ((alternatives, user_location() if self.is_locating else ""),)
+        if self.plan is REVERSED:
+            return -1
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
-    def arrange(self, items: list[Any]) -> list[Any]:
-        """Return sorted items in this run's order. Equal sets get the same order."""
-        content = frozenset(items)
+    def arrange(self, items: list[Any], source: object = None) -> list[Any]:
+        """Return sorted items in this run's order. Equal sets get the same order.
+
+        `source` is the container of the items. A set knows their hashes, which may be slow to compute.
+        """
+        content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)  # type: ignore[arg-type]
         if content not in self._orders:
             self._orders[content] = self.choose(count_of_orders(len(items)))
+            if source is not None and not self.plan:
+                self.ties += memoized(_ties_among, items)
         return arranged(items, self._orders[content])
 
     def alternatives(self) -> Iterator[Plan]:
@@ -130,16 +138,6 @@ class _Attempts(set[Attempt]):
 
 skipping = _Attempts()
 """The attempts that are now inside a loop that has skipped its choice point, in any thread."""
-
-
-def other_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
-    """Yield the plans to compare a run with. `latest` returns that run, then the one for each plan."""
-    plans, budget = deque(latest().alternatives()), MAX_COMBINATIONS
-    while plans:
-        yield plans.popleft()
-        combinations = list(islice(latest().alternatives(), budget))
-        budget -= len(combinations)
-        plans += combinations
 
 
 class _Current(threading.local):
@@ -182,9 +180,15 @@ def _parts(value: Any) -> Iterable[Any] | None:
 def in_order(values: Iterable[Any]) -> list[Any]:
     """Sort values of any types."""
     items = list(values)
-    if len(items) > 1:
-        items.sort(key=None if {*map(type, items)} in _SORTABLE else _key_of)
-    return items
+    if len(items) < 2:
+        return items
+    if {*map(type, items)} in _SORTABLE:
+        return sorted(items)
+    return [*memoized(_sorted_by_key, items)]
+
+
+def _sorted_by_key(items: Sequence[Any]) -> list[Any]:
+    return sorted(items, key=_key_of)
 
 
 MAX_KEYS = 1 << 16
@@ -192,7 +196,13 @@ MAX_KEYS = 1 << 16
 _keys: dict[int, tuple[Any, tuple[str, Any]]] = {}
 """Some immutable values with their sort keys, by the id of the value."""
 
+MAX_RESULTS = 1 << 12
+
+_results: dict[Hashable, tuple[Any, tuple[Any, ...]]] = {}
+"""The results of `memoized`, each with the items whose ids are in its key."""
+
 on_finish(_keys.clear)
+on_finish(_results.clear)
 
 
 def remembered_key(value: Any) -> tuple[str, Any]:
@@ -203,6 +213,31 @@ def remembered_key(value: Any) -> tuple[str, Any]:
             _keys.clear()
         known = _keys[id(value)] = value, sort_key(value)
     return known[1]
+
+
+def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], context: Hashable = None) -> T:
+    """Return ``function(items)``, and keep the result if `remembered_key` has seen all the items.
+
+    Consecutive runs meet the same members again and again. The result may also depend on `context`.
+    """
+    ids = tuple(map(id, items))
+    key = function, context, ids
+    if known := _results.get(key):
+        return known[0]  # type: ignore[no-any-return]
+    result = function(items)
+    if all(map(_keys.__contains__, ids)):
+        if len(_results) >= MAX_RESULTS:
+            _results.clear()
+        _results[key] = result, tuple(items)
+    return result
+
+
+def _ties_among(items: Sequence[Any]) -> tuple[tuple[int, int, int], ...]:
+    """For each field of some records or tuples, return their number, its index and its number of values."""
+    records = [parts for _, parts in map(_key_of, items) if type(parts) is tuple]
+    return tuple(
+        (len(items), index, len({*values})) for index, values in enumerate(zip(*records, strict=False))
+    )
 
 
 def _key_of(value: Any) -> tuple[str, Any]:

@@ -109,7 +109,7 @@ class SetIterator:
             return items
         if self.scan:
             self.scan.begin(None, None)
-        return attempt.arrange(items) if attempt and self._size > 1 else items
+        return attempt.arrange(items, self._container) if attempt and self._size > 1 else items
 
     def _finish(self) -> None:
         self._container = None

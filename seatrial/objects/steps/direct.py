@@ -18,7 +18,8 @@ from seatrial.objects.copying.tracking import Read
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled
-from seatrial.objects.runtime.attempt import DetourError, Plan, other_plans
+from seatrial.objects.runtime._budget import other_plans
+from seatrial.objects.runtime.attempt import DetourError, Plan
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import get_fields
 from seatrial.objects.steps.events import Crash, Stop
@@ -245,10 +246,12 @@ class DirectPath:
     ) -> _Run:
         runner = self.runner
         delta, options = self._run(actor, parts, invocation, choices, ())
-        for plan in other_plans(lambda: runner.attempt) if runner.attempt.choices else ():
-            other_delta, other_options = self._run(actor, parts, invocation, choices, plan)
-            if other_options != options or not self._are_alike(delta, other_delta):
-                raise DetourError
+        if runner.attempt.choices:
+            changed_fields = delta and frozenset([index for changes in delta[0] for index, _ in changes])
+            for plan in other_plans(lambda: runner.attempt, invocation.method, changed_fields):
+                other_delta, other_options = self._run(actor, parts, invocation, choices, plan)
+                if other_options != options or not self._are_alike(delta, other_delta):
+                    raise DetourError
         run: _Run = delta, choices, ()
         if options:
             run = delta, *branches_after(choices, options)

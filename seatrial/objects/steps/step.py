@@ -61,10 +61,11 @@ _Call = Callable[..., Any]
 class Invocation:
     """The call of a process's method for an event. `call` is None if each call needs its own arguments."""
 
-    __slots__ = ("_process", "_system", "call", "event")
+    __slots__ = ("_process", "_system", "call", "event", "method")
 
     def __init__(self, system: System, process: Participant, event: Event) -> None:
         self._system, self._process, self.event = system, process, event
+        self.method = call_of(event).method
         is_constant = all(type(value) in ATOMS for _, value in call_of(event).arguments)
         self.call = self.bind() if is_constant else None
 
@@ -117,7 +118,9 @@ class Stepper:
         def run(choices: Choices) -> _Run[Result]:
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                found: _Run[Result] = evaluate(attempt, key, cache_key=(event, states, choices))
+                found: _Run[Result] = evaluate(
+                    attempt, key, cache_key=(event, states, choices), subject=call_of(event).method
+                )
             except OrderError:
                 raise
             except (ModelError, WrongUsage) as error:

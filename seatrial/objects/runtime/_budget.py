@@ -1,0 +1,95 @@
+"""Decide in which other orders of its sets a run is repeated.
+
+Comparing all orders in every state can multiply the time of a search by hundreds. An `OrderBudget` limits
+that to the runs that are likely to show something new. Every other run is still repeated once, with all its
+sets reversed. That exchanges every two members, so it finds a tie, a first match or a stored order in
+whichever state it occurs, and however the search has got there.
+"""
+
+from collections import deque
+from collections.abc import Callable, Hashable, Iterator
+from contextvars import ContextVar
+from itertools import islice
+
+from seatrial.objects.runtime.attempt import REVERSED, Attempt, Plan
+
+MAX_COMBINATIONS = 64
+"""How many runs may vary several sets at once, after each set has been varied on its own."""
+
+FREE_RUNS = 1000
+"""The runs in other orders that a step or a property may make for each combination of lines."""
+
+SHARE = 0.1
+"""The further runs that it earns each time that it runs these lines."""
+
+
+class OrderBudget:
+    """The budgets of one search. A *subject* is the name of a method or a property.
+
+    A subject has no limit once two orders have differed or one has failed. The general path must see that
+    too, and must find every dict that is filled in the order of a set.
+
+    Attributes:
+        sampled_lines: The lines whose sets were only reversed in some run.
+    """
+
+    def __init__(self) -> None:
+        self.sampled_lines: set[str] = set()
+        self._distrusted: set[str] = set()
+        self._credit: dict[Hashable, float] = {}
+        self._kinds: set[Hashable] = set()
+
+    def plans(self, latest: Callable[[], Attempt], subject: str, outcome: Hashable) -> Iterator[Plan]:
+        """Yield all plans if a run is of a new kind or its lines have credit, and otherwise `REVERSED`."""
+        choices = latest().choices
+        lines = frozenset([where for _, where in choices])
+        account = subject, lines
+        credit = self._credit[account] = self._credit.get(account, FREE_RUNS) + SHARE
+        # The number of alternatives tells the size of a set.
+        kinds = {(account, feature) for feature in (*choices, *latest().ties, outcome)}
+        has_one_alternative = len(choices) == 1 and choices[0][0] == 2
+        is_trusted = subject not in self._distrusted
+        self._distrusted.add(subject)  # for good, if the caller stops early
+        if credit > 0 or has_one_alternative or not is_trusted or not kinds <= self._kinds:
+            self._kinds |= kinds
+            for plan in _all_plans(latest):
+                self._credit[account] -= 1
+                yield plan
+        else:
+            self.sampled_lines |= lines
+            yield REVERSED
+        if is_trusted:
+            self._distrusted.remove(subject)
+
+
+BUDGET: ContextVar[OrderBudget | None] = ContextVar("order_budget", default=None)
+"""The budget of the running search. Without one, all orders are compared."""
+
+
+def other_plans(
+    latest: Callable[[], Attempt], subject: str | None, outcome: Hashable = None
+) -> Iterator[Plan]:
+    """Yield the plans to compare a run with. Stop iterating if the result of one differs.
+
+    Args:
+        latest: Returns that run, and then the run for each plan.
+        subject: The method or the property, or None to compare all orders whatever the budget.
+        outcome: A summary of the run's result, with few possible values.
+    """
+    budget = BUDGET.get()
+    if budget is None or subject is None:
+        return _all_plans(latest)
+    return budget.plans(latest, subject, outcome)
+
+
+def _all_plans(latest: Callable[[], Attempt]) -> Iterator[Plan]:
+    has_several_sets = len(latest().choices) > 1
+    plans = deque(latest().alternatives())
+    left = MAX_COMBINATIONS
+    while plans:
+        yield plans.popleft()
+        combinations = list(islice(latest().alternatives(), left))
+        left -= len(combinations)
+        plans += combinations
+    if has_several_sets and not left:  # otherwise it was among the combinations
+        yield REVERSED

@@ -1,0 +1,208 @@
+"""A long search limits the other orders of a set that it tries, without hiding that or a late dependence."""
+
+import json
+import warnings
+
+import pytest
+
+from seatrial import ModelWarning, Process, System, WrongUsage, check, may, require, scenario
+from seatrial.checker.check import check as run_search
+from seatrial.checker.search.engines import Engine
+from seatrial.cli.main import main
+from seatrial.objects.runtime import _budget
+from seatrial.render.text._check_answer import answer_of
+
+LAST = 40
+PODS = frozenset({("a", 1, "x"), ("b", 2, "y"), ("c", 3, "x"), ("d", 4, "y")})
+
+pytestmark = pytest.mark.filterwarnings("ignore:In some states")
+
+
+@pytest.fixture(autouse=True)
+def _small_budget(monkeypatch):
+    monkeypatch.setattr(_budget, "FREE_RUNS", 30)
+    monkeypatch.setattr(_budget, "SHARE", 0)
+
+
+def planning(step, late_pods=PODS, *, is_property=False, **options):
+    """Return a model that calls a function in every state, and has other pods in the last one but one."""
+
+    class Planner(Process):
+        pods = PODS
+        clock = 0
+        result = None
+
+        @may
+        def plan(self):
+            require(self.clock < LAST)
+            if not is_property:
+                self.result = self.clock, step(self.pods, self.clock == LAST - 1)
+            self.clock += 1
+            self.pods = late_pods if self.clock == LAST - 1 else PODS
+
+    @scenario
+    def model():
+        return System(planner=Planner(), **options)
+
+    @model.always
+    def is_planned(planner):
+        return not is_property or step(planner.pods, planner.clock == LAST - 1) != "y"
+
+    return model
+
+
+def total(pods, _is_late):
+    print("run")  # noqa: T201
+    cpu = 0
+    for pod in pods:
+        cpu += pod[1]
+    return cpu
+
+
+def cheapest(pods, _is_late):
+    return min(pods, key=lambda pod: pod[1])[2]
+
+
+def last_if_late(pods, is_late):
+    last = list(pods)[-1]
+    return last[2] if is_late else None
+
+
+def second_on_another_line(pods, is_late):
+    if is_late:
+        return "y" if [pod[0] for pod in pods][:2] == ["b", "d"] else None
+    return total(pods, is_late)
+
+
+def fails_if_reversed(pods, is_late):
+    first = next(iter(pods))
+    assert not (is_late and first[0] == "d")
+
+
+def middle_of_five(pods, _is_late):
+    names = [pod[0] for pod in list(pods)]
+    return "y" if len(names) == 5 and names[0] == "c" else None
+
+
+LATE = {
+    "first tie": (cheapest, {("a", 1, "x"), ("b", 1, "y"), ("c", 3, "x"), ("d", 4, "y")}),
+    "tie with equal ends": (cheapest, {("a", 1, "x"), ("b", 1, "y"), ("c", 1, "x"), ("d", 4, "y")}),
+    "same set": (last_if_late, PODS),
+    "new line": (second_on_another_line, PODS),
+    "failure": (fails_if_reversed, PODS),
+    "new size": (middle_of_five, PODS | {("e", 5, "x")}),
+}
+
+
+@pytest.mark.parametrize("is_property", [False, True])
+@pytest.mark.parametrize("name", LATE)
+def test_a_dependence_in_one_late_state_is_refused(name, is_property):
+    step, pods = LATE[name]
+    with pytest.raises(WrongUsage, match=r"depends on the iteration order.*test_order_budget.py, line"):
+        check(planning(step, frozenset(pods), is_property=is_property))
+
+
+def test_a_spent_budget_leaves_one_more_run_and_a_caveat(capsys):
+    line = f"test_order_budget.py, line {total.__code__.co_firstlineno + 3}"
+    with pytest.warns(ModelWarning, match=f"{line} were tried only forward and backward"):
+        report = check(planning(total))
+    assert LAST + 1 == report.result.states
+    assert capsys.readouterr().out.count("run") < 4 * LAST
+    [caveat] = [caveat for caveat in answer_of(report).caveats if caveat.kind.value == "set-orders"]
+    assert line in caveat.text
+    assert "compare_all_orders=True" in caveat.text
+
+
+def test_a_budget_that_lasts_leaves_no_caveat(monkeypatch):
+    monkeypatch.setattr(_budget, "FREE_RUNS", 24 * LAST)
+    with warnings.catch_warnings(action="error"):
+        assert () == check(planning(total)).result.sampled_orders
+
+
+def only_one_order(pods, is_late):
+    return [pod[0] for pod in list(pods)] == ["b", "a", "d", "c"] and is_late
+
+
+def test_the_setting_finds_what_the_caveat_warns_of():
+    assert check(planning(only_one_order)).result.sampled_orders
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(planning(only_one_order, compare_all_orders=True))
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        run_search(planning(only_one_order), engine=Engine("reference"))
+
+
+def test_the_setting_takes_only_a_truth_value():
+    with pytest.raises(WrongUsage, match="compare_all_orders is 'yes'; pass True or False"):
+        check(planning(total, compare_all_orders="yes"))
+
+
+def test_the_share_tries_all_orders_now_and_then(monkeypatch):
+    monkeypatch.setattr(_budget, "SHARE", 1)
+
+    class Planner(Process):
+        pods = PODS
+        clock = 0
+        result = None
+
+        @may
+        def plan(self):
+            require(self.clock < 2 * LAST)
+            self.result = self.clock, only_one_order(self.pods, self.clock > LAST)
+            self.clock += 1
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(scenario(lambda: System(planner=Planner())))
+
+
+def test_a_dict_that_is_filled_from_a_set_stays_unordered():
+    def by_name(pods, _is_late):
+        return {pod[0]: pod[1] for pod in pods}
+
+    result = check(planning(by_name)).result
+    assert (LAST + 1, ()) == (result.states, result.sampled_orders)
+
+
+def test_workers_change_nothing():
+    engine = Engine(workers=2)
+    expected = run_search(planning(total)).result
+    actual = run_search(planning(total), engine=engine).result
+    assert (expected.states, expected.sampled_orders) == (actual.states, actual.sampled_orders)
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        run_search(planning(last_if_late), engine=engine)
+
+
+METER = """
+from seatrial import Process, System, may, require, scenario
+
+
+class Meter(Process):
+    pods = {"a", "bb", "ccc"}
+    billed = 0
+
+    @may
+    def bill(self):
+        require(self.billed < 240)
+        for pod in self.pods:
+            self.billed += len(pod)
+
+
+@scenario
+def metering():
+    return System(meter=Meter())
+"""
+
+
+def test_a_resumed_search_reports_what_its_first_part_has_skipped(tmp_path, capsys):
+    path = tmp_path / "resumed_metering.py"
+    path.write_text(METER)
+
+    def report_of(*options):
+        with pytest.raises(SystemExit):
+            main(["check", str(path), "--format", "json", *options])
+        return json.loads(capsys.readouterr().out)
+
+    whole = report_of()
+    report_of("--checkpoint", str(tmp_path / "saved"), "--max-states", "40")
+    resumed = report_of("--resume", str(tmp_path / "saved"))
+    assert "set-orders" in json.dumps(whole["answer"]["caveats"])
+    assert (whole["states"], whole["answer"]["caveats"]) == (resumed["states"], resumed["answer"]["caveats"])
