@@ -100,7 +100,7 @@ def random_number(random, depth):
     "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(12, 400))]
 )
 def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
-    random = Random(seed)
+    random = Random(seed)  # noqa: S311
     start = random.choice([-6, 1, 95, 10**6, 10**8])
     number = random_number(random, 2)
     constant = random.choice(["0.1", "3", "0.5", "49", "0.07"])

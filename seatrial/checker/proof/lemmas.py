@@ -36,7 +36,7 @@ from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
 from seatrial.support.former import former_fields
 from seatrial.support.symbolic import free_variables
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, Text, say
 
 SECONDS = 10.0
 """The default time limit for a lemma."""
@@ -161,12 +161,12 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
         problem = f"reaches its claim on no path that ran: {claim}; check whether its premises can be met"
         warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
         notes.append(say("No path reaches `{}`, so the verdict says nothing about it.", Identifier(claim)))
-    reason = gap or search.rounding_gap
-    seconds = monotonic() - start
-    return Proof(lemma, outcome, seconds, reason=reason, notes=(scope, *notes), is_sampled=is_sampled)
+    doubt = gap or search.rounding_gap
+    elapsed = monotonic() - start
+    return Proof(lemma, outcome, elapsed, reason=doubt, notes=(scope, *notes), is_sampled=is_sampled)
 
 
-def _proved_scope(lemma: Lemma, search: PathSearch) -> str:
+def _proved_scope(lemma: Lemma, search: PathSearch) -> Text:
     """Say for which values a lemma holds, given that its paths cover all of them."""
     names = [Identifier(name) for name in lemma.variables]
     paths = len(search.paths)

@@ -108,12 +108,12 @@ class Attempt:
             return -1
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
-    def arrange(self, items: list[Any], source: object = None) -> list[Any]:
+    def arrange(self, items: list[Any], source: Any = None) -> list[Any]:
         """Return sorted items in this run's order. Equal sets get the same order.
 
         `source` is the container of the items. A set knows their hashes, which may be slow to compute.
         """
-        content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)  # type: ignore[arg-type]
+        content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)
         if content not in self._orders:
             self._orders[content] = self.choose(count_of_orders(len(items)))
             if source is not None and not self.plan:
