@@ -3,15 +3,16 @@
     python benchmarks/set_orders.py [--models N] [--seed N]
 
 Each generated model runs one line over a set in every state, and its result depends on the order only in one
-late state. The set has other members there, but nothing else announces that state: the size is the
-same, and the step changes the same fields. Plain Python decides over all
-permutations whether the dependence is real. The benchmark fails if a missed one has no caveat.
+late state. The set has the usual size there, and the step changes the usual fields. Before that, the model
+has had either one other set or many, so that the ties among the members are mostly no longer new.
+Plain Python decides over all permutations whether a dependence is real. The benchmark fails if a missed one
+has no caveat.
 """
 
 import warnings
 from argparse import ArgumentParser
 from collections import Counter
-from itertools import permutations
+from itertools import permutations, product
 from random import Random
 
 from seatrial import Process, System, WrongUsage, check, may, require, scenario
@@ -81,7 +82,7 @@ def random_pods(random, step, size, *, is_dependent):
 
 def model_of(step, usual, rare, when):
     class Planner(Process):
-        pods = usual
+        pods = usual[0]
         clock = 0
         result = None
 
@@ -90,7 +91,7 @@ def model_of(step, usual, rare, when):
             require(self.clock < LAST)
             self.result = self.clock, step(self.pods)
             self.clock += 1
-            self.pods = rare if self.clock == when else usual
+            self.pods = rare if self.clock == when else usual[self.clock % len(usual)]
 
     @scenario
     def planning():
@@ -115,23 +116,24 @@ def is_refused(model):
 def main():
     """Run the benchmark, and print a table."""
     parser = ArgumentParser(description=(__doc__ or "").partition("\n")[0])
-    parser.add_argument("--models", type=int, default=20, help="the number of models for each step")
+    parser.add_argument("--models", type=int, default=10, help="the number of models for each step")
     parser.add_argument("--seed", type=int, default=0)
     args = parser.parse_args()
     warnings.simplefilter("ignore")
     _budget.FREE_RUNS = FREE_RUNS
     random = Random(args.seed)
     refused = Counter()
-    print("| Step | refused | of |\n|---|--:|--:|")
+    print("| Step | refused after one set | after 60 sets | of |\n|---|--:|--:|--:|")
     for step in STEPS:
-        for _ in range(args.models):
+        own = Counter()
+        for variety, _ in product((1, 60), range(args.models)):
             size = random.randint(3, 5)
-            usual = random_pods(random, step, size, is_dependent=False)
+            usual = tuple(random_pods(random, step, size, is_dependent=False) for _ in range(variety))
             rare = random_pods(random, step, size, is_dependent=True)
-            refused[step] += is_refused(model_of(step, usual, rare, random.randrange(LAST * 3 // 4, LAST)))
-        print(f"| `{step.__name__}` | {refused[step]} | {args.models} |", flush=True)
-    total = args.models * len(STEPS)
-    print(f"| All | {refused.total()} ({refused.total() / total:.0%}) | {total} |")
+            own[variety] += is_refused(model_of(step, usual, rare, random.randrange(LAST * 3 // 4, LAST)))
+        print(f"| `{step.__name__}` | {own[1]} | {own[60]} | {args.models} |", flush=True)
+        refused += own
+    print(f"| All | {refused[1]} | {refused[60]} | {args.models * len(STEPS)} |")
 
 
 if __name__ == "__main__":

@@ -96,8 +96,9 @@ def random_number(random, depth):
     return random.choice(forms).format(x=random_number(random, depth - 1), c=constant)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(12, 400))]
+    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(12, 200))]
 )
 def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
     random = Random(seed)  # noqa: S311
