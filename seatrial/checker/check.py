@@ -19,6 +19,7 @@ from seatrial.checker.case import (
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
+from seatrial.checker.search._orders import with_order_budget
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -330,7 +331,8 @@ def search_case(
     """Check the safety properties of a case, then its liveness properties."""
     try:
         with time_limit(limits.seconds):
-            return _search_case(case, limits, engine, on_progress)
+            search = partial(_search_case, case, limits, engine, on_progress)
+            return with_order_budget(case.system, engine, search)
     except MemoryError as error:  # while an engine was being set up
         return not_started(stop_reason(error), engine.name)
 

@@ -28,6 +28,7 @@ class CaveatKind(Enum):
     METHOD = "method"
     FAIRNESS = "fairness"
     COLLISION = "collision"
+    SET_ORDERS = "set-orders"
     RECOVERY = "recovery"
 
 

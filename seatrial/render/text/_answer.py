@@ -37,6 +37,7 @@ LABELS = {
     CaveatKind.METHOD: None,
     CaveatKind.FAIRNESS: None,
     CaveatKind.COLLISION: None,
+    CaveatKind.SET_ORDERS: None,
     CaveatKind.RECOVERY: None,
 }
 """The row of each kind of caveat. Those without one stand alone, below the rows."""

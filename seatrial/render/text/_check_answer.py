@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
+from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import suggest_options
@@ -234,6 +235,9 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
         lines += [*unfinished_lines(report, report.survival), *code_caveats(report)]
     for line in dict.fromkeys(lines):
         yield Caveat(CaveatKind.METHOD, line)
+    sampled = {line for search in all_searches(report) for line in search.result.sampled_orders}
+    if sampled and report.trace is None:
+        yield Caveat(CaveatKind.SET_ORDERS, describe_sampled_orders(sorted(sampled)))
     for line in sentences.collision_lines(report.result, verbose=False):
         yield Caveat(CaveatKind.COLLISION, line)
     for line in sentences.fairness_lines(report):
