@@ -109,6 +109,7 @@ class Report:
         samples: The sampled searches at other sizes, if any. Their ``finding`` is None, or a stall or
             violation with a ``sentence`` and a ``trace``.
         explored: The search of all states that came before one over events, and ran out of its budget.
+        replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
 
     Example:
         >>> from seatrial import check
@@ -133,6 +134,7 @@ class Report:
     total_seconds: float | None = field(default=None, kw_only=True, eq=False)
     samples: Samples | None = field(default=None, kw_only=True, eq=False)
     explored: Result | None = field(default=None, kw_only=True, eq=False)
+    replaced_options: tuple[str, ...] = field(default=(), kw_only=True, eq=False)
 
     def __str__(self) -> str:
         return self.as_text()

@@ -186,7 +186,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         _check_event_options(engine, should_deepen=bool(should_deepen))
         should_deepen = False
     if chooses_mode and workers > 1:
-        print_error("--workers counts CPUs; for the cluster's size, use --worker-nodes")
+        print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))
     is_own_mutant = mutant is not None and ":" in mutant

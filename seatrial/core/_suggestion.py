@@ -34,23 +34,30 @@ class Suggestion:
         words: The options or the command, quoted for a shell.
         is_command: Whether they are a whole command.
         promise: What following the suggestion gives.
+        replaces: The names of options to remove first.
     """
 
     words: str
     is_command: bool
     promise: Promise
+    replaces: tuple[str, ...] = ()
 
     def __str__(self) -> str:
         return self.words
 
     def as_json(self) -> Json:
         """Return an item of ``suggestions`` in the JSON report."""
-        return {"command" if self.is_command else "options": self.words, "promise": self.promise.value}
+        key = "command" if self.is_command else "options"
+        return {key: self.words, "replaces": list(self.replaces), "promise": self.promise.value}
 
 
-def suggest_options(options: str, promise: Promise = Promise.REPORT) -> Identifier:
-    """Return the text of options that the user can add. A later option replaces an earlier one."""
-    return Identifier(options, "{}", (Suggestion(options, is_command=False, promise=promise),))
+def suggest_options(
+    options: str, promise: Promise = Promise.REPORT, replaces: tuple[str, ...] = ()
+) -> Identifier:
+    """Return the text of options that the user can add. A later option overrides an earlier one."""
+    return Identifier(
+        options, "{}", (Suggestion(options, is_command=False, promise=promise, replaces=replaces),)
+    )
 
 
 def suggest_command(command: str, promise: Promise = Promise.REPORT) -> Identifier:

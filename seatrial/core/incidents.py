@@ -92,11 +92,13 @@ class Division:
         events: The length of its sequences, or 0 if the parameters allow no event.
         parameters: The parameters that it accepts.
         uncovered: The names of those that allow more than it tries. They are left to random runs.
+        exceeded: Those among them that count events, and allow more than the sequences have.
     """
 
     events: int
     parameters: Mapping[str, object]
     uncovered: tuple[str, ...] = ()
+    exceeded: tuple[str, ...] = ()
 
 
 class FieldKind(Enum):
@@ -149,11 +151,8 @@ class FailureModel(Protocol):
         """
 
     @staticmethod
-    def divide(given: Mapping[str, object], *, is_new: bool, is_slow: bool) -> Division:  # noqa: ARG004  # a default
-        """Return the search over events for a user who has given these parameters, but no length.
-
-        A system `is_new` unless it continues a story. If it `is_slow`, there is time for only one event.
-        """
+    def divide(given: Mapping[str, object], *, is_new: bool) -> Division:  # noqa: ARG004  # a default
+        """Return the search over events for a user who has given these parameters, but no length."""
         return Division(1, given)
 
     @staticmethod

@@ -33,7 +33,7 @@ from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
-from seatrial.render.text._check_answer import answer_of
+from seatrial.render.text._check_answer import answer_of, sampling_warning
 from seatrial.render.text.further import cut_short_warning
 from seatrial.render.text.report import NO_PROPERTY
 from seatrial.render.text.summary import render_report
@@ -68,6 +68,8 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     **parameters: Any,
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
+
+    A whole cluster has too many states, so its check tries sequences of failures instead.
 
     Args:
         scenario: A scenario, or its name as on the command line.
@@ -121,7 +123,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
         deepen = None if deepen else False
-    has_limit = requested_seconds is not None or deepen is not None
+    has_limit = not isinstance(seconds, _Default) or deepen is not None
     chooses_mode = (
         not has_limit and parameters.get("events") is None and modes.can_choose(resolved, parameters)
     )
@@ -207,6 +209,8 @@ def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any])
         warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
     for lapse in report.survival.lapses if report.survival else ():
         warn_without_raising(f"{report.case.name}: {lapse}", 4)
+    if gap := sampling_warning(report):
+        warn_without_raising(f"{report.case.name}: {gap}", 4)
     if report.samples and report.samples.finding:
         warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):

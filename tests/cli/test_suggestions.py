@@ -2,7 +2,7 @@
 
 import re
 import shlex
-from itertools import product
+from itertools import pairwise, product
 
 import pytest
 from console import run_in_process
@@ -36,6 +36,8 @@ OUTAGES = [
 CHOSEN_MODES = [
     "kubernetes-stacked --cuts 0 --workers 2",
     "kubernetes-stacked --host-failures 2",
+    "kubernetes-stacked --worker-nodes 0 --host-failures 1 --categories host",
+    "kubernetes-stacked --worker-nodes 0 --host-failures 2 --cuts 1",
     "kubernetes-stacked --restores 1 --toleration 60",
     "kubernetes-stacked --stops 1",
     "kubernetes-stacked --deadlock",
@@ -62,6 +64,11 @@ IN_CI = {
 
 VERDICTS = {0, 11, 12, 13, 14}
 INCOMPLETE = 20
+
+
+def without(words, options):
+    """Remove some options from a command, with their values."""
+    return [word for before, word in pairwise(["", *words]) if word not in options and before not in options]
 
 
 def is_kept(suggestion, result, before):
@@ -99,14 +106,14 @@ def test_every_suggestion_keeps_its_promise(capsys, command):
         if "command" in suggestion:
             _, *followed = shlex.split(suggestion["command"])
         else:
-            followed = [*words, *shlex.split(suggestion["options"])]
+            followed = [*without(words, suggestion["replaces"]), *shlex.split(suggestion["options"])]
         result = run_in_process(capsys, *followed)
         assert is_kept(suggestion, result, first.json), (suggestion, result.code, result.err)
 
     # An option with a value that is missing here has been written into a sentence directly.
-    declared = " ".join(word for suggestion in answer["suggestions"] for word in suggestion.values())
+    declared = str(answer["suggestions"])
     advice = " ".join([*answer["findings"], answer["next"] or ""])
-    for option in re.findall(r"(?<!tried )--[a-z-]+ \d+|seatrial prove [a-z-]+", advice):
+    for option in re.findall(r"(?<!cover )--[a-z-]+ \d+|seatrial prove [a-z-]+", advice):
         assert option in declared
 
 

@@ -3,7 +3,7 @@
 import pytest
 from console import assert_usage_error, run_in_process
 
-from seatrial import CheckFailed, Cluster, check
+from seatrial import CheckFailed, Cluster, ModelWarning, check
 from seatrial.checker._phases import modes
 from seatrial.checker.check import check as check_states
 from seatrial.checker.search.verdict import Limits
@@ -35,7 +35,6 @@ def methods_of(report):
         ("--cuts 0", ["states", "events"]),
         ("--stops 1", ["states", "events"]),
         ("--host-failures 1 --failures 0", ["states", "events"]),
-        ("--host-failures 2 --cuts 1", ["states", "events", "runs"]),
         ("--property election-safety", ["states", "events"]),
         ("--never pod-evicted-after-failover", ["states", "events"]),
         ("--failures 2", ["states", "events", "runs"]),
@@ -52,7 +51,8 @@ def test_the_options_choose_the_methods(capsys, options, methods):
 
 def test_python_chooses_as_the_command_line_does(capsys):
     expected = run_in_process(capsys, "check", STACKED, *SMALL, "--intrusions", 1, "--format", "json").json
-    report = check(STACKED, worker_nodes=0, replicas=1, intrusions=1).as_json()
+    with pytest.warns(ModelWarning, match="does not cover --intrusions 1"):
+        report = check(STACKED, worker_nodes=0, replicas=1, intrusions=1).as_json()
     assert expected["answer"] == report["answer"]
 
 
@@ -61,16 +61,41 @@ def test_stops_add_rows_to_the_table():
     assert any("kube-scheduler" in row.failure for row in table)
 
 
-def test_a_pass_does_not_claim_what_was_only_sampled():
-    text = " ".join(str(check(STACKED, worker_nodes=0, replicas=1, restores=1)).split())
+@pytest.mark.parametrize("selection", ["", "--property new-pod-runs", "--never pod-evicted-after-failover"])
+def test_a_pass_does_not_claim_what_was_only_sampled(capsys, selection):
+    result = run_in_process(capsys, "check", STACKED, *SMALL, "--restores", 1, *selection.split())
+    text = " ".join(result.out.split())
     assert "HOLDS. Every sequence of events up to length 1 was searched." in text
-    assert "Only random runs have tried --restores 1, so the verdict does not cover that." in text
+    assert "The verdict does not cover --restores 1" in text
     assert "sampled, not exhaustive: 2 runs (1 with a recovery), with --restores 1" in text
 
 
-def test_two_host_failures_are_both_tried():
+def some_host_exists(cluster):
+    return len(cluster.hosts) > 0
+
+
+@pytest.mark.parametrize("properties", [[], [some_host_exists]])
+def test_two_host_failures_are_both_tried(properties):
     with pytest.raises(CheckFailed, match="cp1 dies, then cp2 dies"):
-        check(STACKED, worker_nodes=0, replicas=1, host_failures=2, cuts=0)
+        check(STACKED, worker_nodes=0, replicas=1, host_failures=2, cuts=0, properties=properties)
+
+
+@pytest.mark.quick
+def test_fewer_events_than_the_user_allows_are_no_pass(capsys):
+    options = ("--host-failures", 2, "--cuts", 1, "--categories", "host")
+    result = run_in_process(capsys, "check", STACKED, *SMALL, *options)
+    text = " ".join(result.out.split())
+    assert 20 == result.code
+    assert "INCOMPLETE (--host-failures allows more events in a row than the 1 that were searched)" in text
+    assert "replace --host-failures and --cuts with --events 2" in text
+
+
+def test_the_faults_that_expose_a_mutant_give_way_to_the_users_parameters(capsys):
+    options = ("--control-planes", 1, "--worker-nodes", 2, "--replicas", 1, "--first-nodes", "w1")
+    result = run_in_process(
+        capsys, "check", STACKED, *options, "--host-failures", 0, "--mutant", "create-over"
+    )
+    assert 2 != result.code, result.err
 
 
 @pytest.mark.parametrize(
@@ -81,12 +106,13 @@ def test_two_host_failures_are_both_tried():
         ({"deaths": 1}, 1),
         ({"deaths": 2, "cuts": 1}, 1),
         ({"deaths": 2, "stops": 1}, 1),
+        ({"stops": 2}, 2),
         ({"deaths": 0, "cuts": 0, "disk-stalls": 1}, 1),
         ({"deaths": 0, "cuts": 0}, 0),
     ],
 )
 def test_no_sequence_exceeds_a_given_budget(given, events):
-    assert events == ClusterFailures.divide(given, is_new=True, is_slow=False).events
+    assert events == ClusterFailures.divide(given, is_new=True).events
 
 
 @pytest.mark.parametrize("options", ["--deadlock", "--cuts 0 --host-failures 0"])

@@ -69,6 +69,8 @@ PHASES_WITHOUT_MODE = (
     modes.search_events,
     # Random runs, for the faults and the code that those sequences do not cover.
     modes.sample,
+    # No HOLDS if the user has asked about more failures in a row than the sequences had.
+    modes.require_enough_events,
 )
 """The phases for a system that is too large to search, such as a whole cluster, if the user sets no limit."""
 

@@ -15,26 +15,30 @@ Only the second method can give HOLDS after the first has run out of states. Wit
 INCOMPLETE.
 """
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
+from contextlib import suppress
 
 from attrs import evolve, frozen
 
 from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
 from seatrial.checker._phases import first, readings, sampled
-from seatrial.checker._phases.known import Known
+from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import Run
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case, build_case, resolve_scenario
 from seatrial.checker.check import assert_replays
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import StopReason
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
+from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import EventsParameter
 from seatrial.core.scenario import Scenario
+from seatrial.registry.catalogue import find_listed
+from seatrial.support.text import Identifier, say
 
 UNCHANGED_SHARE = 0.1
 """The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
@@ -45,8 +49,9 @@ RUNS = 100
 
 def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
     """Return whether these phases apply to a scenario. That of a user keeps its search of all states."""
-    is_built_in = ":" not in scenario.name
-    return is_built_in and scenario.failure_model() is not None and not scenario.is_outdated(given)
+    if not hasattr(scenario.failure_model(), "divide"):  # a model of an earlier release may lack it
+        return False
+    return bool(find_listed(scenario.name)) and not scenario.is_outdated(given)
 
 
 @frozen
@@ -82,17 +87,15 @@ def _modes_of(question: Question) -> _Modes:
         or step_parameters != question.given
         or any(name.replace("_", "-") in goals for name in names)
     )
-    has_own_code = bool(settings.mutant or settings.properties)
     # With the usual bounds, a search of the correct rules neither finishes nor finds anything.
     may_end = (
         not question.given.keys().isdisjoint(model.budgets)
-        or bool(names or has_own_code or question.limits.deadlock)
+        or bool(names or settings.mutant or settings.properties or question.limits.deadlock)
         or settings.start_from is not None
         or question.engine != Engine()
         or not question.fair
     )
-    # The user's code prevents most merging of states, so that two events could take hours.
-    division = model.divide(question.given, is_new=settings.start_from is None, is_slow=has_own_code)
+    division = model.divide(question.given, is_new=settings.start_from is None)
     return _Modes(model, division, may_end and not asks_for_events, goals, step_parameters)
 
 
@@ -125,25 +128,38 @@ def search_events(question: Question, known: Known) -> Known:
     """Search sequences of events, unless the search of states has an answer or they cannot give one."""
     modes = _modes_of(question)
     events = modes.division.events
+    has_workers = question.engine.workers != 1
     explored = known.report if known.has_report else None
     if explored is not None:
         case = explored.case
         if not _is_out_of_states(explored) or not events or case.witness or question.limits.deadlock:
             return known
-        question = evolve(
-            question, engine=Engine(), never=[name for name in question.never if name in case.added]
-        )
+        never = [name for name in question.never if name in case.added]
+        question = evolve(question, engine=Engine(), never=never)
+    scenario = resolve_scenario(question.settings.scenario)
+    replaced = [
+        item.option
+        for item in scenario.parameters
+        if item.name in question.given
+        and modes.division.parameters.get(item.name) != question.given[item.name]
+    ]
+    if has_workers:
+        replaced.append("--workers")
     parameters = modes.division.parameters if events else question.given  # without events, this is refused
     question = evolve(
         question,
         settings=evolve(question.settings, given=parameters),
         extent=Extent.ONE_SEARCH,
         first_limits=question.limits,
+        engine=evolve(question.engine, workers=1),
         events=max(events, 1),
     )
     known = evolve(known, searches=Searches(question, known.searches.listener))
     known = readings.compare(question, first.search(question, known))
-    return known.with_report(evolve(known.report, explored=explored.result if explored else None))
+    report = evolve(
+        known.report, explored=explored.result if explored else None, replaced_options=tuple(replaced)
+    )
+    return known.with_report(report)
 
 
 def _is_out_of_states(report: Report) -> bool:
@@ -164,30 +180,50 @@ def sample(question: Question, known: Known) -> Known:
         return known
     from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415  # slow to import
 
-    # A built-in mutant gets the faults that expose it, unless the user has set them.
-    exposure = report.case.scenario.exposures().get(report.case.mutant or "")
-    given = {**(exposure.parameters if exposure else {}), **modes.step_parameters}
-    names = _selected(question)
-    selected = ",".join(name for name in names if name.replace("_", "-") not in modes.goals)
-    case = build_case(evolve(question.settings, given=given, property=selected or None, is_random=True))
-    added = given.keys() - question.given.keys()
-    only_sampled = {
-        name: case.scenario.with_defaults(case.parameters)[name]
-        for name in (*modes.division.uncovered, *sorted(added))
-    }
-    # A recovery has goals of its own, which a user who selects properties has not asked about.
-    samples = _run_at_random(case, only_sampled, has_recoveries=not (names or question.never))
+    names = [name.replace("_", "-") for name in _selected(question)]
+    goals = modes.goals.intersection(names)
+    others = ",".join(name for name in _selected(question) if name.replace("_", "-") not in goals)
+    settings = evolve(question.settings, given=modes.step_parameters, property=others or None, is_random=True)
+    case = build_case(settings)
+    only_sampled = list(modes.division.uncovered)
+    if exposure := case.scenario.exposures().get(case.mutant or ""):
+        # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
+        with suppress(WrongUsage):
+            case = build_case(evolve(settings, given={**exposure.parameters, **modes.step_parameters}))
+            only_sampled += [name for name in exposure.parameters if name not in question.given]
+    # Only a recovery judges goals. It must leave out those that the user's selection leaves out.
+    unselected = [goal.name for goal in case.scenario.settled_goals() if names and goal.name not in goals]
+    never = [*question.never, *unselected]
+    samples = _run_at_random(case, only_sampled, never, has_recoveries=bool(goals) or not names)
     report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
     return sampled.with_samples(question, evolve(known, report=report, samples=samples))
 
 
-def _run_at_random(case: Case, only_sampled: Mapping[str, int], *, has_recoveries: bool) -> Samples:
+def require_enough_events(question: Question, known: Known) -> Known:
+    """Make a pass incomplete if the user allows more failures in a row than the sequences had.
+
+    Random runs cannot make up for that, because they accept an outage that ends with its repair.
+    """
+    report = known.report
+    exceeded = _modes_of(question).division.exceeded
+    if report.survival is None or report.result.verdict is not Verdict.HOLDS or not exceeded:
+        return known
+    options = [Identifier(item.option) for item in report.case.scenario.parameters if item.name in exceeded]
+    reason = say(
+        "{} allows more events in a row than the {} that were searched", options, report.survival.events
+    )
+    return known.with_report(stopped(report, Stop(StopReason.UNDECIDED, reason)))
+
+
+def _run_at_random(
+    case: Case, only_sampled: Collection[str], never: Collection[str], *, has_recoveries: bool
+) -> Samples:
     """Make the random runs. `only_sampled` has the parameters that the report must name beside them."""
     from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415  # slow to import
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
 
     plan = Plan(runs=RUNS, recovery_steps=case.scenario.recovery_steps if has_recoveries else 0)
-    simulation = run_at_random(case, plan)
+    simulation = run_at_random(case, plan, never=never)
     recovery = simulation.recovery
     finding = None
     if simulation.violation is not None:
@@ -201,5 +237,8 @@ def _run_at_random(case: Case, only_sampled: Mapping[str, int], *, has_recoverie
             assert_replays(finding.trace)
         finding = evolve(finding, is_verdict=finding.is_violation)
     recoveries = len(range(0, simulation.runs, recovery.interval)) if recovery else 0
-    counts = Sample(only_sampled, simulation.runs, simulation.steps, recoveries)
+    values = case.scenario.with_defaults(case.parameters)
+    counts = Sample(
+        {name: values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
+    )
     return Samples((counts,), finding, simulation.stop)

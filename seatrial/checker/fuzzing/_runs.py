@@ -14,10 +14,12 @@ from seatrial.checker.search.verdict import Violation
 from seatrial.core.property import Property
 
 
-def run_at_random(case: Case, plan: Plan, memory: int | None = None) -> Simulation:
+def run_at_random(
+    case: Case, plan: Plan, memory: int | None = None, never: Collection[str] = ()
+) -> Simulation:
     """Make the runs of a plan, and shrink the violation that ends them, if any. Ctrl-C propagates."""
     with case.checking_determinism():
-        simulation = walk_case(case, plan, memory=memory)
+        simulation = walk_case(case, plan, never, memory=memory)
         if simulation.interrupted:
             raise KeyboardInterrupt
         if simulation.violation is None:

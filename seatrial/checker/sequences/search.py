@@ -242,7 +242,8 @@ def _goal_names(case: Case) -> list[str]:
 def _check_names(case: Case, selected: Collection[str], never: Collection[str]) -> None:
     goals = _goal_names(case)
     for name in never:
-        if name not in goals and name not in case.added:
+        is_witness = any(prop.is_witness for prop in case.scenario.named(name))  # none is required here
+        if name not in goals and name not in case.added and not is_witness:
             raise unknown_name("goal", name, goals, owner="a search with --events")
     for name in selected:
         if name in never:

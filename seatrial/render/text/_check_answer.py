@@ -79,8 +79,8 @@ def _findings(report: Report) -> Iterator[str]:
     if report.survival:
         yield from report.survival.summary
         yield from report.survival.layout
-    if options := " ".join(only_sampled(report)):
-        yield say("Only random runs have tried {}, so the verdict does not cover that.", Identifier(options))
+    if warning := sampling_warning(report):
+        yield warning
     if report.result.verdict is Verdict.VACUOUS:
         yield say("This is not a pass: too little has happened to test the properties.")
     if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
@@ -90,6 +90,14 @@ def _findings(report: Report) -> Iterator[str]:
         yield say("The following concerns only the exhaustive searches:")
     yield from notes
     yield from sentences.growth_lines(report)
+
+
+def sampling_warning(report: Report) -> str | None:
+    """Name the options that the verdict does not cover, if there are any."""
+    options = Identifier(" ".join(only_sampled(report)))
+    if not options:
+        return None
+    return say("The verdict does not cover {}, which events cannot use. Random runs have tried it.", options)
 
 
 def _with_status(report: Report, status: str) -> list[str]:
@@ -108,9 +116,7 @@ def _first_search(report: Report) -> str:
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
     bounds = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
-    if (
-        report.case.scenario.failure_model() is not None
-    ):  # most of its many parameters only describe the model
+    if report.case.scenario.failure_model():  # it has dozens of parameters, so omit those left unset
         bounds = format_parameters(report.case.scenario, report.case.parameters)
     return say("{}, with {}", size, bounds) if bounds else size
 

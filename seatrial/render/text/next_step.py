@@ -7,8 +7,10 @@ from collections.abc import Iterator
 from shlex import quote
 from typing import TYPE_CHECKING
 
+from seatrial.checker._phases import modes
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
+from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.errors import WrongUsage
@@ -34,7 +36,7 @@ MORE_RUNS = 400
 """The random runs to suggest for a whole cluster. They take about a minute."""
 
 
-def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:
+def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:  # noqa: PLR0911  # one for each outcome
     """Return the step after a search, or None if the report or the note on its file already has one."""
     case = report.case
     verdict = report.result.verdict
@@ -42,13 +44,37 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or report.deepened:
         return None
-    if verdict is Verdict.INCOMPLETE and case.scenario.failure_model() and not report.survival:
-        return say("no search of all states finishes here; raise --max-states, or run seatrial simulate")
+    if (
+        verdict is Verdict.INCOMPLETE
+        and modes.can_choose(case.scenario, case.parameters)
+        and not report.survival
+    ):
+        return _instead_of_all_states(report)
+    if report.survival and report.result.stop and report.result.stop.reason is StopReason.UNDECIDED:
+        return after_events(report)
     if verdict is Verdict.INCOMPLETE or (count_unfinished(report) and not report.survival):
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
     return after_events(report) if report.survival else _larger_or_mutant(report, is_brief=is_brief)
+
+
+def _instead_of_all_states(report: Report) -> str:
+    """Lead from a whole cluster's search of all states, which a limit of the user's has ended, to a verdict."""
+    case = report.case
+    model = case.scenario.failure_model()
+    assert model is not None
+    stop = report.result.stop
+    if case.witness or stop is None or stop.reason is not StopReason.SECONDS:
+        return say("no search of all states finishes here; a higher limit only searches more of them")
+    values = case.scenario.with_defaults(case.parameters)
+    changed = [item for item in case.scenario.parameters if values[item.name] != item.default_value(values)]
+    kept = model.divide(
+        {item.name: values[item.name] for item in changed}, is_new=case.start is None
+    ).parameters
+    if any(kept.get(item.name) != values[item.name] for item in changed):
+        return say("no search of all states finishes here; for a verdict, remove the time limit")
+    return say("no search of all states finishes here; for a verdict, add {}", suggest_options("--events 1"))
 
 
 def after_events(report: Report) -> str:
@@ -63,22 +89,21 @@ def after_events(report: Report) -> str:
     is_quick = (
         events <= MAX_QUICK_EVENTS and not case.mutant and report.result.transitions <= MAX_QUICK_FAILURES
     )
-    has_chosen_mode = report.explored is not None or report.samples is not None
-    if is_quick and not has_chosen_mode:
-        return say("try a larger model with {}", suggest_options(f"--events {events}"))
+    if is_quick or report.result.verdict is Verdict.INCOMPLETE:
+        replaced = report.replaced_options
+        longer = suggest_options(f"--events {events}", replaces=replaced)
+        if replaced:
+            return say("to try longer sequences, replace {} with {}", [*map(Identifier, replaced)], longer)
+        return say("try a larger model with {}", longer)
     if case.added or case.start:  # a whole command would have to repeat those options
         return say("try random runs with seatrial simulate")
-    # The other options of a check that has chosen its mode may be refused together with --events.
-    design = {
-        name: value for name, value in case.parameters.items() if name not in model.budgets or value == 0
-    }
-    if is_quick and report.samples is None:
-        command = command_line(
-            "check", case.name, None, *options_of(case.scenario, design), "--events", str(events)
-        )
-        return say("try a larger model with {}", suggest_command(command))
     events_only = {item.name for item in case.scenario.parameters if isinstance(item, EventsParameter)}
-    design = {name: value for name, value in design.items() if name not in events_only}
+    # The search over events has raised some budgets for its own use, so only those at 0 are the user's.
+    design = {
+        name: value
+        for name, value in case.parameters.items()
+        if name not in events_only and (name not in model.budgets or value == 0)
+    }
     command = command_line("simulate", case.name, case.mutant, *options_of(case.scenario, design))
     command = " ".join([command, *only_sampled(report), f"--runs {MORE_RUNS}"])
     return say("try more failures in random runs with {}", suggest_command(command))
@@ -125,6 +150,8 @@ def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | Non
     if not report.plan.runs:
         return say("remove --strategy to try random runs, or search every state with seatrial check")
     step = say("try another --seed or more --runs, or search every state with seatrial check")
+    if report.case.scenario.failure_model():
+        step = say("try another --seed or more --runs, or try every single failure with seatrial check")
     disabled = _bounds_at_zero(report.case)
     return (
         say("raise the bounds that are 0 ({}), {}", Identifier(", ".join(disabled)), step)

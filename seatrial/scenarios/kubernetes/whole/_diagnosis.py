@@ -141,11 +141,14 @@ def _api_remedy(values: Values, view: KubernetesView, outage: Sequence[Incident]
             _better_design(values, "--api-endpoint vip", outage),
         )
     if view.degraded:
+        others = "host,zone" if layout_of(values).zones else "host"
         remedy = say(
             "Stop that member, so that the API servers turn to the others, or use kubernetes-stacked."
         )
         return say(
-            "{} {}", remedy, say("To count only lost hosts, use {}.", suggest_options("--categories host"))
+            "{} {}",
+            remedy,
+            say("To leave out such partitions, use {}.", suggest_options(f"--categories {others}")),
         )
     return _endpoint_remedy(values, outage)
 
@@ -178,7 +181,12 @@ def _workload_remedy(
         if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
             return remedy
         return say(
-            "{} {}", remedy, say("If a majority of the pods is enough, add {}.", _remedy("--stateful-quorum"))
+            "{} {}",
+            remedy,
+            say(
+                "If a majority of the pods is enough, and they run on different nodes, add {}.",
+                _remedy("--stateful-quorum"),
+            ),
         )
     return say("It lasts until the failure is repaired.")
 
@@ -218,6 +226,7 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
         yield assumed(say("pods start spread over nodes, not zones"), _spreading(values))
     if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
         yield assumed(say("the pods of db start on different nodes, if those have room"))
+    yield assumed(say("each node has room for {} pods", values["capacity"]), "--capacity")
     yield assumed(say("no new pod is bound to a lost node before it is found unreachable"))
     yield assumed(say("default timers, {} s toleration", values["toleration"]), "--toleration")
     yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))

@@ -4,7 +4,7 @@ from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, S
 from typing import Any, ClassVar
 
 from seatrial.core._caveat import Caveat, CaveatKind
-from seatrial.core._suggestion import suggest_options
+from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
@@ -47,7 +47,15 @@ from seatrial.support.text import Identifier, joined, listed, say
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 """The budgets with which 0 leaves out some incidents."""
 
-OMISSIONS = (say("failures during a recovery"), *(fault.omission for fault in RANDOM_FAULTS))
+COUNTED_FAILURES = ("deaths", "cuts", "stops")
+"""The budgets with which a user can ask for several failures in a row."""
+
+OMISSIONS = (
+    say("failures during a recovery"),
+    *(fault.omission for fault in RANDOM_FAULTS),
+    say("the operator's changes"),
+    say("intrusions"),
+)
 
 OPTIONAL_FAULTS = {"stops": say("stopped programs"), **{kind.name: kind.omission for kind in KINDS.values()}}
 """The parameters that add incidents, each with its phrase under "not checked"."""
@@ -68,15 +76,15 @@ def _stage(choices: Sequence[Any]) -> frozenset[str]:
     return frozenset(part for choice in choices for part in choice if part in STAGES)
 
 
-def _events_for(given: Mapping[str, object], *, may_be_two: bool) -> int:
+def _events_for(given: Mapping[str, object], *, is_new: bool) -> int:
     """Return the length of the sequences that suits the budgets which the user has given."""
     if given.get("deaths") == given.get("cuts") == 0 and not any(given.get(name) for name in OPTIONAL_FAULTS):
         return 0
     # Someone who allows two host failures wants to know what happens after the second. No sequence may
-    # exceed a budget that was given, however, and the stops of programs are too many to combine.
-    budgets = [given[name] for name in ("deaths", "cuts") if given.get(name)]
-    allows_two = bool(budgets) and all(isinstance(count, int) and count > 1 for count in budgets)
-    return 2 if may_be_two and allows_two and not given.get("stops") else 1
+    # exceed a budget that was given, however, and a story may have used a part of one.
+    budgets = [given[name] for name in COUNTED_FAILURES if given.get(name)]
+    counts = [count for count in budgets if isinstance(count, int)]
+    return 2 if is_new and counts and min(counts) > 1 else 1
 
 
 class ClusterFailures(StagedVerbs):
@@ -126,7 +134,7 @@ class ClusterFailures(StagedVerbs):
         return changed
 
     @staticmethod
-    def divide(given: Mapping[str, object], *, is_new: bool, is_slow: bool) -> Division:
+    def divide(given: Mapping[str, object], *, is_new: bool) -> Division:
         kept = {
             name: value
             for name, value in given.items()
@@ -136,7 +144,7 @@ class ClusterFailures(StagedVerbs):
             del kept["containers"]
         if "stops" in given:  # the number of events limits them, but those of a story count too
             kept["stops"] = 1 if is_new and given["stops"] != 0 else given["stops"]
-        events = _events_for(given, may_be_two=is_new and not is_slow)
+        events = _events_for(given, is_new=is_new)
         # For each budget, the most that a sequence uses. Every search over events tries all placements.
         tried = {**dict.fromkeys((*SWITCHES, "stops"), events), "placements": 1}
         uncovered = [
@@ -144,7 +152,8 @@ class ClusterFailures(StagedVerbs):
             for name, value in given.items()
             if value != kept.get(name) and not (isinstance(value, int) and value <= tried.get(name, 0))
         ]
-        return Division(events, kept, tuple(uncovered))
+        exceeded = [name for name in uncovered if name in COUNTED_FAILURES]
+        return Division(events, kept, tuple(uncovered), tuple(exceeded))
 
     @staticmethod
     def state_budget(values: Mapping[str, Any]) -> int:
@@ -210,13 +219,18 @@ class ClusterFailures(StagedVerbs):
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
+        remarks = []
+        is_spread = values["spread-zones"] or values["stateful-quorum"]
+        if [incident.verb for incident in interruption] == [
+            ClusterFailures.crash_zone.__name__
+        ] and not is_spread:
+            remarks.append(say("all replicas may start in that zone; --first-nodes chooses their nodes"))
+        if interruption:
+            selection = suggest_options(f"--property {keeps_serving.name}", Promise.VIOLATION)
+            remarks.append(say("To count that as an outage, use {}.", selection))
         if not layout_of(values).zones:
-            return [say("NOT CHECKED: losing the only zone, which stops everything; see --zones")]
-        if [incident.verb for incident in interruption] == [ClusterFailures.crash_zone.__name__]:
-            if values["spread-zones"] or values["stateful-quorum"]:
-                return []
-            return [say("all replicas may start in that zone; --first-nodes chooses their nodes")]
-        return []
+            remarks.append(say("NOT CHECKED: losing the only zone, which stops everything; see --zones"))
+        return remarks
 
     @staticmethod
     def other_starts(values: Mapping[str, Any], events: int, merging: Merging) -> Iterator[dict[str, Any]]:
