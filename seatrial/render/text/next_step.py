@@ -60,7 +60,7 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
 
 
 def _instead_of_all_states(report: Report) -> str:
-    """Lead from a whole cluster's search of all states, which a limit of the user's has ended, to a verdict."""
+    """Say how to get a verdict on a whole cluster, after a limit has ended its search of all states."""
     case = report.case
     model = case.scenario.failure_model()
     assert model is not None
