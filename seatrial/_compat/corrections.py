@@ -6,8 +6,16 @@ A model's number is the count of the `CORRECTIONS` that it has. Links store that
 from operator import methodcaller
 from typing import Any
 
+
+def _with_append_time_changes(scenario: Any) -> Any:
+    from seatrial._compat._append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
+
+    return with_append_time_changes(scenario)
+
+
 CORRECTIONS: list[Any] = [
     methodcaller("earlier_model"),  # all corrections up to release 0.7
+    _with_append_time_changes,  # etcd adopts a configuration when it applies the entry
 ]
 """For each correction, oldest first, a function that undoes it. Only ever append to this list.
 

@@ -118,29 +118,29 @@ def test_a_server_with_a_newer_term_needs_a_snapshot(driver, features, leaders):
 
 
 @pytest.mark.slow
+def test_a_change_needs_a_quorum_of_the_old_voters(driver):
+    pair = led(driver, members=2)
+    pair.do("crash", "n2")
+    change(pair, "n1")
+    pair.compare()
+    assert (["n1", "n2"], 1) == (pair.model.voters, pair.model["n1"].commit_index)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("voters", [["n1", "n2"], ["n2", "n3"]], ids=["a follower", "the leader"])
+def test_every_server_learns_of_a_removal(driver, voters):
+    pair = led(driver)
+    change(pair, *voters)
+    pair.compare()
+    assert [voters] * 3 == [server.voters for server in pair.model.servers]
+
+
+@pytest.mark.slow
 class TestIntendedDifferences:
-    def test_only_the_model_commits_a_change_with_the_new_voters(self, driver):
-        pair = led(driver, members=2)
-        pair.do("crash", "n2")
-        change(pair, "n1")
-        assert (["n1"], 2) == (pair.model.voters, pair.model["n1"].commit_index)
-        assert (["n1", "n2"], 1) == (pair.etcd.members("n1", "voters"), pair.etcd.views["n1"]["commit"])
-
-    def test_only_etcd_tells_a_follower_of_its_removal(self, driver):
-        pair = led(driver)
-        change(pair, "n1", "n2")
-        assert "n3" in pair.model["n3"].voters
-        assert "n3" not in pair.etcd.members("n3", "voters")
-
     def test_by_default_a_removed_leader_stays_in_etcd(self, driver):
         pair = led(driver, stepDown=False)
         change(pair, "n2", "n3")
         assert ([], ["n1"]) == (pair.model.leaders, pair.etcd.leaders)
-
-    def test_only_etcd_announces_the_last_commit_of_a_removed_leader(self, driver):
-        pair = led(driver)
-        change(pair, "n2", "n3")
-        assert (1, 2) == (pair.model["n2"].commit_index, pair.etcd.views["n2"]["commit"])
 
     def test_etcd_turns_an_overlapping_change_into_an_empty_entry(self, driver):
         pair = led(driver)

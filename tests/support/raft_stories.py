@@ -263,7 +263,7 @@ class Story(Pair):
             self.removed.add(name)
             if self.model.view[name].is_up:
                 self.do("crash", name)
-        if leader.name not in voters:  # in the model, only the next leader announces the last commit
+        if leader.name not in voters:  # in the model, a peer that lags may miss the last commit
             self.seen["leader removed or demoted"] += 1
             self._expire_leases()
             self.do("time_out", min(voters & followers))

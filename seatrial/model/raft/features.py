@@ -10,7 +10,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import EtcdSnapshots, SessionSnapshots, Snapshots
 from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.clients import Sessions
-from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum, EtcdPreVote
+from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum, EtcdMembership, EtcdPreVote
 from seatrial.model.raft.variants.membership import JointConsensus, SingleChange, SingleOrJoint
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
@@ -65,6 +65,8 @@ VARIANTS: dict[type[Raft], set[Feature]] = {
 def rules_for(features: Features) -> type[Raft]:
     """Return the protocol class that has some features."""
     bases = [variant for variant, needed in VARIANTS.items() if needed <= features]
+    if Feature.ETCD in features and features & MEMBERSHIP:
+        bases.insert(bases.index(Etcd), EtcdMembership)
     if SingleOrJoint in bases:
         bases.remove(SingleChange)
     if Feature.PRE_VOTE in features and Feature.CHECK_QUORUM not in features:

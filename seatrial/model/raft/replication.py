@@ -15,7 +15,16 @@ from seatrial.model.raft.events import (
 )
 from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Committed, Configuration, Entry, Progress, Role, Server, ServerId
+from seatrial.model.raft.state import (
+    Committed,
+    ConfChange,
+    Configuration,
+    Entry,
+    Progress,
+    Role,
+    Server,
+    ServerId,
+)
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 # Equal records are usually one object, so that long logs are compared by identity.
@@ -92,7 +101,24 @@ def on_append_entries_response(
         after = Progress(follower, next_index, before.match_index)
     if after != before:
         volatile = replace(volatile, progress=volatile.progress - {before} | {after})
-    return Outcome(advance_commit(rules, replace(server, volatile=volatile)))
+    server = replace(server, volatile=volatile)
+    advanced = advance_commit(rules, server)
+    if _has_applied_change(server, advanced.running().commit_index):
+        return Outcome(advanced, _announce_removal(rules, server, advanced))
+    return Outcome(advanced)
+
+
+def _announce_removal(rules: Raft, before: Server, after: Server) -> tuple[Message, ...]:
+    """Return a leader's last messages to the peers that it has removed, or to all if it has removed itself.
+
+    etcd broadcasts a commit before it applies it. Those peers would otherwise keep the old configuration.
+    """
+    messages: list[Message] = []
+    for progress in sorted(before.running().progress, key=lambda progress: progress.peer):
+        if after.progress_of(progress.peer) is None:
+            entries = rules.entries_to_send(after.durable.log, progress.next_index)
+            messages += _send(rules, after, progress, entries).sends
+    return tuple(messages)
 
 
 def _send(rules: Raft, server: Server, progress: Progress, entries: tuple[Entry, ...]) -> Outcome:
@@ -120,9 +146,20 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     committed = max(volatile.commit_index, 0)  # a mutated rule may have made it negative
     commit_index = rules.leader_commit_index(durable, committed, server.id, volatile.progress)
     volatile = replace(volatile, commit_index=commit_index)
+    if commit_index > committed and _has_applied_change(server, commit_index):
+        rules = rules.with_active_configuration(durable.log, commit_index)
+        server = _track_members(rules, replace(server, volatile=volatile))
+        if not rules.must_step_down(server.id, durable.log, commit_index):
+            return advance_commit(rules, server)  # a smaller quorum may have later entries already
     if rules.must_step_down(server.id, durable.log, commit_index):
         volatile = volatile.as_role(Role.FOLLOWER)
     return record_committed(replace(server, volatile=volatile))
+
+
+def _has_applied_change(server: Server, commit_index: int) -> bool:
+    """Return whether raising a server's commit index makes one of etcd's configurations take effect."""
+    entries = server.durable.log[server.running().commit_index : commit_index]
+    return any(isinstance(entry.value, ConfChange) for entry in entries)
 
 
 def record_committed(server: Server) -> Server:
@@ -174,14 +211,22 @@ def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> 
 
 
 def _append_configuration(rules: Membership, server: Server, configuration: Configuration) -> Outcome:
-    """Append a configuration, which takes effect immediately, and start tracking its members."""
-    durable, volatile = server.durable, server.running()
-    log = rules.log_after_request(durable.log, Entry(durable.current_term, configuration))
-    rules = rules.with_active_configuration(log, volatile.commit_index)
+    """Append a configuration. If it takes effect immediately, start tracking its members."""
+    durable = server.durable
+    entry = Entry(durable.current_term, rules.value_to_append(configuration))
+    log = rules.log_after_request(durable.log, entry)
+    rules = rules.with_active_configuration(log, server.running().commit_index)
+    server = replace(_track_members(rules, server), durable=replace(durable, log=log))
+    return Outcome(advance_commit(rules, server))
+
+
+def _track_members(rules: Raft, server: Server) -> Server:
+    """Make a leader track exactly the members of its configuration."""
+    log = server.durable.log
+    volatile = server.running()
     tracked = {progress.peer: progress for progress in volatile.progress}
-    new = Progress(server.id, rules.initial_next_index(durable.log), rules.initial_match_index(durable.log))
+    new = Progress(server.id, rules.initial_next_index(log), rules.initial_match_index(log))
     progress = frozenset(
         tracked.get(peer, replace(new, peer=peer)) for peer in rules.replication_targets(server.id)
     )
-    server = replace(server, durable=replace(durable, log=log), volatile=replace(volatile, progress=progress))
-    return Outcome(advance_commit(rules, server))
+    return replace(server, volatile=replace(volatile, progress=progress))

@@ -60,6 +60,15 @@ class Configuration:
         return is_joint_quorum(servers, self.voters, self.outgoing)
 
 
+@frozen(cache_hash=True)
+class ConfChange(Configuration):
+    """A configuration in the log of etcd's Raft, where it takes effect only once it is committed."""
+
+    def applied(self) -> Configuration:
+        """Return the configuration of a server that has applied this change."""
+        return Configuration(self.voters, self.outgoing, self.learners)
+
+
 def format_servers(servers: Iterable[ServerId]) -> Text:
     """Format a set of servers as ``{n1, n2}``."""
     return say("{{{}}}", joined(", ", sorted(map(str, servers))))
@@ -197,6 +206,22 @@ class Server:
         """Return the volatile state of a server that is known to be up."""
         assert self.volatile is not None, "a crashed server handles no message"
         return self.volatile
+
+
+def adopted_configuration(server: Server) -> tuple[int, Configuration | None]:
+    """Return the index and the value of the configuration that a server uses, or 0 and None for the first.
+
+    This calls no rule, so properties and views can rely on it.
+    """
+    log = server.durable.log
+    for index in range(len(log), 0, -1):
+        value = log[index - 1].value
+        if isinstance(value, ConfChange):
+            if index <= (server.volatile.commit_index if server.volatile else server.durable.commit_index_):
+                return index, value.applied()
+        elif isinstance(value, Configuration):
+            return index, value
+    return 0, None
 
 
 def last_index(log: Log) -> int:

@@ -3,7 +3,7 @@
 from functools import cache
 
 from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, replaceable
-from seatrial.model.raft.state import Configuration, Role, Server, ServerId, format_servers
+from seatrial.model.raft.state import ConfChange, Configuration, Role, Server, ServerId, format_servers
 from seatrial.model.raft.variants.membership import configurations_in, replaced_configuration
 from seatrial.properties.raft import projections
 from seatrial.properties.raft.safety import has_entry
@@ -86,10 +86,12 @@ def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Con
     """Return whether enough servers hold a server's last commit, at whose index `configuration` applies."""
     last = server.history.committed[-1]
     suffix = server.durable.log[last.index :]
-    if last.term in server.history.elected and all(entry.term <= last.term for entry in suffix):
+    has_led = last.term in server.history.elected and all(entry.term <= last.term for entry in suffix)
+    if has_led and not isinstance(configuration, ConfChange):
         # It committed the entry as the leader, and still has the configuration by which it counted.
         return any(candidate.has_quorum(holders) for candidate in configurations_in(suffix, configuration))
-    # The leader may have counted by the next configuration, which this log lacks. Their quorums overlap.
+    # The leader may have counted by the next configuration, which this log lacks, or in etcd by the previous
+    # one. Their quorums overlap.
     return not configuration.has_quorum((configuration.voters | configuration.outgoing) - holders)
 
 

@@ -26,7 +26,7 @@ from seatrial.core.view import (
 )
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.snapshots.state import Snapshot
-from seatrial.model.raft.state import Configuration, Entry
+from seatrial.model.raft.state import Configuration, Entry, adopted_configuration
 from seatrial.model.raft.store import GET
 
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
@@ -159,7 +159,8 @@ class ServerView(_WithProgress):
         vote: The server that it has voted for in that term, if any.
         log: Its entries, including those in a snapshot. The entry at index 1 is ``log[0]``.
         commit_index: The highest index that it knows to be committed.
-        voters: The voters of the latest configuration in its log, committed or not, in order.
+        voters: The voters of the latest configuration in its log, in order. With etcd's rules, only a
+            committed one counts.
         outgoing: During a joint change, the voters of the old configuration.
         learners: The members that receive the log but do not vote.
         snapshot_index: The last index that its snapshot covers, or 0.
@@ -293,7 +294,9 @@ class RaftView(NetworkView):
         return self._best_informed().learners
 
     def _best_informed(self) -> ServerView:
-        return self.leader or max(self.servers, key=last_entry_id)
+        return self.leader or max(
+            self.servers, key=lambda server: (last_entry_id(server), server.commit_index)
+        )
 
     @property
     def quorum(self) -> int:
@@ -376,8 +379,8 @@ def server_view(server: Any) -> ServerView:
     It has no voters if its log has no configuration. `RaftView.of` then fills in the initial ones.
     """
     durable, volatile = server.durable, server.volatile
-    configurations = [entry.value for entry in durable.log if isinstance(entry.value, Configuration)]
-    latest = configurations[-1] if configurations else Configuration(frozenset())
+    _, adopted = adopted_configuration(server)
+    latest = adopted or Configuration(frozenset())
     snapshot = getattr(server, "snapshot", None)
     transferee = getattr(server, "transferee", None)
     return ServerView(

@@ -8,7 +8,8 @@ from attrs import frozen
 
 from seatrial.core.rule import rule
 from seatrial.model.raft.messages import AppendEntries, Payload, RequestPreVote
-from seatrial.model.raft.state import Role, ServerId
+from seatrial.model.raft.state import ConfChange, Configuration, Log, Role, ServerId
+from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
@@ -68,3 +69,27 @@ class EtcdCheckQuorum(Etcd, CheckQuorum):
 @frozen
 class EtcdPreVote(EtcdCheckQuorum, PreVote):
     """etcd's Raft with PreVote and CheckQuorum, as the etcd server configures it."""
+
+
+@frozen
+class EtcdMembership(Membership):
+    """Membership as in etcd, where a change needs a quorum of the old voters. List it before its siblings.
+
+    The model applies a configuration in the step that commits it. So a server never campaigns with one that
+    is committed but unapplied, which etcd's ``hasUnappliedConfChanges`` rules out. Safety also rests on the
+    persisted commit index of `Etcd`: a server that stores two changes knows that the first is committed.
+    """
+
+    @rule(cites="etcd-io/raft (applyConfChange); etcd#11401, etcd#12186")
+    def configuration(self, log: Log, commit_index: int) -> Configuration:
+        """A server uses the latest configuration that it knows to be committed."""
+        latest = super().configuration(log[:commit_index], commit_index)
+        return latest.applied() if isinstance(latest, ConfChange) else latest
+
+    @rule(cites="etcd-io/raft (becomeLeader, stepLeader: pendingConfIndex)")
+    def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
+        """A leader changes the configuration only after all entries of earlier terms are committed."""
+        return all(entry.term == current_term for entry in log[commit_index:])
+
+    def value_to_append(self, configuration: Configuration) -> Configuration:
+        return ConfChange(configuration.voters, configuration.outgoing, configuration.learners)

@@ -2,7 +2,8 @@
 
 Configurations are log entries. Each server uses the latest one in its log, committed or not, and a change can
 start once the previous one is committed. To make old and new majorities overlap, `SingleChange` changes one
-server at a time, and `JointConsensus` passes through a phase that requires both majorities.
+server at a time, and `JointConsensus` passes through a phase that requires both majorities. etcd adopts a
+configuration later: see `seatrial.model.raft.variants.etcd.EtcdMembership`.
 
 Differences from the dissertation:
 
@@ -18,7 +19,15 @@ from seatrial.core.process import replace
 from seatrial.core.rule import rule
 from seatrial.model.raft.quorum import VoteResult, is_joint_quorum
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Configuration, Log, Role, ServerId, term_at
+from seatrial.model.raft.state import (
+    Configuration,
+    Log,
+    Role,
+    Server,
+    ServerId,
+    adopted_configuration,
+    term_at,
+)
 
 
 def initial_configuration(rules: Raft) -> Configuration:
@@ -29,6 +38,12 @@ def initial_configuration(rules: Raft) -> Configuration:
 def configurations_in(log: Log, initial: Configuration) -> list[Configuration]:
     """Return the initial configuration, followed by those in a log."""
     return [initial, *(entry.value for entry in log if isinstance(entry.value, Configuration))]
+
+
+def configuration_of(server: Server, initial: Configuration) -> Configuration:
+    """Return the configuration that a server uses if its rules are correct."""
+    _, configuration = adopted_configuration(server)
+    return configuration or initial
 
 
 def replaced_configuration(log: Log, commit_index: int, initial: Configuration) -> Configuration | None:
@@ -133,6 +148,10 @@ class Membership(Raft):
     def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
         """A change is made in one step."""
         return target
+
+    def value_to_append(self, configuration: Configuration) -> Configuration:
+        """Return the value of the log entry for a configuration."""
+        return configuration
 
 
 def is_single(current: Configuration, target: Configuration) -> bool:

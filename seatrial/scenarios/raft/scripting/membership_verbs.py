@@ -4,9 +4,11 @@ from collections.abc import Collection, Iterable
 
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.events import ChangeRequest
-from seatrial.model.raft.state import Configuration, ServerId, term_at
+from seatrial.model.raft.state import ConfChange, Configuration, ServerId, term_at
 from seatrial.properties.raft.view import ServerView
 from seatrial.scenarios.raft.scripting.basic_verbs import BasicVerbs
+
+IN_PROGRESS = "another change is in progress; call settle() first"
 
 
 class MembershipVerbs(BasicVerbs):
@@ -18,7 +20,7 @@ class MembershipVerbs(BasicVerbs):
         self.change_configuration(current.voters, [*current.learners, name], leader=leader)
 
     def add_voter(self, name: str, *, leader: str | None = None) -> None:
-        """Add a server that counts towards the quorum at once, even before it has caught up."""
+        """Add a server that counts towards the quorum, even before it has caught up."""
         current = self._before_change(leader, "add", name, "not a member")
         self.change_configuration([*current.voters, name], leader=leader)
 
@@ -65,7 +67,7 @@ class MembershipVerbs(BasicVerbs):
         """Append the new configuration of a joint change. `settle` does so too, but `replicate` does not."""
         self._require("leave", "joint", "leave a joint configuration")
         leader = self._leader(leader, "leave the joint configuration at")
-        is_joint = bool(self._view[leader].outgoing)
+        is_joint = bool(self._view[leader].outgoing) or self._has_uncommitted(leader, ConfChange)
         reason = "it is not committed; call replicate() first" if is_joint else "there is none"
         self._ask(leader, self._own(leader, "leave"), "leave the joint configuration", reason)
 
@@ -87,18 +89,24 @@ class MembershipVerbs(BasicVerbs):
         self._require("change", "single-change", f"{verb} {name}")
         self._servers([name])
         current = self._view[self._leader(leader, "change the configuration at")]
+        if self._has_uncommitted(current.name, ConfChange):  # the view does not show that change yet
+            raise self.script.impossible(f"{verb} {name}", IN_PROGRESS)
         statuses = dict.fromkeys(current.learners, "a learner") | dict.fromkeys(current.voters, "a voter")
         status = statuses.get(name, "not a member")
         if status not in allowed:
             raise self.script.impossible(f"{verb} {name}", f"it is {status}")
         return current
 
+    def _has_uncommitted(self, leader: str, kind: type[Configuration]) -> bool:
+        entries = self._local(leader).durable.log[self._view[leader].commit_index :]
+        return any(isinstance(entry.value, kind) for entry in entries)
+
     def _why_refused(self, leader: str, target: Configuration) -> str:
         """Return the reason that the correct protocol has, if it refuses a change."""
         view = self._view[leader]
         log = self._local(leader).durable.log
-        if view.outgoing or any(isinstance(entry.value, Configuration) for entry in log[view.commit_index :]):
-            return "another change is in progress; call settle() first"
+        if view.outgoing or self._has_uncommitted(leader, Configuration):
+            return IN_PROGRESS
         if {*view.voters} == target.voters and {*view.learners} == target.learners:
             return "that is the configuration already"
         if term_at(log, view.commit_index) != view.term:

@@ -1,0 +1,59 @@
+"""The verbs of ``raft-etcd-server``, which refuse the changes of members that an etcd server refuses."""
+
+from collections.abc import Callable
+
+from seatrial.model.raft._admission import Roster
+from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
+
+READY_SHARE = 0.9
+"""The share of the leader's log that a learner needs for its promotion: etcd's ``readyPercent``."""
+
+
+class EtcdServerVerbs(RaftVerbs):
+    """`change_configuration` and `demote` go straight to Raft, without the server's checks."""
+
+    def add_learner(self, name: str, *, leader: str | None = None) -> None:
+        """Add a server that receives the log but does not vote. etcd allows one at a time."""
+        self._admit(Roster.refusal_to_add_learner, "add", name, leader, "not a member")
+        super().add_learner(name, leader=leader)
+
+    def add_voter(self, name: str, *, leader: str | None = None) -> None:
+        """Add a server that counts towards the quorum, even before it has caught up."""
+        self._admit(Roster.refusal_to_add, "add", name, leader, "not a member")
+        super().add_voter(name, leader=leader)
+
+    def promote(self, name: str, *, leader: str | None = None) -> None:
+        """Make a learner a voter, if it has caught up."""
+        self._admit(Roster.refusal_to_promote, "promote", name, leader, "a learner")
+        super().promote(name, leader=leader)
+
+    def remove(self, name: str, *, leader: str | None = None) -> None:
+        """Remove a learner, or a voter that the quorum can spare. It keeps running, but gets no entries."""
+        self._admit(Roster.refusal_to_remove, "remove", name, leader, "a voter", "a learner")
+        super().remove(name, leader=leader)
+
+    def _admit(
+        self,
+        refusal: Callable[[Roster, str], str | None],
+        verb: str,
+        name: str,
+        leader: str | None,
+        *allowed: str,
+    ) -> None:
+        """Raise NotPossible with etcd's error, unless the leader would propose the change."""
+        current = self._before_change(leader, verb, name, *allowed)
+        local = self._local(current.name)
+        voters = [self._view[voter] for voter in current.voters]
+        running = [voter.name for voter in voters if voter.is_up]
+        needed = READY_SHARE * len(current.log)
+        roster = Roster(
+            voters=frozenset(voter.name for voter in voters),
+            learners=frozenset(map(str, current.learners)),
+            started=frozenset(voter.name for voter in voters if voter.is_up or voter.term),
+            connected=frozenset(voter for voter in running if self._are_connected(current.name, voter)),
+            caught_up=frozenset(item.peer for item in local.running().progress if item.match_index >= needed),
+        )
+        if reason := refusal(roster, name):
+            raise self.script.impossible(
+                f"{verb} {name}", f"{reason}; to skip etcd's checks, use change_configuration()"
+            )
