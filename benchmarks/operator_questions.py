@@ -47,7 +47,7 @@ def main() -> int:
     )
     print(f"ask components: {table:.2f} (target {TABLE_TARGET})")
     example = runpy.run_path(str(RUNBOOK))
-    plain = {size: check_seconds(size, example["GOALS"]) for size in (3, 4, 5)}
+    plain = {size: check_seconds(size, example["GOALS"]) for size in (3, 4, 5, 6)}
     ratios = []
     of_default = []
     for title, steps in example["PROCEDURES"].items():
@@ -55,7 +55,7 @@ def main() -> int:
         start = process_time()
         for (verb, *_), (step, _, _) in zip(steps, example["runbook"](steps), strict=True):
             seconds = process_time() - start
-            size += verb == "add_member"
+            size += verb in {"add_member", "add_learner"}
             ratios.append(seconds / plain[size])
             of_default.append(seconds / plain[3])
             print(f"{title}, {step}: {ratios[-1]:.2f}, and {of_default[-1]:.2f} of three control planes")

@@ -9,7 +9,8 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
     """Take each step, which is a verb of `Cluster` with its arguments. Yield it with the risk after it."""
     cluster = Cluster(scenario, **parameters)
     for verb, *arguments in steps:
-        options = {"start": False} if verb == "add_member" else {}  # starting it is a step of its own
+        is_addition = verb in ("add_member", "add_learner")
+        options = {"start": False} if is_addition else {}  # starting it is a step of its own
         getattr(cluster, verb)(*arguments, **options)
         cluster.settle()
         # With no goal to meet, an outage raises no error, and the table still shows it.
@@ -17,13 +18,11 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
         risks = [f"if {row.failure}, {harm}" for row in report.survival.table if (harm := lasting_harm(row))]
         if cluster.outcomes("write") != {"acknowledged"}:
             risks = [f"writes already fail: {cluster.outage or 'some time out'}"]
-        up = sum(member.is_up for member in cluster.etcd.members)
-        step = " ".join(map(str, [verb, *arguments]))
-        yield (
-            step,
-            f"{up} of {len(cluster.etcd.members)} members up",
-            "; ".join(risks) or "survives any one host",
-        )
+        up = sum(member.is_up for member in cluster.etcd.voters)
+        members = f"{up} of {len(cluster.etcd.voters)} members up"
+        if cluster.etcd.learners:
+            members += " + learner"
+        yield " ".join(map(str, [verb, *arguments])), members, "; ".join(risks) or "survives any one host"
 
 
 def lasting_harm(row):
@@ -32,10 +31,22 @@ def lasting_harm(row):
     return next((f"{cell.heading}: {cell.text}" for cell in lasting), None)
 
 
+def kubeadm_join(host):
+    """Return the steps of `kubeadm join --control-plane`, which uses a learner since Kubernetes 1.29."""
+    return [("add_learner", host), ("start", host, "etcd"), ("promote", host)]
+
+
+def replace(old, new):
+    """Return the steps that join a host, and then retire another."""
+    return [*kubeadm_join(new), ("remove_member", old), ("crash", old)]
+
+
 ADD_CP4 = [("add_member", "cp4"), ("start", "cp4", "etcd")]
 PROCEDURES = {
     "Replace cp3: remove, then add": [("remove_member", "cp3"), *ADD_CP4],
     "Replace cp3: add, then remove": [*ADD_CP4, ("remove_member", "cp3")],
+    "Replace cp3: kubeadm join, then remove": [*kubeadm_join("cp4"), ("remove_member", "cp3")],
+    "Replace all three in turn": [*replace("cp1", "cp4"), *replace("cp2", "cp5"), *replace("cp3", "cp6")],
     "Grow from three to five": [*ADD_CP4, ("add_member", "cp5"), ("start", "cp5", "etcd")],
     "Reboot in turn": [(verb, host) for host in ("cp1", "cp2", "cp3") for verb in ("crash", "restart")],
 }
@@ -44,4 +55,4 @@ if __name__ == "__main__":
     for title, steps in PROCEDURES.items():
         print(title)
         for step, members, risk in runbook(steps):
-            print(f"  {step:19}{members:19}{risk}")
+            print(f"  {step:19}{members:29}{risk}")

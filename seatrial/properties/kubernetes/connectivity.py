@@ -29,7 +29,7 @@ class Connectivity:
     """The state of a cluster once its timeouts have elapsed.
 
     Attributes:
-        voters: The hosts in etcd's configuration.
+        voters, learners: The hosts in etcd's configuration.
         quorate: The members that follow a leader with a quorum, or could elect one.
         connected: Those or, without a quorum, the largest group of members around one that is not cut off.
     """
@@ -46,7 +46,9 @@ class Connectivity:
         survey = Survey(None, network, statuses)
         leader = survey.leader
         newest = max(servers, key=lambda server: server.configured_at)
-        self.voters = leader.voters if leader else group.voters_in(newest.configuration)
+        informed = servers[group.hosts.index(leader.host)] if leader else newest
+        self.voters = group.voters_in(informed.configuration)
+        self.learners = group.learners_in(informed.configuration)
         self._running = [status for status in statuses if status.host in self.voters]
         centres = [leader] if leader else list(filter(survey.reaches_quorum, self._running))
         self.quorate = {peer.host for centre in centres for peer in survey.voters_near(centre)}

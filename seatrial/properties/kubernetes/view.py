@@ -24,8 +24,8 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
-from seatrial.model.kubernetes.whole.servers import Group, last_configuration
-from seatrial.model.raft.state import Server, term_at
+from seatrial.model.kubernetes.whole.servers import Group
+from seatrial.model.raft.state import Server, adopted_configuration, term_at
 from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart
 from seatrial.properties.kubernetes.view_parts import (
     Addresses,
@@ -264,9 +264,13 @@ class KubernetesView(ClusterView):
     def _with_links(self, network: Network, connectivity: Connectivity) -> Self:
         """Add what follows from the links and the configuration of a whole cluster."""
         members = {
-            member.name: evolve(member, is_cut_off=connectivity.is_member_cut_off(member.name))
+            member.name: evolve(
+                member,
+                is_cut_off=connectivity.is_member_cut_off(member.name),
+                is_learner=member.name in connectivity.learners,
+            )
             for member in self.etcd.members
-            if member.name in connectivity.voters
+            if member.name in connectivity.voters or member.name in connectivity.learners
         }
         apis = {
             host.name: connectivity.api_on(host.name) if host.runs("apiserver") else ApiLabel("down")
@@ -387,7 +391,7 @@ def _store(store: Store) -> _Store:
 
 def _server(server: Server) -> ServerPart:
     log = server.durable.log
-    index, configuration = last_configuration(log)
+    index, configuration = adopted_configuration(server)
     configured_at = (term_at(log, index) or 0, index)
     is_up = server.volatile is not None
     return ServerPart(is_up, server.leads(), server.durable.current_term, configuration, configured_at)

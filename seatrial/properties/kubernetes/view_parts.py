@@ -132,6 +132,7 @@ class MemberView(Part):
         is_cut_off: Whether it is cut off from the other members.
         is_leader: Whether it acts as the leader, even if it has lost its quorum or was replaced.
         term: The latest term that it knows.
+        is_learner: Whether it has no vote. A learner receives the log, but serves no API server.
     """
 
     name: str
@@ -139,9 +140,12 @@ class MemberView(Part):
     is_cut_off: bool
     is_leader: bool
     term: int
+    is_learner: bool = False
 
     def __repr__(self) -> str:
         status = "leader" if self.is_leader else _status(is_up=self.is_up)
+        if self.is_learner:
+            status += ", learner"
         if self.is_cut_off:
             status += ", cut off"
         return f"<member {self.name}: {status}, term {self.term}>"
@@ -152,7 +156,7 @@ class EtcdView(Part):
     """The etcd cluster.
 
     Attributes:
-        members: Every member, up or down.
+        members: Every member, up or down, with or without a vote.
     """
 
     members: tuple[MemberView, ...] = field(hash=False)  # hashing them warns; see `hashed_separately`
@@ -167,13 +171,23 @@ class EtcdView(Part):
         return max(leaders, key=lambda member: member.term, default=None)
 
     @property
+    def voters(self) -> tuple[MemberView, ...]:
+        """The members that count towards the quorum."""
+        return Items([member for member in self.members if not member.is_learner])
+
+    @property
+    def learners(self) -> tuple[MemberView, ...]:
+        """The members that have no vote."""
+        return Items([member for member in self.members if member.is_learner])
+
+    @property
     def quorum(self) -> int:
-        """The size of a majority of `members`."""
-        return majority(len(self.members))
+        """The size of a majority of `voters`."""
+        return majority(len(self.voters))
 
     @property
     def connected(self) -> tuple[MemberView, ...]:
-        """The members that are up, and linked to the leader or to one that can become it.
+        """The voters that are up, and linked to the leader or to one that can become it.
 
         Without a quorum, they are the largest group that is left.
         """
@@ -191,17 +205,21 @@ class EtcdView(Part):
 
     @property
     def health(self) -> str:
-        """A phrase such as "1 of 3 members is up"."""
-        count, total = len(self.connected), len(self.members)
-        if total == 1 and count == self.members[0].is_up:
+        """A phrase such as "1 of 3 members is up". It counts the voters."""
+        voters = self.voters
+        count, total = len(self.connected), len(voters)
+        if total == 1 and count == voters[0].is_up:
             template = "{} of {} member is up"
-        elif count == sum(member.is_up for member in self.members):
+        elif count == sum(member.is_up for member in voters):
             template = "{} of {} members is up" if count == 1 else "{} of {} members are up"
         elif count == 1:
             template = "{} of {} members is up and connected"
         else:
             template = "{} of {} members are up and connected"
-        return say(template, count, total)
+        health = say(template, count, total)
+        for learner in self.learners:
+            health = say("{}, not counting the learner {}", health, learner.name)
+        return health
 
     def __repr__(self) -> str:
         leader = f"leader {self.leader.name}" if self.leader else "no leader"
@@ -346,6 +364,8 @@ class HostView(Part):
             status += ", cut off"
         if self.api in {"degraded", "failing"}:
             status += f", API {self.api}"
+        if self.member is not None and self.member.is_learner:
+            status += ", etcd learner"
         if not self.is_up:
             return f"<{self.name}: {status}>"
         components = (

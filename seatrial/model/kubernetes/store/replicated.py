@@ -9,6 +9,7 @@ from functools import cached_property
 
 from attrs import field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Message
 from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.store.state import Store
@@ -52,6 +53,7 @@ class ReplicatedStore(Store):
         former: The members before each restore. Those that were down still have their data.
         strays: History variable: the requests that reached a leader without a link to their member.
         disowned: History variable: the UIDs of pods that a restore or an operator's force took from a node.
+        learners_: The members that have no vote, and that API servers therefore cannot use.
     """
 
     queued: tuple[Proposal, ...] = ()
@@ -64,6 +66,7 @@ class ReplicatedStore(Store):
     former: frozenset[frozenset[str]] = frozenset()
     strays: tuple[Proposal, ...] = ()
     disowned: frozenset[int] = frozenset()
+    learners_: frozenset[str] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
 
     @cached_property
     def hosts(self) -> tuple[str, ...]:

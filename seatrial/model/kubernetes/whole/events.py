@@ -201,11 +201,30 @@ class SwitchRuntime:
 
 @frozen(cache_hash=True)
 class ChangeMembers:
-    """An operator asks the leader to add or remove a member."""
+    """An operator asks the leader to add a voter, or to remove any member."""
 
     leader: str
     member: str
     adds: bool
+
+
+@frozen(cache_hash=True)
+class AddLearner:
+    """An operator asks the leader to add a member that has no vote."""
+
+    leader: str
+    member: str
+
+
+@frozen(cache_hash=True)
+class Promote:
+    """An operator asks the leader to give a learner a vote."""
+
+    leader: str
+    member: str
+
+
+MemberChange = ChangeMembers | AddLearner | Promote
 
 
 @frozen(cache_hash=True)

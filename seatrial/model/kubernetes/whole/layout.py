@@ -33,6 +33,7 @@ class Layout:
         endpoint: How clients reach the API. A load balancer that can fail has a zone too.
         conditions: The kinds of conditions that can occur.
         spreads_over_zones: Whether the scheduler spreads each workload over the zones.
+        has_learners: Whether an operator can add a member as a learner, and promote it.
     """
 
     spec: Spec
@@ -45,6 +46,7 @@ class Layout:
     endpoint: Endpoint = Endpoint.RELIABLE
     conditions: tuple[ConditionKind, ...] = ()
     spreads_over_zones: bool = False
+    has_learners: bool = False
 
     @property
     def control_hosts(self) -> tuple[str, ...]:

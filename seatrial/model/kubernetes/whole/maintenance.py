@@ -1,60 +1,72 @@
 """An operator's work on etcd: starting, adding and removing members, backups and restores."""
 
+from typing import assert_never
+
 from seatrial.core.process import Outcome, replace
 from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.events import CrashMember, RestartMember, Save
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
+from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import EXPIRY
-from seatrial.model.kubernetes.whole.events import ChangeMembers, HasBackup, Join, RestoreBackup, Retire
+from seatrial.model.kubernetes.whole.events import (
+    AddLearner,
+    ChangeMembers,
+    HasBackup,
+    Join,
+    MemberChange,
+    Promote,
+    RestoreBackup,
+    Retire,
+)
 from seatrial.model.kubernetes.whole.rules import WholeCluster
+from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.kubernetes.whole.survey import Status, Survey
 from seatrial.model.kubernetes.whole.writes import on_crash_member
+from seatrial.model.raft._admission import Roster
 from seatrial.model.raft.events import ChangeRequest, Restart
-from seatrial.model.raft.quorum import is_quorum
 from seatrial.model.raft.state import Configuration
 
-UNHEALTHY = "etcdserver: unhealthy cluster"
-NOT_STARTED = "etcdserver: re-configuration failed due to not enough started members"
-EXISTS = "etcdserver: Peer URLs already exists"
-NOT_FOUND = "etcdserver: member not found"
 
-
-def refusal_to_add(store: ReplicatedStore, survey: Survey, leader: Status, host: str) -> str | None:
-    """Return etcd 3.4's error for adding a voter. The ``mayAddMember`` of 3.7 is less strict."""
-    size = len(leader.voters)
-    started = sum(not store.is_vacant(voter) for voter in leader.voters)
-    if size > 1 and not is_quorum(started, size + 1):
-        return NOT_STARTED
-    if len(survey.connected_to(leader)) < size:
-        return UNHEALTHY
-    return EXISTS if host in leader.voters else None
-
-
-def refusal_to_remove(store: ReplicatedStore, survey: Survey, leader: Status, host: str) -> str | None:
-    """Return etcd's error for removing a voter, as its ``mayRemoveMember`` does by default."""
-    if host not in leader.voters:
-        return NOT_FOUND
-    remaining = leader.voters - {host}
-    if not remaining or not is_quorum(sum(not store.is_vacant(voter) for voter in remaining), len(remaining)):
-        return NOT_STARTED
-    active = survey.connected_to(leader)
-    return UNHEALTHY if host in active and not is_quorum(len(active) - 1, len(remaining)) else None
+def plan_change(
+    store: ReplicatedStore, survey: Survey, leader: Status, change: MemberChange
+) -> tuple[str | None, frozenset[str], frozenset[str]]:
+    """Return etcd's error if it refuses a change, and the voters and learners that the change asks for."""
+    roster = Roster(
+        voters=leader.voters,
+        learners=leader.learners,
+        started=leader.voters.difference(dict(store.vacant)),
+        connected=frozenset(survey.connected_to(leader)),
+        caught_up=leader.caught_up,
+    )
+    host = change.member
+    match change:
+        case ChangeMembers(adds=True):
+            return roster.refusal_to_add(host), leader.voters | {host}, leader.learners
+        case ChangeMembers():
+            return roster.refusal_to_remove(host), leader.voters - {host}, leader.learners - {host}
+        case AddLearner():
+            return roster.refusal_to_add_learner(host), leader.voters, leader.learners | {host}
+        case Promote():
+            return roster.refusal_to_promote(host), leader.voters | {host}, leader.learners - {host}
+        case _:
+            assert_never(change)
 
 
 def on_change(
-    rules: Kubernetes, store: ReplicatedStore, event: ChangeMembers, survey: Survey
+    rules: Kubernetes, store: ReplicatedStore, event: MemberChange, survey: Survey
 ) -> Outcome | None:
-    leader = survey.leader
-    if leader is None or leader.host != event.leader or survey.network.has(EXPIRY):
+    """A leader that has not noticed the loss of its quorum accepts a change too, but cannot commit it."""
+    leader = survey.status_of(event.leader)
+    if leader is None or not leader.leads or survey.network.has(EXPIRY):
         return None
     is_applying = store.applied[store.index_of(leader.host)] < leader.commit_index
     is_exiting = store.is_vacant(event.member) and survey.status_of(event.member) is not None
-    refusal = refusal_to_add if event.adds else refusal_to_remove
-    if is_applying or is_exiting or refusal(store, survey, leader, event.member):
+    refusal, voters, learners = plan_change(store, survey, leader, event)
+    if is_applying or is_exiting or refusal:
         return None
-    voters = frozenset(server_of(store.index_of(host)) for host in leader.voters ^ {event.member})
-    return Outcome(store, passes=ChangeRequest(Configuration(voters)))
+    group = Group(store.hosts, store.founders)
+    target = Configuration(group.servers_on(voters), learners=group.servers_on(learners))
+    return Outcome(store, passes=ChangeRequest(target))
 
 
 def on_join(rules: Kubernetes, store: ReplicatedStore, event: Join) -> Outcome | None:
@@ -118,5 +130,6 @@ def on_restore(
         vacant=frozenset((host, 1) for host in store.hosts if host not in voters),
         former=store.former | {frozenset(host for host in store.hosts if not store.is_vacant(host))},
         disowned=store.disowned | disowned,
+        learners_=frozenset(),
     )
     return Outcome(store, passes=replace(event, voters=voters, data=data, revived=revived))

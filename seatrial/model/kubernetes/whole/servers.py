@@ -12,7 +12,15 @@ from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
 from seatrial.model.raft import events, handlers
 from seatrial.model.raft.features import Feature, rules_for
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Configuration, Durable, Entry, Log, Server, ServerId, term_at
+from seatrial.model.raft.state import (
+    Configuration,
+    Durable,
+    Entry,
+    Server,
+    ServerId,
+    adopted_configuration,
+    term_at,
+)
 
 FEATURES = frozenset({Feature.ETCD, Feature.PRE_VOTE, Feature.CHECK_QUORUM, Feature.SINGLE_CHANGE})
 
@@ -46,6 +54,9 @@ class Group:
     def voters_in(self, configuration: Configuration | None) -> frozenset[str]:
         return self.founders if configuration is None else frozenset(map(self.host_of, configuration.voters))
 
+    def learners_in(self, configuration: Configuration | None) -> frozenset[str]:
+        return frozenset(map(self.host_of, configuration.learners if configuration else ()))
+
     def rules(self) -> Raft:
         return rules_for(FEATURES)(tuple(sorted(self.servers_on(self.founders))), MAX_ENTRIES)
 
@@ -55,26 +66,25 @@ class Group:
         return [server if server.id in founders else replace(server, volatile=None) for server in servers]
 
 
-def last_configuration(log: Log) -> tuple[int, Configuration | None]:
-    """Return the index and the value of a log's last configuration, or 0 and None."""
-    for index in range(len(log), 0, -1):
-        value = log[index - 1].value
-        if isinstance(value, Configuration):
-            return index, value
-    return 0, None
-
-
 @lru_cache(CACHE_SIZE)
 def status_of(group: Group, server: Server) -> Status:
     """Return the status of a running server."""
     log = server.durable.log
     term = server.durable.current_term
-    _, configuration = last_configuration(log)
-    status = Status(group.host_of(server.id), term, server.leads(), group.voters_in(configuration))
+    _, configuration = adopted_configuration(server)
+    learners = group.learners_in(configuration)
+    host = group.host_of(server.id)
+    status = Status(host, term, server.leads(), group.voters_in(configuration), learners=learners)
     if not status.leads:
         return status
     commit_index = server.running().commit_index
-    return replace(status, commit_index=commit_index, is_established=term_at(log, commit_index) == term)
+    acknowledged = (group.host_of(item.peer) for item in server.running().progress if item.match_index)
+    return replace(
+        status,
+        commit_index=commit_index,
+        is_established=term_at(log, commit_index) == term,
+        caught_up=learners.intersection(acknowledged),
+    )
 
 
 @lru_cache(CACHE_SIZE)
@@ -121,8 +131,9 @@ def _campaign(group: Group, rules: Raft, server: Server, event: Campaign) -> Out
 
 
 def _export(group: Group, source: Server, event: Join) -> Outcome | None:
-    index, configuration = last_configuration(source.durable.log)
-    if source.volatile is None or event.member not in group.voters_in(configuration):
+    index, configuration = adopted_configuration(source)
+    members = group.voters_in(configuration) | group.learners_in(configuration)
+    if source.volatile is None or event.member not in members:
         return None
     durable = replace(source.durable, commit_index_=source.volatile.commit_index)
     return Outcome(source, passes=replace(event, durable=durable, configured_at=index))

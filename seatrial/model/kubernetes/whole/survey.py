@@ -14,10 +14,12 @@ class Status:
     """The state of a running Raft server.
 
     Attributes:
-        voters: The hosts of its configuration.
+        voters, learners: The hosts of its configuration.
         commit_index: Its commit index, if it leads.
         is_established: Whether it leads and has committed an entry of its term. Until then, its commit index
             may be behind.
+        caught_up: The learners that have acknowledged its log, if it leads. etcd promotes a learner that has
+            90% of the log, and that of a real cluster is so long that a later outage leaves it enough.
     """
 
     host: str
@@ -26,6 +28,8 @@ class Status:
     voters: frozenset[str]
     commit_index: int = 0
     is_established: bool = False
+    learners: frozenset[str] = frozenset()
+    caught_up: frozenset[str] = frozenset()
 
 
 @frozen(cache_hash=True)
@@ -53,6 +57,12 @@ class Survey:
             for peer in self.statuses
             if peer.host in server.voters and self.network.are_peers(server.host, peer.host)
         ]
+
+    def members_near(self, server: Status) -> list[Status]:
+        """Return the running voters and learners that answer a server, including itself."""
+        learners = (peer for peer in self.statuses if peer.host in server.learners)
+        near = [peer for peer in learners if self.network.are_peers(server.host, peer.host)]
+        return self.voters_near(server) + near
 
     def connected_to(self, server: Status) -> list[str]:
         """Return the voters to which a server has a connection. A stalled member keeps its own."""

@@ -61,6 +61,8 @@ QUESTIONS: StoreHandlers = {
     events.MissQuorum: health.on_miss_quorum,
     events.CheckStore: health.on_check_store,
     events.ChangeMembers: maintenance.on_change,
+    events.AddLearner: maintenance.on_change,
+    events.Promote: maintenance.on_change,
     events.RestoreBackup: maintenance.on_restore,
 }
 """The store's handlers for the question of a `Survey`. They take the survey too."""

@@ -30,10 +30,17 @@ from seatrial.model.raft.state import Configuration, Value
 
 
 def endpoints_of(store: ReplicatedStore, network: Network, host: str) -> list[str]:
-    """Return the members that the API server on a host is connected to. A stacked one has only its own."""
+    """Return the members that the API server on a host can use. A stacked one has only its own.
+
+    A learner serves only serializable reads, which an API server does not send.
+    """
     own = store.member(host)
     members = store.members if own is None else (own,)
-    return [member.id for member in members if member.is_up and network.connects(host, member.id)]
+    return [
+        member.id
+        for member in members
+        if member.is_up and member.id not in store.learners_ and network.connects(host, member.id)
+    ]
 
 
 def endpoint_of(rules: Kubernetes, store: ReplicatedStore, network: Network, host: str) -> str | None:
@@ -123,7 +130,7 @@ def on_apply(
     results: dict[tuple[int, Message], Result] = {}
     for index, entry in enumerate(event.entries[start:], start + 1):
         if isinstance(entry.value, Configuration) and index > max(store.applied):
-            store = _vacate(store, entry.value, index)
+            store = _with_members(store, entry.value, index)
         for message in store.requests_in(entry):
             assert isinstance(message.payload, Ask)
             store = _record_force(store, data, message.payload)
@@ -197,13 +204,17 @@ def _record_force(store: ReplicatedStore, data: Data, ask: Ask) -> ReplicatedSto
     return store if pod is None else replace(store, disowned=store.disowned | {pod.uid})
 
 
-def _vacate(store: ReplicatedStore, configuration: Configuration, index: int) -> ReplicatedStore:
+def _with_members(store: ReplicatedStore, configuration: Configuration, index: int) -> ReplicatedStore:
+    """Note the learners of the configuration at an index, and the hosts that it leaves out."""
+    hosts = {server_of(position): host for position, host in enumerate(store.hosts)}
     removed = {
-        (host, index)
-        for position, host in enumerate(store.hosts)
-        if server_of(position) not in configuration.voters
+        hosts[server]: index for server in hosts.keys() - configuration.voters - configuration.learners
     }
-    return replace(store, vacant=frozenset((dict(store.vacant) | dict(removed)).items()))
+    return replace(
+        store,
+        vacant=frozenset((dict(store.vacant) | removed).items()),
+        learners_=frozenset(hosts[server] for server in configuration.learners),
+    )
 
 
 def _fail(store: ReplicatedStore, failed: list[Proposal]) -> Outcome:

@@ -335,8 +335,10 @@ def _object_names(member: Member) -> list[str]:
 
 
 def _etcd(etcd: EtcdView) -> Fact:
-    up = sum(member.is_up for member in etcd.members)
-    count = clauses(say("{} of {} up", up, len(etcd.members)), say("quorum {}", etcd.quorum))
+    up = sum(member.is_up for member in etcd.voters)
+    count = clauses(say("{} of {} up", up, len(etcd.voters)), say("quorum {}", etcd.quorum))
+    for learner in etcd.learners:
+        count = clauses(count, say("learner {}", learner.name))
     health = count if up == len(etcd.connected) else etcd.health
     if not etcd.has_quorum:
         return Fact(say("etcd has no quorum: {}", health), is_alarming=True, is_lost_quorum=True)

@@ -78,8 +78,8 @@ class Situation:
         return list(combinations(self._zone_names(), 2))
 
     def minorities(self) -> list[Arguments]:
-        """Return the groups of two or more members that are at most half of etcd."""
-        members = [member.name for member in self.view.etcd.members]
+        """Return the groups of two or more voters that are at most half of them."""
+        members = [member.name for member in self.view.etcd.voters]
         return [(side,) for size in range(2, len(members) // 2 + 1) for side in combinations(members, size)]
 
     def programs(self) -> list[Arguments]:
@@ -198,7 +198,18 @@ class RandomFault:
     omission: str
 
 
+def _is_learner(situation: Situation, host: str) -> bool:
+    member = situation.view[host].member
+    return member is not None and member.is_learner
+
+
+def _dies(situation: Situation, host: str) -> str:
+    return say("the learner {} dies" if _is_learner(situation, host) else "{} dies", host)
+
+
 def _isolated(situation: Situation, host: str) -> str:
+    if _is_learner(situation, host):
+        return say("the learner {} is cut off from the other etcd members", host)
     if situation.has_peers(host):
         return say("{} is cut off from the other etcd members", host)
     if situation.view[host].api is not None:
@@ -261,7 +272,7 @@ def _describe_start(host: str, program: str) -> str:
 FAULTS = (
     Fault(
         targets=Situation.hosts,
-        failure=_crash(lambda _, host: say("{} dies", host), lambda _, host: say("crash {}", host)),
+        failure=_crash(_dies, lambda _, host: say("crash {}", host)),
         repair=_restart(lambda _, host: say("{} returns", host), lambda _, host: say("restart {}", host)),
         category="host",
         shape=str,

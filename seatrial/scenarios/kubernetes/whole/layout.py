@@ -118,6 +118,7 @@ def layout_of(values: Values) -> Layout:
         endpoint=endpoint,
         conditions=tuple(kind for kind in KINDS.values() if values[kind.name]),
         spreads_over_zones=bool(values["spread-zones"]),
+        has_learners=bool(values["learners"]),
     )
 
 

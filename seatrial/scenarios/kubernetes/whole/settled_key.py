@@ -31,10 +31,12 @@ from seatrial.scenarios.kubernetes.whole.health import connected_clients, main_s
 
 COARSE_FIELDS = {
     "etcd": FieldKind.PART,
-    **dict.fromkeys(("hosts", "control_planes", "workers", "members", "nodes"), FieldKind.PARTS),
+    **dict.fromkeys(
+        ("hosts", "control_planes", "workers", "members", "voters", "learners", "nodes"), FieldKind.PARTS
+    ),
     **dict.fromkeys(("pods", "sandboxes", "running"), FieldKind.PARTS),
     **dict.fromkeys(("is_up", "has_quorum", "quorum", "is_ready", "capacity"), FieldKind.VALUE),
-    **dict.fromkeys(("phase", "is_bare", "state"), FieldKind.VALUE),
+    **dict.fromkeys(("phase", "is_bare", "is_learner", "state"), FieldKind.VALUE),
 }
 """The fields of the view that `coarse_key` determines. The names in ``running`` can only be counted."""
 
@@ -167,6 +169,8 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
         facts[node.name].append(f"node {node.capacity} {node.tainted} {node.no_execute}")
     for member in store.members:
         facts[member.id].append(f"member {member.is_up} {store.is_vacant(member.id)}")
+    for host in store.learners_:
+        facts[host].append("learner")
     for host, fact in _faults(network):
         facts[host].append(fact)
     routes = {address for local in states if isinstance(local, Proxy) for address in local.backends}

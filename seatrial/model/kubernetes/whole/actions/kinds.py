@@ -93,7 +93,8 @@ def _operations(layout: Layout, group: Group) -> Kinds:
     if limits["forced_deletions"]:
         yield "force-delete", "an operator deletes a pod by force", operations.forced_deletions(layout)
     if limits["member_changes"]:
-        yield "change", "an operator adds or removes an etcd member", operations.member_changes(group)
+        changes = operations.member_changes(group, has_learners=layout.has_learners)
+        yield "change", "an operator adds or removes an etcd member", changes
         yield "join", "an added etcd member starts", operations.joins(group)
         yield "retire", "a removed etcd member exits", operations.retirements(group)
     if limits["restores"]:

@@ -57,17 +57,27 @@ def pins(layout: Layout) -> Iterator[Action]:
         )
 
 
-def member_changes(group: Group) -> Iterator[Action]:
-    for leader, host, adds in product(group.hosts, group.hosts, (False, True)):
+def member_changes(group: Group, *, has_learners: bool = False) -> Iterator[Action]:
+    for leader, host in product(group.hosts, group.hosts):
         server = group.server_on(leader)
-        change = events.ChangeMembers(leader, host, adds)
-        parts = (*survey(group, change), (server, PASSED), (FAULTS, Spend("member_changes")))
-        template = (
-            "the operator asks {} to add a member on {}"
-            if adds
-            else "the operator asks {} to remove the member on {}"
-        )
-        yield Action("change", parts, description=say(template, server, host))
+        texts: dict[events.MemberChange, str] = {
+            events.ChangeMembers(leader, host, adds=False): say(
+                "the operator asks {} to remove the member on {}", server, host
+            ),
+            events.ChangeMembers(leader, host, adds=True): say(
+                "the operator asks {} to add a member on {}", server, host
+            ),
+        }
+        if has_learners:
+            texts[events.AddLearner(leader, host)] = say(
+                "the operator asks {} to add a learner on {}", server, host
+            )
+            texts[events.Promote(leader, host)] = say(
+                "the operator asks {} to promote the learner on {}", server, host
+            )
+        for change, text in texts.items():
+            parts = (*survey(group, change), (server, PASSED), (FAULTS, Spend("member_changes")))
+            yield Action("change", parts, description=text)
 
 
 def joins(group: Group) -> Iterator[Action]:

@@ -80,8 +80,12 @@ def _members(old: KubernetesView, new: KubernetesView, action: Action) -> Iterat
     for name in sorted(earlier.keys() - current.keys()):
         yield key(say("{} is removed from etcd's members", name))
     for name, member in current.items():
-        if name not in earlier:
+        if name not in earlier and member.is_learner:
+            yield key(say("{} is added to etcd as a learner", name))
+        elif name not in earlier:
             yield key(say("{} is added to etcd's members", name))
+        elif earlier[name].is_learner and not member.is_learner:
+            yield key(say("{} is promoted to a voting member", name))
         elif not (earlier[name].is_leader and member.is_up) or member.is_leader:
             continue
         elif action.kind == "quorum":

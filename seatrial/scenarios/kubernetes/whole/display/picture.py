@@ -25,7 +25,8 @@ class WholeClusterPicture(ClusterPicture):
     def __init__(self, local_states: Locals) -> None:
         super().__init__(local_states)
         self.links = [Link(link) for link in self.view.cut_links]
-        self.voters = {member.name for member in self.view.etcd.members}
+        self.members = {member.name for member in self.view.etcd.members}
+        self.voters = {member.name for member in self.view.etcd.voters}
         self.spares = spare_hosts(local_states)
         self.annotated = {host for side, _ in separated(self.links) for host in side}
         network = next(local for local in local_states if isinstance(local, Network))
@@ -104,7 +105,7 @@ class WholeClusterPicture(ClusterPicture):
     def _reach(self, name: str) -> str:
         """Name the hosts that a host has lost, or those that it has kept if they are fewer."""
         lost = cut_from(name, self.links)
-        if not self.external and lost | {name} == self.voters:
+        if not self.external and lost | {name} == self.members:
             return say("its etcd only")
         kept = {host.name for host in self.view.hosts} - lost - {name}
         if len(lost) <= len(kept):
@@ -138,7 +139,12 @@ class WholeClusterPicture(ClusterPicture):
                 yield part
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
-        if component.name == "apiserver" and host.api == "failing":
+        is_learner = host.member is not None and host.member.is_learner
+        if component.name == "etcd" and is_learner:
+            yield say("learner")
+        if component.name == "apiserver" and is_learner and host.api == "failing":
+            yield say("not ready")
+        elif component.name == "apiserver" and host.api == "failing":
             yield say("expired") if Condition(EXPIRY.name) in self.view.conditions else say("times out")
         elif component.name == "apiserver" and host.api == "degraded":
             yield say("may time out")

@@ -121,7 +121,7 @@ class RaftRoutine(KubernetesVerbs):
         """Let a leader append the waiting requests and replicate its log, and let members apply it."""
         for action in self._at(self._group.server_on(leader.host), "propose"):
             self.script.try_take(action)
-        peers = [peer.host for peer in self._survey().voters_near(leader) if peer.host != leader.host]
+        peers = [peer.host for peer in self._survey().members_near(leader) if peer.host != leader.host]
         waiting = {proposal.member for proposal in self._store.queued}
         informed = [peer for peer in peers if everywhere or peer in waiting]
         start = self.script.length

@@ -1,5 +1,7 @@
 """The verbs of a whole cluster, with those of its operator."""
 
+from collections.abc import Callable
+from functools import partial
 from itertools import product
 
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -11,7 +13,7 @@ from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, STALL, Condition, EndCondition
-from seatrial.model.kubernetes.whole.maintenance import refusal_to_add, refusal_to_remove
+from seatrial.model.kubernetes.whole.maintenance import plan_change
 from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.scenarios.kubernetes.whole.parameters import (
@@ -20,9 +22,13 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     REVISION,
     placement_of,
     zones_in,
+    zones_in_turn,
 )
 from seatrial.scenarios.kubernetes.whole.scripting.fault_verbs import FaultVerbs, Program
 from seatrial.scenarios.kubernetes.whole.scripting.request_verbs import RequestVerbs
+
+Change = Callable[[str, str], events.MemberChange]
+"""Returns the request for a change of members, given the leader and the host that it concerns."""
 
 
 class WholeClusterVerbs(RequestVerbs, FaultVerbs):
@@ -87,27 +93,37 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
     def remove_member(self, host: str) -> None:
         """Remove an etcd member, which then exits. Raises NotPossible with etcd's error if that refuses."""
         self._known([host], "remove_member", self._store.hosts)
-        self._change(host, f"remove the member on {host}", adds=False)
+        self._change(partial(events.ChangeMembers, adds=False), host, f"remove the member on {host}")
 
     def add_member(self, host: str, *, start: bool = True, zone: str | None = None) -> None:
         """Add a voting member with an empty disk, on a former member's host or on the next new one.
 
         The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
-        run until ``start(host, "etcd")``. A new host is in `zone`, or else in a working one.
+        run until ``start(host, "etcd")``. A new host is in `zone`, which may be a new one, or else in a
+        working one.
 
         Raises NotPossible with etcd's error if that refuses.
         """
+        change = partial(events.ChangeMembers, adds=True)
         what = f"add a member on {host}"
-        hosts = self._store.hosts
-        spares = self.script.parameters["spare-hosts"]
-        following = hosts[0].removesuffix("1") + str(len(hosts) + 1)
-        self._known([host], "add_member", [*hosts, following] if spares < MAX_SPARE_HOSTS else hosts)
-        if zone is not None and host != following:
-            raise WrongUsage(f"{host} exists, and stays in its zone; remove zone, or add {following}")
-        leader = self._require_change(host, what, adds=True)
-        if host == following:
-            self._create_host(host, leader, zone, what)
-        self._change(host, what, adds=True, joins=start)
+        self._provide_host(change, host, zone, "add_member", what)
+        self._change(change, host, what, joins=start)
+
+    def add_learner(self, host: str, *, start: bool = True, zone: str | None = None) -> None:
+        """Like `add_member`, but the member has no vote until `promote`. This is how kubeadm joins a host.
+
+        etcd allows one learner at a time. It does not count towards the quorum, and serves no API server.
+        """
+        what = f"add a learner on {host}"
+        self._provide_host(events.AddLearner, host, zone, "add_learner", what)
+        self._allow("member-changes", what)
+        self._allow("learners", what)
+        self._change(events.AddLearner, host, what, joins=start)
+
+    def promote(self, host: str) -> None:
+        """Give a learner a vote. Raises NotPossible with etcd's error unless it has caught up."""
+        self._known([host], "promote", self._store.hosts)
+        self._change(events.Promote, host, f"promote the member on {host}")
 
     def replace_member(self, old: str, new: str | None = None) -> None:
         """Remove a member, and then add one: on the host `new`, or by default on the same host.
@@ -124,6 +140,18 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         else:
             super().start(host, program)
 
+    def _provide_host(self, change: Change, host: str, zone: str | None, verb: str, what: str) -> None:
+        """Make sure that the host of a new member exists, if etcd would accept the member."""
+        hosts = self._store.hosts
+        spares = self.script.parameters["spare-hosts"]
+        following = hosts[0].removesuffix("1") + str(len(hosts) + 1)
+        self._known([host], verb, [*hosts, following] if spares < MAX_SPARE_HOSTS else hosts)
+        if host != following and zone not in (None, self._view[host].zone):
+            raise WrongUsage(f"{host} exists, and stays in its zone; remove zone, or add {following}")
+        leader = self._require_change(change, host, what)
+        if host == following:
+            self._create_host(host, leader, zone, what)
+
     def _create_host(self, host: str, leader: str, zone: str | None, what: str) -> None:
         """Give the model another spare host, on the leader's side of every cut."""
         network = self._network
@@ -134,12 +162,25 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
                 zones[name] for name in self._store.hosts if name in zones.keys() - self._store.founders
             ]
             planned = dict(enumerate(zones_in(self.script.parameters["spare-zones"]))).get(spares)
-            chosen = self._zone_for(leader, zone or planned, what)
+            chosen = self._zone_for(leader, planned if zone is None else zone, what)
             if chosen != planned:
+                if chosen not in zones_in_turn(self.script.parameters):
+                    self._name_zones(what)
                 self.script.grow("spare-zones", placement_of([*earlier, chosen]), what)
         self._allow("spare-hosts", what, spares + 1)
         beyond = [name for name in (*self._hosts, BALANCER) if not network.are_linked(leader, name)]
         self._set_cuts(network.links | links_between([host], beyond))
+
+    def _name_zones(self, what: str) -> None:
+        """List the zone of each host. Hosts that fill the zones in turn would move to a new one."""
+        zones = dict(self._network.zones)
+        groups = {
+            "control-plane-zones": self._control_hosts[: self.script.parameters["control-planes"]],
+            "worker-zones": [worker.name for worker in self._view.workers],
+            "member-zones": [host for host in self._store.hosts if host in self._store.founders],
+        }
+        for parameter, hosts in groups.items():
+            self.script.grow(parameter, placement_of([zones[host] for host in hosts]), what)
 
     def _zone_for(self, leader: str, wanted: str | None, what: str) -> str:
         hosts = self._view.hosts
@@ -149,32 +190,37 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         if wanted is None:
             taken = [host.zone for host in hosts if host.member is not None]
             return min(sorted(working), key=taken.count)
+        if not isinstance(wanted, str) or not wanted or "," in wanted or wanted != wanted.strip():
+            raise WrongUsage(f"invalid zone: {wanted!r}; pass the name of one zone, such as 'c'")
+        if self._network.zones and all(host.zone != wanted for host in hosts):
+            return wanted
         self._zone(wanted)
         if wanted not in working:
             raise self.script.impossible(what, f"the zone {wanted} is down or cut off")
         return wanted
 
-    def _require_change(self, host: str, what: str, *, adds: bool) -> str:
+    def _require_change(self, change: Change, host: str, what: str) -> str:
         """Return the leader, if it would accept a change."""
         self._require_certificates(what)
         self._commit(everywhere=True)
         survey = self._survey()
-        if survey.leader is None:
+        leader = survey.leader
+        if leader is None:
             raise self.script.impossible(what, f"etcd has no quorum: {self._view.etcd.health}")
-        refusal = refusal_to_add if adds else refusal_to_remove
-        if reason := refusal(self._store, survey, survey.leader, host):
+        reason, _, _ = plan_change(self._store, survey, leader, change(leader.host, host))
+        if reason:
             raise self.script.impossible(what, reason)
-        return survey.leader.host
+        return leader.host
 
     def _require_certificates(self, what: str) -> None:
         if self._network.has(EXPIRY):
             raise self.script.impossible(what, "etcd's certificates have expired; call renew_certificates()")
 
-    def _change(self, host: str, what: str, *, adds: bool, joins: bool = False) -> None:
-        leader = self._require_change(host, what, adds=adds)
+    def _change(self, change: Change, host: str, what: str, *, joins: bool = False) -> None:
+        leader = self._require_change(change, host, what)
         self._allow("member-changes", what)
-        self.script.take_first(self.script.with_event(Query(events.ChangeMembers(leader, host, adds))), what)
-        # A second member must start before the first has a quorum again.
+        self.script.take_first(self.script.with_event(Query(change(leader, host))), what)
+        # In the model of release 0.7, on which old links play, a change can cost the quorum at once.
         survey = self._survey()
         if survey.leader is not None:
             self._commit(everywhere=True)
