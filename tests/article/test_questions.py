@@ -89,6 +89,7 @@ SITUATIONS = {
     "dead-backend": subjects.POD_END,
     "too-many-pods": subjects.POD_CREATION,
     "first-endpoint": subjects.MEMBER_DOWN,
+    "replace-control-planes": subjects.LEARNER_ADDED & subjects.PROMOTION,
 }
 
 
@@ -131,6 +132,7 @@ CHANGES: dict[str, tuple[int, str | dict[str, Any]]] = {
     "too-many-pods": (1, "delete-the-oldest"),
     "first-endpoint": (0, "first-endpoint-only"),
     "components": (1, "leave-what-failed"),
+    "replace-control-planes": (1, {"dead": "n4"}),
 }
 """Maps a question to the index of a statement in its answer, and a mutant or parameters that flip it."""
 

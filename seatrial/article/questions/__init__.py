@@ -13,14 +13,14 @@ from difflib import get_close_matches
 
 from seatrial.article.claims import CLAIMS
 from seatrial.article.question import Question
-from seatrial.article.questions import _components, cluster, members, store
+from seatrial.article.questions import _components, _replacement, cluster, members, store
 from seatrial.article.questions.nearest import STOP_WORDS, Entry, nearest
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import instances_in
 from seatrial.locale import LANGUAGES, spaced, translated
 from seatrial.support.text import say
 
-QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster, _components), Question)
+QUESTIONS: tuple[Question, ...] = instances_in((store, members, cluster, _components, _replacement), Question)
 
 
 def find_question(words: Sequence[str], language: str = "en") -> Question:

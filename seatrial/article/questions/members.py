@@ -147,7 +147,7 @@ DEAD_MEMBER = Question(
         ),
     ),
     sources=("https://github.com/etcd-io/etcd/issues/10499", "https://github.com/etcd-io/etcd/issues/6103"),
-    keywords="replace remove",
+    keywords="replace replacement remove join kubeadm cannot still list stale old new unhealthy healthy control plane node",
 )
 
 LOST_QUORUM = Question(
