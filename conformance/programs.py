@@ -40,6 +40,15 @@ def find_programs(prefix: Path) -> Path:
     return directory
 
 
+def find_etcd(prefix: Path) -> Path:
+    """Return a directory that has etcd. With `ETCD_VARIABLE`, nothing else is needed."""
+    if named := os.environ.get(ETCD_VARIABLE):
+        directory = Path(named).resolve()
+        _require(directory, ["etcd"])
+        return directory
+    return find_programs(prefix)
+
+
 def restore_program(programs: Path) -> str:
     """Return the program that restores a snapshot. etcd 3.4 has no etcdutl, and 3.6 requires it."""
     return "etcdctl" if _missing(programs, ["etcdutl"]) else "etcdutl"
