@@ -122,19 +122,23 @@ class WholeCluster(Model):
             return self._call_verb(operation)
         except NotPossible:
             if follows_crash and operation.verb in {"promote", "remove"}:
-                with suppress(NotPossible):
-                    self._leave_uncommitted(operation)
+                self._leave_uncommitted(operation)
             raise
 
     def _leave_uncommitted(self, operation: Operation) -> None:
         """Take the steps of a change that times out. A failed verb undoes them, but etcd keeps the entry."""
-        leader = self.cluster.etcd.leader.name
+        etcd = self.cluster.etcd
+        servers = {member.name: member.name.replace(self._prefix, "n") for member in etcd.members}
+        leader = servers[etcd.leader.name]
         change = "promote the learner" if operation.verb == "promote" else "remove the member"
-        self.cluster.take(f"the operator asks {leader} to {change} on {self.name(operation.host)}")
-        for member in self.cluster.etcd.members:
-            if member.is_up and member.name != leader:
-                self.cluster.take(f"{leader} sends AppendEntries to {member.name}")
-                self.cluster.take("deliver", f"{member.name} receives AppendEntries")
+        try:
+            self.cluster.take(f"the operator asks {leader} to {change} on {self.name(operation.host)}")
+        except NotPossible:  # the leader refuses it at once
+            return
+        for member in etcd.members:
+            if member.is_up and not member.is_leader:
+                self.cluster.take(f"{leader} sends AppendEntries to {servers[member.name]}")
+                self.cluster.take("deliver", f"{servers[member.name]} receives AppendEntries")
 
     def _call_verb(self, operation: Operation) -> bool:
         cluster = self.cluster
@@ -166,9 +170,9 @@ class WholeCluster(Model):
         for host in sorted(self.members()[0], key=lambda host: host != step.leader):
             with suppress(NotPossible):
                 self.cluster.elect(self.name(host))
-                return (
-                    host if self.cluster.etcd.has_quorum else None
-                )  # it may commit a change that costs that
+                # It may have committed a change that costs it the quorum.
+                return host if self.cluster.etcd.has_quorum else None
+        self.cluster.settle()
         return None
 
 

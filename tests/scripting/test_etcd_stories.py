@@ -214,9 +214,10 @@ def test_confchange_v1_remove_leader_stepdown():
     cluster = led("single-change")
     cluster.remove("n1")
     cluster.request()
-    cluster.replicate(to=["n2"])
+    cluster.send(to=["n2"])
+    cluster.deliver("n1", "n2")
     last = cluster.request()
-    cluster.replicate(to=["n3"])
+    cluster.deliver("n2", "n1")
     assert cluster.leader is None
     assert "voters {n2, n3}" in cluster["n1"].committed
     assert last not in cluster["n1"].committed
@@ -227,7 +228,7 @@ def test_confchange_v1_remove_leader_stepdown():
 
 
 def test_confchange_v2_replace_leader():
-    """In part: n1 hands over to its replacement. It never hears of its removal, so it campaigns in vain."""
+    """In part: n1 hands over to its replacement, and learns of its removal."""
     cluster = led("joint", "transfer", servers=4, members=3)
     cluster.change_configuration(["n2", "n3", "n4"])
     cluster.replicate()
@@ -236,7 +237,7 @@ def test_confchange_v2_replace_leader():
     cluster.settle()
     last = cluster["n4"].committed[-1]
     assert ("n4", 2, "voters {n2, n3, n4}") == (cluster.leader.name, last.term, last.value)
-    with pytest.raises(NotPossible, match="with a more up-to-date log"):
+    with pytest.raises(NotPossible, match="it is not a member"):
         cluster.elect("n1")
 
 

@@ -241,7 +241,10 @@ def etcd():
         (lambda cluster: cluster.abort_transfer(), "begun none"),
         (lambda cluster: cluster.compact("n4"), "committed nothing"),
         (lambda cluster: cluster.read("n4"), "it is not a member"),
-        (lambda cluster: (cluster.add_learner("n4"), cluster.read("n4")), "knows no leader"),
+        (
+            lambda cluster: (cluster.add_learner("n4"), cluster.replicate(to=["n2"]), cluster.read("n4")),
+            "knows no leader",
+        ),
         (lambda cluster: (cluster.remove("n1"), cluster.settle(), cluster.read("n1")), "it is not a member"),
         (lambda cluster: cluster.remove(None), "None is not the name of a server"),
         (lambda cluster: cluster.change_configuration(None), "None is not the name of a server"),
@@ -344,4 +347,5 @@ def test_the_quorum_counts_only_voters(etcd):
     cluster.settle()
     assert 2 == cluster.quorum
     cluster.promote("n4")
+    cluster.settle()
     assert 3 == cluster.quorum
