@@ -17,7 +17,6 @@ from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
-    ConfChange,
     Configuration,
     Entry,
     Progress,
@@ -25,6 +24,7 @@ from seatrial.model.raft.state import (
     Server,
     ServerId,
 )
+from seatrial.model.raft.variants.etcd import applies_change
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 # Equal records are usually one object, so that long logs are compared by identity.
@@ -103,7 +103,7 @@ def on_append_entries_response(
         volatile = replace(volatile, progress=volatile.progress - {before} | {after})
     server = replace(server, volatile=volatile)
     advanced = advance_commit(rules, server)
-    if _has_applied_change(server, advanced.running().commit_index):
+    if applies_change(server, advanced.running().commit_index):
         return Outcome(advanced, _announce_removal(rules, server, advanced))
     return Outcome(advanced)
 
@@ -146,7 +146,7 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     committed = max(volatile.commit_index, 0)  # a mutated rule may have made it negative
     commit_index = rules.leader_commit_index(durable, committed, server.id, volatile.progress)
     volatile = replace(volatile, commit_index=commit_index)
-    if commit_index > committed and _has_applied_change(server, commit_index):
+    if commit_index > committed and applies_change(server, commit_index):
         rules = rules.with_active_configuration(durable.log, commit_index)
         server = _track_members(rules, replace(server, volatile=volatile))
         if not rules.must_step_down(server.id, durable.log, commit_index):
@@ -154,12 +154,6 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     if rules.must_step_down(server.id, durable.log, commit_index):
         volatile = volatile.as_role(Role.FOLLOWER)
     return record_committed(replace(server, volatile=volatile))
-
-
-def _has_applied_change(server: Server, commit_index: int) -> bool:
-    """Return whether raising a server's commit index makes one of etcd's configurations take effect."""
-    entries = server.durable.log[server.running().commit_index : commit_index]
-    return any(isinstance(entry.value, ConfChange) for entry in entries)
 
 
 def record_committed(server: Server) -> Server:

@@ -8,7 +8,7 @@ from attrs import frozen
 
 from seatrial.core.rule import rule
 from seatrial.model.raft.messages import AppendEntries, Payload, RequestPreVote
-from seatrial.model.raft.state import ConfChange, Configuration, Log, Role, ServerId
+from seatrial.model.raft.state import ConfChange, Configuration, Log, Role, Server, ServerId
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
@@ -93,3 +93,9 @@ class EtcdMembership(Membership):
 
     def value_to_append(self, configuration: Configuration) -> Configuration:
         return ConfChange(configuration.voters, configuration.outgoing, configuration.learners)
+
+
+def applies_change(server: Server, commit_index: int) -> bool:
+    """Return whether raising a server's commit index makes one of etcd's configurations take effect."""
+    entries = server.durable.log[server.running().commit_index : commit_index]
+    return any(isinstance(entry.value, ConfChange) for entry in entries)
