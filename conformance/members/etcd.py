@@ -110,7 +110,7 @@ class Etcd:
         pause(1)  # an id is a hash of the URL and the current second, and etcd never accepts one again
         return error
 
-    def _change(self, method: str, **arguments: object) -> str:
+    def _change(self, method: str, **arguments: Any) -> str:
         via = self.leader or min(self.running, key=lambda host: host in self.learners)
         answer = self._call(via, f"cluster/member/{method}", **arguments)
         self._note_members(answer)

@@ -180,7 +180,7 @@ class WholeCluster(Model):
 def _founded(scenario: str, founders: int) -> Any:
     """Return a cluster that has every action from the start, so that no copy builds the model again."""
     if scenario == "raft-etcd-server":
-        budgets = {"terms": 200, "entries": 200, "crashes": 32, "changes": 16, "requests": 12}
+        budgets: dict[str, Any] = {"terms": 200, "entries": 200, "crashes": 32, "changes": 16, "requests": 12}
         group: Any = Cluster(scenario, servers=len(HOSTS), members=founders, batch=8, **budgets)
         group.elect("n1")
         for index in range(EARLIER_ENTRIES):  # each new leader appends one, which is cheaper than a write
@@ -191,7 +191,7 @@ def _founded(scenario: str, founders: int) -> Any:
         for host in HOSTS[founders:]:
             group.crash(f"n{host}")
         return group
-    size = {"control_planes" if scenario == "kubernetes-stacked" else "members": founders}
+    size: dict[str, Any] = {"control_planes" if scenario == "kubernetes-stacked" else "members": founders}
     budgets = {"spare_hosts": len(HOSTS) - founders, "member_changes": 16, "stops": 16, "learners": 1}
     return Cluster(scenario, workers=1, **size, **budgets)
 

@@ -11,12 +11,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.process import Event, Local, Outcome, ProcessId
-from seatrial.model.kubernetes.store.replicated import ReplicatedStore
-from seatrial.model.kubernetes.whole import servers
-from seatrial.model.kubernetes.whole.events import IfPossible
-from seatrial.model.kubernetes.whole.rules import WholeCluster
-from seatrial.model.raft.state import Configuration, Log, Server
+from seatrial.model.raft.state import Configuration, Log
 from seatrial.model.raft.variants.etcd import EtcdMembership
 from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
@@ -38,45 +33,20 @@ class _AppendTime(EtcdMembership):
 
 
 @cache
-def _released(protocol: type) -> type:
+def released_rules(protocol: type) -> type:
     """Return a protocol with the earlier rules. Those of a mutant still take precedence."""
     return type(protocol.__name__, (protocol, _AppendTime), {"__slots__": ()})
 
 
 def with_append_time_changes(scenario: Any) -> Any:
-    """Return a scenario without this correction, or None if it has no members that change as in etcd."""
-    if scenario.protocol is None:
+    """Return a Raft scenario without this correction, or None if its members do not change as in etcd."""
+    if not issubclass(scenario.protocol, EtcdMembership):
         return None
-    if issubclass(scenario.protocol, EtcdMembership):
-        return _raft_group(scenario)
-    return _whole_cluster(scenario) if issubclass(scenario.protocol, WholeCluster) else None
 
-
-def _raft_group(scenario: Any) -> Any:
     def build(values: Mapping[str, Any], protocol: type | None = None) -> Any:
-        return scenario.build(values, _released(protocol or scenario.protocol))
+        return scenario.build(values, released_rules(protocol or scenario.protocol))
 
     description = copy(scenario.description)
     if description.cluster_verbs is EtcdServerVerbs:
         description.cluster_verbs = RaftVerbs
     return evolve(scenario, build=build, description=description)
-
-
-def _whole_cluster(scenario: Any) -> Any:
-    def build(values: Mapping[str, Any], protocol: type | None = None) -> Any:
-        system = scenario.build(values, protocol)
-        if not values.get("member-changes"):
-            return system
-        store = next(local for local in system.initial_locals if isinstance(local, ReplicatedStore))
-        group = servers.Group(store.hosts, store.founders)
-        current = group.rules()
-        rules = _released(type(current))(current.servers, current.batch)
-
-        def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
-            if isinstance(local, Server) and not isinstance(event, IfPossible | None):
-                return servers.react(group, rules, local, event)
-            return system.react(process, local, event)
-
-        return evolve(system, react=react)
-
-    return evolve(scenario, build=build)

@@ -8,9 +8,9 @@ from typing import Any
 
 
 def _with_append_time_changes(scenario: Any) -> Any:
-    from seatrial._compat._append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
-
-    return with_append_time_changes(scenario)
+    """Ask the scenario, because the engines import this module and must not import a model."""
+    undo = getattr(scenario, "with_append_time_changes", None)
+    return undo() if undo else None
 
 
 CORRECTIONS: list[Any] = [

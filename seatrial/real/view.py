@@ -42,7 +42,7 @@ _UNKNOWN_READS = _UnknownReads()
 
 
 class RealView(RaftView):
-    """A cluster of real nodes. As in the model of etcd, a server's members are the latest committed ones."""
+    """A cluster of real nodes. As in the paper, a server's members are the latest in its log."""
 
     __slots__ = ()
 
@@ -51,10 +51,7 @@ class RealView(RaftView):
         basic = RaftView.project(local)
         if not isinstance(local, RealServer):
             return _Projection(basic, has_reads=isinstance(local, Requests) and local.reads > 0)
-        known = max((item.index for item in local.history.committed), default=0)
-        commit_index = local.volatile.commit_index if local.volatile else known
-        committed = local.durable.log[:commit_index]
-        changes = tuple(entry.value for entry in committed if isinstance(entry.value, Change))
+        changes = tuple(entry.value for entry in local.durable.log if isinstance(entry.value, Change))
         return _Projection(basic, changes, local.compacted, local.transferee_ and str(local.transferee_))
 
     @classmethod

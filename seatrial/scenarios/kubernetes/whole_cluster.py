@@ -101,6 +101,12 @@ class WholeClusterScenario(ClusterScenario):
 
         return as_in_release_0_6(self)
 
+    def with_append_time_changes(self) -> Scenario:
+        """Return this scenario with the changes of members that it had up to release 0.7."""
+        from seatrial._compat.kubernetes._append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
+
+        return with_append_time_members(self)
+
     def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         if not self.is_outdated(values):
             return super().to_stored(values)
