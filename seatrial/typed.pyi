@@ -134,9 +134,12 @@ class Cluster(_Cluster):
         "raft-clients+read-index", "raft-clients+transfer", "raft-transfer", "raft-transfer+etcd",
         "raft-transfer+no-op", "raft-transfer+single-change", "raft-transfer+joint",
         "raft-transfer+snapshots", "raft-transfer+read-index", "raft-transfer+sessions",
-        "raft-transfer-timely", "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint",
-        "raft-etcd-server+sessions", "kubernetes-on-raft"
+        "raft-transfer-timely", "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
+    @overload
+    def __new__(cls, scenario: Literal[
+        "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint", "raft-etcd-server+sessions"
+    ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> EtcdServerCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
         "ongaro"
@@ -226,7 +229,7 @@ class RaftCluster(Cluster):
         """Add a server that receives the log but does not vote.
         """
     def add_voter(self, name: str | Named, *, leader: str | Named | None=None) -> None:
-        """Add a server that counts towards the quorum at once, even before it has caught up.
+        """Add a server that counts towards the quorum, even before it has caught up.
         """
     def change_configuration(self, voters: Collection[str | Named], learners: Collection[str | Named] | None=None, *, leader: str | Named | None=None) -> None:
         """Change to these voters and learners. By default, the learners that do not become voters stay.
@@ -288,6 +291,145 @@ class RaftCluster(Cluster):
         """
     def remove(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Remove a voter or a learner. It keeps running, but gets no more entries.
+        """
+    def replicate(self, name: str | Named | None=None, to: Collection[str | Named] | None=None) -> None:
+        """Send a leader's entries or snapshot to the servers `to`, or all, until nothing changes.
+        """
+    def request(self, name: str | Named | None=None) -> str:
+        """Ask a leader, by default the latest, to store a new value. Return the value, such as ``"v1"``.
+        """
+    def restart(self, *names: str | Named) -> None:
+        """Restart crashed processes.
+        """
+    def retry(self, request: str | Named | Read, name: str | Named | None=None) -> None:
+        """Send a result of `request` or `read` again, to a server or by default the leader.
+        """
+    def send(self, name: str | Named | None=None, to: Collection[str | Named] | None=None) -> None:
+        """Make a leader send one message to each server in `to`, or to every peer, and leave it in flight.
+
+        A peer gets its next entries, the snapshot if those are compacted, or a heartbeat if it lacks none.
+        """
+    def settle(self) -> None:
+        """Deliver messages, replicate, finish changes and transfers, and answer clients. No timeout fires.
+
+        If `take` began a compaction, a transfer or a read, its later steps are left to `take` too.
+        """
+    def time_out(self, name: str | Named) -> None:
+        """Make a server start an election. Its requests stay in flight.
+        """
+    def transfer(self, to: str | Named, *, leader: str | Named | None=None) -> None:
+        """Ask a leader to hand over. It accepts no requests until `settle` completes that, or it gives up.
+        """
+
+class EtcdServerCluster(RaftCluster):
+    __getattr__: None  # any other attribute is a mistake
+    @property
+    def view(self) -> RaftView: ...
+    def __getitem__(self, name: str | Named) -> ServerView: ...
+    @property
+    def servers(self) -> tuple[ServerView, ...]: ...
+    @property
+    def cut_links(self) -> tuple[tuple[str, ...], ...]: ...
+    @property
+    def reads(self) -> tuple[ReadView, ...]: ...
+    @property
+    def one_way_cuts(self) -> tuple[tuple[str, ...], ...]: ...
+    @property
+    def leader(self) -> ServerView | Any:
+        """The one of the `leaders` with the highest term, if any.
+        """
+    @property
+    def leaders(self) -> tuple[ServerView, ...]:
+        """The servers that act as leaders. One that was replaced may not know it yet.
+        """
+    @property
+    def learners(self) -> tuple[str, ...]:
+        """The learners, according to the same server as `voters`.
+        """
+    def members(self) -> Mapping[str, ServerView]:
+        """Return what ``view[name]`` gives, by name.
+        """
+    @property
+    def outgoing(self) -> tuple[str, ...]:
+        """During a joint change, the old voters, according to the same server as `voters`.
+        """
+    @property
+    def quorum(self) -> int:
+        """The size of a majority of `voters`. A joint change also needs a majority of `outgoing`.
+        """
+    @property
+    def voters(self) -> tuple[str, ...]:
+        """The voters according to the `leader` or, without one, to the most up-to-date log.
+        """
+    def abort_transfer(self, leader: str | Named | None=None) -> None:
+        """Make a leader give up its transfer, as it does after an election timeout.
+        """
+    def add_learner(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Add a server that receives the log but does not vote. etcd allows one at a time.
+        """
+    def add_voter(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Add a server that counts towards the quorum, even before it has caught up.
+        """
+    def change_configuration(self, voters: Collection[str | Named], learners: Collection[str | Named] | None=None, *, leader: str | Named | None=None) -> None:
+        """Change to these voters and learners. By default, the learners that do not become voters stay.
+        """
+    def check_quorum(self, leader: str | Named | None=None) -> None:
+        """Let an election timeout pass at a leader. It steps down unless a quorum is up and connected.
+        """
+    def compact(self, *names: str | Named) -> None:
+        """Make servers, by default the leader, replace their committed entries with a snapshot.
+        """
+    def crash(self, *names: str | Named) -> None:
+        """Crash processes.
+        """
+    def cut(self, first: str | Named, second: str | Named) -> None:
+        """Cut one link, in both directions. Messages on it wait until it is healed.
+        """
+    def cut_one_way(self, source: str | Named, to: str | Named) -> None:
+        """Block the messages from one server to another, which wait until `heal`. The reverse still works.
+        """
+    def deliver(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Deliver the messages in flight that match, oldest first. Their replies stay in flight.
+
+        `kind` is the class of the message, such as ``RequestVote``, or the name of its handler.
+        """
+    def demote(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Make a voter a learner.
+        """
+    def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Lose the messages in flight that match. The arguments are those of `deliver`.
+        """
+    def duplicate(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
+        """Deliver a copy of each message that matches, as for `deliver`. The originals stay in flight.
+        """
+    def elect(self, name: str | Named, voters: Collection[str | Named] | None=None) -> None:
+        """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
+
+        Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
+        """
+    def expire_lease(self, *names: str | Named) -> None:
+        """Let an election timeout pass at followers without a heartbeat, so that they answer candidates.
+        """
+    def heal(self) -> None:
+        """Restore every link that was cut.
+        """
+    def isolate(self, *names: str | Named) -> None:
+        """Cut every link of some servers. Links that are cut already stay so.
+        """
+    def leave_joint(self, leader: str | Named | None=None) -> None:
+        """Append the new configuration of a joint change. `settle` does so too, but `replicate` does not.
+        """
+    def partition(self, *groups: Collection[str | Named]) -> None:
+        """Cut the links between groups, and restore the others. Servers in no group form one more.
+        """
+    def promote(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Make a learner a voter, if it has caught up.
+        """
+    def read(self, name: str | Named | None=None) -> Read:
+        """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def remove(self, name: str | Named, *, leader: str | Named | None=None) -> None:
+        """Remove a learner, or a voter that the quorum can spare. It keeps running, but gets no entries.
         """
     def replicate(self, name: str | Named | None=None, to: Collection[str | Named] | None=None) -> None:
         """Send a leader's entries or snapshot to the servers `to`, or all, until nothing changes.
@@ -588,11 +730,17 @@ class WholeCluster(KubernetesCluster):
     def workers(self) -> tuple[HostView, ...]:
         """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster.
         """
+    def add_learner(self, host: str | Named, *, start: bool=True, zone: str | None=None) -> None:
+        """Like `add_member`, but the member has no vote until `promote`. This is how kubeadm joins a host.
+
+        etcd allows one learner at a time. It does not count towards the quorum, and serves no API server.
+        """
     def add_member(self, host: str | Named, *, start: bool=True, zone: str | None=None) -> None:
         """Add a voting member with an empty disk, on a former member's host or on the next new one.
 
         The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
-        run until ``start(host, "etcd")``. A new host is in `zone`, or else in a working one.
+        run until ``start(host, "etcd")``. A new host is in `zone`, which may be a new one, or else in a
+        working one.
 
         Raises NotPossible with etcd's error if that refuses.
         """
@@ -659,6 +807,9 @@ class WholeCluster(KubernetesCluster):
         """
     def pin(self, worker: str | Named, host: str | Named) -> None:
         """Keep a worker on one API server for as long as that is in the pool, as a long connection does.
+        """
+    def promote(self, host: str | Named) -> None:
+        """Give a learner a vote. Raises NotPossible with etcd's error unless it has caught up.
         """
     def read(self, via: str | Named | None=None, *, cached: bool=False) -> ReadResult:
         """List the objects. A `cached` read may be stale, and is ``"refused"`` once the cache is dropped.

@@ -14,7 +14,7 @@ from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.replication import advance_commit, initial_heartbeats
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
-from seatrial.model.raft.variants.membership import configurations_in, initial_configuration
+from seatrial.model.raft.variants.membership import configuration_of, initial_configuration
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
@@ -153,8 +153,7 @@ def _record_false_quorum(rules: Raft, leader: Server, active: frozenset[ServerId
 
     This calls no rule: `rules` only supplies the initial voters.
     """
-    initial = initial_configuration(rules)
-    configuration = configurations_in(leader.durable.log, initial)[-1]
+    configuration = configuration_of(leader, initial_configuration(rules))
     if configuration.has_quorum(active) or leader.history.false_quorum_:
         return leader
     return replace(leader, history=replace(leader.history, false_quorum_=active))

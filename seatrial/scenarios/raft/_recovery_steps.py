@@ -17,7 +17,7 @@ from seatrial.model.raft.service.clients import CLIENTS
 from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId
 from seatrial.model.raft.transfer.state import TransferTimeout
-from seatrial.model.raft.variants.membership import configurations_in
+from seatrial.model.raft.variants.membership import configuration_of
 
 
 @frozen
@@ -74,7 +74,7 @@ class RecoverySteps:
         return int(self._servers[name].durable.current_term)
 
     def _configuration(self, server: Server) -> Configuration:
-        return configurations_in(server.durable.log, self._setting.initial)[-1]
+        return configuration_of(server, self._setting.initial)
 
     def _members(self, leader: Server) -> list[ServerId]:
         configuration = self._configuration(leader)

@@ -20,7 +20,7 @@ from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
 from seatrial.model.raft.state import Configuration, Server, ServerId
 from seatrial.model.raft.store import GET, Command
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
-from seatrial.model.raft.variants.membership import configurations_in
+from seatrial.model.raft.variants.membership import configuration_of
 
 REIGNS = (2, 2, 2, 3, 4)
 OPERATIONS = (1, 1, 2, 2, 4)
@@ -392,7 +392,7 @@ class Story:
         return server
 
     def _configuration(self, name: ServerId) -> Configuration:
-        return configurations_in(self._server(name).durable.log, self._initial)[-1]
+        return configuration_of(self._server(name), self._initial)
 
 
 def _at(name: ServerId, actions: Iterable[Action]) -> list[Action]:

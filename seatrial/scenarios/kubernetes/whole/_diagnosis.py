@@ -35,7 +35,7 @@ def diagnose(
     values: Values, view: KubernetesView, outage: Sequence[Incident] | None, goal: str | None
 ) -> Diagnosis:
     """See `FailureModel.diagnose`."""
-    layout = (*size_lesson(len(view.etcd.members)), *_zones(view))
+    layout = (*size_lesson(len(view.etcd.voters)), *_zones(view))
     if outage is None:
         return Diagnosis(layout=layout)
     if goal != keeps_serving.name and not view.etcd.has_quorum:
@@ -71,9 +71,9 @@ def _zones(view: KubernetesView) -> Iterator[str]:
 
 
 def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> Diagnosis:
-    members = len(view.etcd.members)
+    members = len(view.etcd.voters)
     cause = say("etcd needs a quorum of {}, but {}.", view.etcd.quorum, view.etcd.health)
-    counts = Counter(view[member.name].zone for member in view.etcd.members)
+    counts = Counter(view[member.name].zone for member in view.etcd.voters)
     zones = [incident.arguments[0] for incident in outage if incident.category == "zone"]
     if len(outage) == 1 and zones:
         cause = say(
@@ -117,7 +117,7 @@ def _design(values: Values, members: int, *, spreads: bool = False) -> str:
 
 
 def _zone_remedy(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> str:
-    members = len(view.etcd.members)
+    members = len(view.etcd.voters)
     design = _design(values, members if members % 2 and members > 1 else max(3, members - 1), spreads=True)
     better = _better_design(values, design, outage)
     if len({host.zone for host in view.hosts}) <= 2:

@@ -326,6 +326,7 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
         off("operations", "times that an operator scales or deletes", is_fault=True),
         off("forced-deletions", "pods that an operator deletes by force", is_fault=True),
         off("member-changes", "etcd members that are added or removed", is_fault=True),
+        off("learners", "1 lets those changes add a learner, and promote it", maximum=1),
         off(
             "spare-hosts",
             "further hosts, down at first, that can get an etcd member",
@@ -368,7 +369,7 @@ def _enough_names(values: Values) -> int:
 
 def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameter values are inconsistent."""
-    if problem := _validate_workloads(values):
+    if problem := _validate_workloads(values) or _validate_learners(values):
         return problem
     if ENDPOINTS[values["api-endpoint"]] is Endpoint.FIXED and values["health-check"]:
         return "--health-check has no effect with --api-endpoint fixed, which checks nothing; remove it"
@@ -394,6 +395,12 @@ def _validate_workloads(values: Mapping[str, Any]) -> str | None:
     return None
 
 
+def _validate_learners(values: Mapping[str, Any]) -> str | None:
+    if values["learners"] and not values["member-changes"]:
+        return "--learners has no effect without changes of members; add --member-changes 2"
+    return None
+
+
 def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
     used = set(_named_zones(values))
@@ -402,6 +409,8 @@ def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) 
     counted = set(zones_in_turn(values))
     if used and missing and values["zones"] == 1:
         return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
+    if not missing and len(_named_zones({**values, "spare-zones": 0})) == values["zones"]:
+        return None  # a spare host may be in a further zone
     if values["zones"] > 1 and (len(counted) != values["zones"] or (not missing and used != counted)):
         return f"--zones is {values['zones']}, but hosts are placed in {', '.join(sorted(used))}; correct one"
     return None

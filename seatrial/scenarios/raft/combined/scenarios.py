@@ -20,6 +20,7 @@ from seatrial.scenarios.raft.combined.properties import properties_for
 from seatrial.scenarios.raft.combined.searches import further_searches
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
+from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
 from seatrial.scenarios.raft.transfer.description import TransferDescription
@@ -68,6 +69,10 @@ class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescr
     """Shows the state and messages of every feature."""
 
 
+class _EtcdServerDescription(CombinedDescription):
+    cluster_verbs = EtcdServerVerbs
+
+
 def _build(features: Features, values: Mapping[str, Any], protocol: type | None = None) -> System:
     given = {name.replace("-", "_"): value for name, value in values.items()}
     given.setdefault("members", values["servers"])
@@ -108,6 +113,13 @@ class _CombinedScenario(RaftScenario):
         recovery = super().recovery(values, system)
         return recovery and evolve(recovery, interval=RECOVERY_INTERVAL)
 
+    def with_append_time_changes(self) -> Scenario | None:
+        """Return this scenario with the changes of members that it had up to release 0.7, if they differ."""
+        from seatrial._compat._append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
+
+        earlier: Scenario | None = with_append_time_changes(self)
+        return earlier
+
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         features = features_of(self.name)
         lines = [say("features: {}", _names(features))]
@@ -135,7 +147,7 @@ def combined_scenario(name: str) -> Scenario:
         properties=tuple(properties_for(features)),
         protocol=rules_for(features),
         check_parameters=partial(validate, features),
-        description=CombinedDescription(),
+        description=_EtcdServerDescription() if name.startswith(ETCD_SERVER) else CombinedDescription(),
         further_searches=further_searches,
         random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
         recovery_steps=RECOVERY_STEPS,
