@@ -1,4 +1,4 @@
-"""A lemma with floats is PROVED only if it is true of Python's own arithmetic, which is the oracle."""
+"""A lemma with a rounded constant or `int` of a float is PROVED only if Python's own arithmetic agrees."""
 
 import math
 import warnings
@@ -19,9 +19,9 @@ def _no_samples(monkeypatch):
     monkeypatch.setattr(_paths, "MAX_PATHS", 60)
 
 
-def claim_of(expression):
+def claim_of(expression, parameters="n"):
     namespace = {"math": math, "__name__": "claims"}
-    exec(f"def claim(n): return {expression}", namespace)  # noqa: S102
+    exec(f"def claim({parameters}): return {expression}", namespace)  # noqa: S102
     return lemma()(namespace["claim"])
 
 
@@ -58,7 +58,7 @@ def test_a_claim_that_rounding_cannot_change_is_proved(expression):
         "not 0 <= n <= 50 or n // 0.1 == 10 * n",
         "not 0 <= n <= 50 or n * 0.1 + 0.2 == (n + 2) / 10",
         "not 0 <= n <= 50 or f'{n * 0.1}' == f'{n / 10}'",
-        "not 0 <= n <= 50 or (n / 10 * 3 * 10).is_integer()",
+        "not 0 <= n <= 50 or (n * 0.1 * 3 * 10).is_integer()",
         "not 1 <= n <= 50 or 1 / (n / 3 + 1e-15 - n / 3) < 1.01e15",
     ],
 )
@@ -66,6 +66,22 @@ def test_a_false_claim_has_its_smallest_counterexample(expression):
     proof = decide(expression)
     claim = proof.lemma.claim
     assert {"n": next(n for n in range(10_000) if not claim(n))} == proof.counterexample
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "math.ceil((n + 1) / 2) == n // 2 + 1",
+        "int(n) / 3 * 3 >= n - 1",
+        "n > 1e40 or n - 1 < 1e40",
+        "not 98 <= n <= 102 or votes < math.ceil(0.67 * n) or 2 * votes > n",
+        "not 1 <= n <= 5 or votes / 2 <= int(n / 2) or votes >= n",
+    ],
+)
+@pytest.mark.filterwarnings("error")
+def test_exact_division_or_a_bounded_operand_is_proved_without_a_warning(expression):
+    """Release 0.7 proved such claims, so their verdict must stay."""
+    assert "proved" == prove(claim_of(expression, "n, votes"), 600).verdict.value
 
 
 def test_a_claim_that_only_huge_numbers_refute_passes_but_is_not_called_proved():
@@ -104,7 +120,7 @@ def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
     random = Random(seed)  # noqa: S311
     start = random.choice([-6, 1, 95, 10**6, 10**8])
     number = random_number(random, 2)
-    constant = random.choice(["0.1", "3", "0.5", "49", "0.07"])
+    constant = random.choice(["0.1", "0.3", "66.7", "(2 / 3)", "0.07"])
     form = random.choice(["{x} * {c} / {c} {op} {x}", "int({x} + {c} - {c}) {op} int({x})"])
     body = form.format(x=number, c=constant, op=random.choice(["==", "<=", ">="]))
     with warnings.catch_warnings(action="ignore"):

@@ -87,13 +87,13 @@ PROVED = {
     "all": "a, b, c: min(a, b, c) < 1 or all(a + b + c > lost for lost in (a, b, c))",
     "divmod": "n, k: k == 0 or divmod(n, k)[0] * k + divmod(n, k)[1] == n",
     "negative-divisor": "n: n % -3 <= 0 and n // -2 == -n // 2",
-    "ceil": "n: abs(n) > 10**9 or math.ceil((n + 1) / 2) == majority(n)",
-    "floor": "n: abs(n) > 10**9 or math.floor(n / 2 + 0.5) == (n + 1) // 2",
-    "trunc": "n: abs(n) > 10**9 or math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
-    "round-to-even": "n: abs(n) > 10**9 or round((2 * n + 1) / 2) % 2 == 0",
-    "ratio": "votes, n: not 1 <= n <= 10**9 or (votes / n > 0.5) == (votes >= majority(n))",
-    "fraction-remainder": "n: abs(n) > 10**9 or (n / 2 % 1 == 0) == (n % 2 == 0)",
-    "is-integer": "n: abs(n) > 10**9 or (n / 2).is_integer() == (n % 2 == 0)",
+    "ceil": "n: math.ceil((n + 1) / 2) == majority(n)",
+    "floor": "n: math.floor(n / 2 + 0.5) == (n + 1) // 2",
+    "trunc": "n: math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
+    "round-to-even": "n: round((2 * n + 1) / 2) % 2 == 0",
+    "ratio": "votes, n: n < 1 or (votes / n > 0.5) == (votes >= majority(n))",
+    "fraction-remainder": "n: (n / 2 % 1 == 0) == (n % 2 == 0)",
+    "is-integer": "n: (n / 2).is_integer() == (n % 2 == 0)",
     "bits": "n: (n >> 1) + 1 == majority(n) and (n >> 2 << 2) + (n & 3) == n",
     "copy": "a, b: dataclasses.astuple(Log(a, b)) == (copy.copy(a), b)",
     "square": "n: n**2 >= n and n * (n - 1) % 2 == 0",
@@ -347,7 +347,7 @@ def test_formula():
     return Or(len({a, b}) == 2, a == b)
 @lemma()
 def test_halves(n):
-    assert n // 2 + n - n // 2 == n
+    assert n / 2 + n / 2 == n
 """
 
 
@@ -369,7 +369,8 @@ def test_a_refused_lemma_does_not_stop_its_file(run):
     assert 2 == code
     assert "test-forgetful returned None" in errors
     assert "test-halves: PROVED" in text
-    assert "    def test_halves(n):\n        assert n // 2 + n - n // 2 == n\n" in text
+    assert "exact division" in text
+    assert "    def test_halves(n):\n        assert n / 2 + n / 2 == n\n" in text
     assert "4 lemmas: 1 proved, 0 refuted by a counterexample, 2 only tested, 1 refused; NOT" in text
 
 

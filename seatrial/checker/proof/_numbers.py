@@ -30,6 +30,9 @@ MAX_DENOMINATOR = 1024
 MAX_DECIMAL = 10**6
 """A constant such as 66.7 or 2 / 3 stands for the fraction that was meant, up to this denominator."""
 
+MIN_DECIMAL = 1e-30
+"""Smaller constants get no fraction, because a product of them could underflow."""
+
 COMPARISONS = {"eq": "=", "ne": "distinct", "lt": "<", "le": "<=", "gt": ">", "ge": ">="}
 ARITHMETIC = {"add": "+", "sub": "-", "mul": "*", "floordiv": "div", "mod": "mod"}
 SHIFTS = {"lshift": "mul", "rshift": "floordiv"}
@@ -51,7 +54,9 @@ class Path:
         conditions: SMT-LIB formulas, as the keys of a dictionary, which keeps their order.
         narrowed_by: The first reason for which a value was fixed.
         has_fractions: Whether an exact fraction has stood in for a float.
-        has_decimals: Whether one has stood in for a constant that is rounded, such as 0.1.
+        may_approximate: Whether a rounded constant such as 0.1, or `int` of a float, may get a term.
+            Otherwise it fixes its operand.
+        is_approximate: Whether the call has met one of those two.
         comparisons: The pairs of numbers that must compare in Python as their fractions do, for floats to
             take this path too. A number that must not be rounded at all is paired with None.
         is_recording: False after the call, and once the path has become too long.
@@ -60,7 +65,8 @@ class Path:
     conditions: dict[str, None] = Factory(dict)
     narrowed_by: str | None = None
     has_fractions: bool = False
-    has_decimals: bool = False
+    may_approximate: bool = True
+    is_approximate: bool = False
     comparisons: list[tuple[Any, Any]] = Factory(list)
     is_recording: bool = True
 
@@ -176,17 +182,27 @@ class Ratio(_Number):
         for part in self.parts:
             if isinstance(part, Integer):
                 part.path.has_fractions = True
-                part.path.has_decimals |= any(map(_is_decimal, origin))
 
     def is_integer(self) -> bool:
         return bool(math.floor(self) == self)
 
 
+def _path_of(*numbers: Any) -> Path:
+    """Return the path that is recording some numbers, or a new one if they are all constants."""
+    parts = [part for number in numbers if isinstance(number, _Number) for part in parts_of(number)]
+    return next((part.path for part in parts if _is_live(part)), None) or Path()
+
+
 def _rely_on(left: Any, right: Any) -> None:
     """Add a pair to the `comparisons` of its path."""
-    if live := [*filter(_is_live, (*parts_of(left), *parts_of(0 if right is None else right)))]:
-        live[0].path.comparisons.append((left, right))
-        live[0].path.has_decimals |= _is_decimal(left) or _is_decimal(right)
+    _path_of(left, right).comparisons.append((left, right))
+
+
+def _approximates(*numbers: Any) -> bool:
+    """Mark the path of some numbers as approximate, and return whether it may be."""
+    path = _path_of(*numbers)
+    path.is_approximate = True
+    return path.may_approximate
 
 
 def _fixed(number: Any, reason: str) -> Any:
@@ -219,14 +235,14 @@ def parts_of(number: Any) -> tuple[Any, Any]:
     return (meant if float(meant) == number else number).as_integer_ratio()
 
 
-def _is_decimal(number: Any) -> bool:
-    return type(number) is float and number.as_integer_ratio()[1] > MAX_DENOMINATOR
-
-
-def _has_parts(number: Any) -> bool:
-    if type(number) is float:
-        return number == 0 or 1e-30 < abs(number) < 1e30  # far from overflow and underflow
-    return isinstance(number, int | Ratio)
+def _has_parts(number: Any, other: Any) -> bool:
+    """Return whether a fraction may stand for a number, in an operation with another."""
+    if type(number) is not float:
+        return isinstance(number, int | Ratio)
+    if not math.isfinite(number):
+        return False
+    is_exact = number.as_integer_ratio()[1] <= MAX_DENOMINATOR
+    return is_exact or (abs(number) > MIN_DECIMAL and _approximates(other))
 
 
 def _apply(name: str, left: Any, right: Any) -> Any:
@@ -236,7 +252,7 @@ def _apply(name: str, left: Any, right: Any) -> Any:
         return result
     if name in COMPARISONS and type(right) is float and not math.isfinite(right):
         return function(0, right)
-    if name in (*COMPARISONS, *ARITHMETIC, "truediv") and _has_parts(left) and _has_parts(right):
+    if name in (*COMPARISONS, *ARITHMETIC, "truediv") and _has_parts(left, right) and _has_parts(right, left):
         if name != "truediv" and isinstance(left, int) and isinstance(right, int):
             return _apply_to_integers(name, left, right)
         return _apply_to_fractions(name, left, right)
@@ -306,8 +322,9 @@ def _apply_to_fractions(name: str, left: Any, right: Any) -> Any:
 
 class _IntType(type):
     def __call__(cls, *args: Any, **kwargs: Any) -> Any:
-        if len(args) == 1 and not kwargs and isinstance(args[0], _Number):
-            return math.trunc(args[0])
+        number = args[0] if len(args) == 1 and not kwargs else None
+        if isinstance(number, Integer) or (isinstance(number, Ratio) and _approximates(number)):
+            return math.trunc(number)
         return int(*args, **kwargs)
 
     def __instancecheck__(cls, instance: object) -> bool:

@@ -4,8 +4,9 @@ Z3 chooses arguments that no path covers yet. The function runs on them twice: a
 whether it holds there, and as `_numbers`, which record the conditions of the path. The lemma is proved when
 Z3 shows that no arguments remain. After a counterexample, the search goes on among the smaller arguments.
 
-The paths take floats for exact fractions. If a function has any, its arguments are therefore covered a second
-time, with paths on which rounding changes nothing. Any other arguments need a plain run of their own.
+The paths take floats for exact fractions. A function with a rounded constant or with `int` of a float is
+therefore covered a second time, with paths on which rounding changes nothing. Any other arguments need a
+plain run of their own. A function that only divides is proved on the assumption that ``/`` is exact.
 """
 
 from contextlib import suppress
@@ -31,6 +32,7 @@ SHARE = 0.1
 LARGE = 10**9
 """Arguments beyond this size get no runs of their own, since every float is rounded from some size on."""
 
+TOO_LARGE = say("Python rounds the floats of very large numbers")
 NEAR_TIE = say("a rounded float is too close to a number that it is compared with, or to an integer")
 
 
@@ -44,16 +46,17 @@ class PathSearch:
     Attributes:
         paths: The condition of each path on which the function is true.
         counterexample: The smallest known arguments for which it is false on plain integers.
-        gap: The reason for which the paths prove nothing about some arguments, or None.
+        gap: The reason for which the paths prove nothing about some arguments, or None. It is `TOO_LARGE`
+            if they hold for exact fractions, and for floats up to `LARGE`.
         tested: The plain arguments for which the function was true.
         with_fractions: The arguments of each path that has used exact fractions for floats.
         is_rounded: Whether the counterexample is one only because floats are rounded.
-        has_decimals: Whether the function uses a constant that is rounded, such as 0.1.
-        rounding_gap: The reason for which a proof for exact fractions may not hold for floats, or None.
-        is_rounded_only_if_large: Whether that concerns only arguments beyond `LARGE`.
+        is_approximate: Whether the function has a rounded constant such as 0.1, or `int` of a float.
+        checks_rounding: Whether the arguments are covered a second time.
     """
 
-    def __init__(self, lemma: Lemma, seconds: float) -> None:
+    def __init__(self, lemma: Lemma, seconds: float, *, may_approximate: bool = True) -> None:
+        self._may_approximate = may_approximate
         self._lemma = lemma
         self._share = seconds * SHARE
         self._deadline = monotonic() + seconds
@@ -75,10 +78,8 @@ class PathSearch:
         self.tested: set[Point] = set()
         self.with_fractions: list[Point] = []
         self.is_rounded = False
-        self.has_decimals = False
-        self.rounding_gap: str | None = None
-        self.is_rounded_only_if_large = False
-        self._checks_rounding = False
+        self.is_approximate = False
+        self.checks_rounding = False
 
     def run(self) -> "PathSearch":
         """Search until the paths cover all arguments or a limit is reached, and return this search."""
@@ -86,22 +87,24 @@ class PathSearch:
         gap = self._cover()
         if self.with_fractions and not gap and self.counterexample is None:
             self._test(self._function.rounding_samples(self.with_fractions))
-            if self.counterexample is None:
-                self._cover_with_rounding()
+        is_doubtful = (self.gap and self.with_fractions) or (self.is_approximate and self._may_approximate)
+        if is_doubtful and not gap and self.counterexample is None:
+            gap = self._cover_with_rounding()
         self.gap = self.gap or gap
         return self
 
-    def _cover_with_rounding(self) -> None:
-        """Cover the arguments again. If that succeeds, the gaps of the exact fractions do not matter."""
-        gap = self.gap
+    def _cover_with_rounding(self) -> str | None:
+        """Cover the arguments again, like `_cover`. The gaps of the exact fractions then do not matter."""
+        earlier_gap = self.gap
         self.gap = self._function.blind_spot()
         self._remaining.pop()
         self._radius = 0
         self._narrowed_by = None
-        self._checks_rounding = True
-        self.rounding_gap = self._cover()
-        if self.rounding_gap:
-            self.gap = gap
+        self.checks_rounding = True
+        gap = self._cover()
+        if gap:
+            self.gap = earlier_gap
+        return gap
 
     @property
     def formula(self) -> Any:
@@ -133,9 +136,8 @@ class PathSearch:
             if point is None:
                 return None
             try:
-                if self._checks_rounding and self._radius > 2 * LARGE and self._record(point)[1] is None:
-                    self.is_rounded_only_if_large = True
-                    return say("Python rounds the floats of very large numbers")
+                if self.checks_rounding and self._radius > 2 * LARGE and self._record(point)[1] is None:
+                    return TOO_LARGE
                 self._visit(point)
             except TooCostly:
                 return say(
@@ -162,7 +164,7 @@ class PathSearch:
             )
         if errors or result is not True or condition is None:
             condition = self._exactly(point)
-        if not self._checks_rounding:
+        if not self.checks_rounding:
             self.paths.append(condition)
         self._remaining.add(z3.Not(condition))
 
@@ -171,17 +173,17 @@ class PathSearch:
 
         The condition is None if rounding is being checked, and may change the path.
         """
-        path = Path()
+        path = Path(may_approximate=self._may_approximate)
         numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
         result = None
         with suppress(Exception):  # a library may accept only a real int
             result = self._function.recorded_result(numbers)
-        is_safe = not self._checks_rounding or is_unaffected_by_rounding(path)
+        is_safe = not self.checks_rounding or is_unaffected_by_rounding(path)
         is_complete = path.is_recording
         path.is_recording = False
         if path.has_fractions:
             self.with_fractions.append(point)
-        self.has_decimals |= path.has_decimals
+        self.is_approximate |= path.is_approximate
         if not is_safe:
             self._narrowed_by = self._narrowed_by or NEAR_TIE
             return result, None

@@ -17,7 +17,7 @@ from warnings import catch_warnings, warn
 import z3
 from attrs import Factory, evolve, frozen
 
-from seatrial.checker.proof._paths import PathSearch
+from seatrial.checker.proof._paths import TOO_LARGE, PathSearch
 from seatrial.checker.proof._queries import minimize, sizes_of, solve_until
 from seatrial.checker.proof.plain_check import PlainCheck
 from seatrial.checker.proof.solver import interruptible
@@ -65,7 +65,7 @@ class Proof:
     A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous, unknown or
     tested outcome has a `reason`, and so has a counterexample that may not be the smallest. `notes` say what
     the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples,
-    and a function that is proved for exact fractions, but not for all of Python's floats.
+    and a function with a rounded constant or `int` of a float that is proved only up to ``10**9``.
     """
 
     lemma: Lemma
@@ -133,21 +133,23 @@ def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proo
 def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
+    if search.is_approximate and search.gap and search.counterexample is None:
+        # A path for each value of a bounded operand has no ties, however large the other arguments are.
+        by_value = PathSearch(lemma, seconds, may_approximate=False).run()
+        if not by_value.gap or by_value.counterexample is not None:
+            search = by_value
     notes = []
+    if search.with_fractions and not search.checks_rounding:
+        notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
     if search.counterexample is not None:
-        if search.with_fractions:
-            notes.append(say("Z3 takes / for exact division. Python's floats are rounded, and may differ."))
         values = dict(zip(lemma.variables, search.counterexample, strict=True))
         reason = search.gap and say("a smaller counterexample may exist, because {}", search.gap)
         if search.is_rounded:
             reason = say("it fails here only for Python's rounded floats; a smaller counterexample may exist")
         explanation = lemma.format_counterexample(values)
         return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
-    # A claim that is proved for exact division has always passed. One that needs a rounded constant has not.
-    is_doubtful = search.has_decimals and not search.is_rounded_only_if_large
-    gap = search.gap or (search.rounding_gap if is_doubtful else None)
-    is_sampled = bool(search.rounding_gap) and not gap
-    if gap:
+    is_sampled = search.gap is TOO_LARGE
+    if search.gap and not is_sampled:
         outcome = ProofOutcome.TESTED
         scope = say(
             'This is no proof. Inputs tested: {}. To accept that, set expected="tested".', len(search.tested)
@@ -161,29 +163,28 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
         problem = f"reaches its claim on no path that ran: {claim}; check whether its premises can be met"
         warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
         notes.append(say("No path reaches `{}`, so the verdict says nothing about it.", Identifier(claim)))
-    doubt = gap or search.rounding_gap
     elapsed = monotonic() - start
-    return Proof(lemma, outcome, elapsed, reason=doubt, notes=(scope, *notes), is_sampled=is_sampled)
+    return Proof(lemma, outcome, elapsed, reason=search.gap, notes=(scope, *notes), is_sampled=is_sampled)
 
 
 def _proved_scope(lemma: Lemma, search: PathSearch) -> Text:
     """Say for which values a lemma holds, given that its paths cover all of them."""
     names = [Identifier(name) for name in lemma.variables]
     paths = len(search.paths)
-    if search.is_rounded_only_if_large:
+    if search.gap:
         return say(
             "It is proved while the absolute values of {} add up to at most 10**9, and beyond that only for "
             "exact fractions. For a full proof, bound them in a premise, or use // instead of floats.",
             names,
         )
-    if search.rounding_gap:
-        return say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
-    if search.with_fractions:
+    if search.checks_rounding:
         return say(
             "It holds for all integers {} unless a float overflows or underflows. Paths checked: {}.",
             names,
             paths,
         )
+    if search.with_fractions:
+        return say("It holds for all integers {} if / is exact. Paths checked: {}.", names, paths)
     return say("It holds for all integers {}. Paths checked: {}.", names, paths)
 
 
