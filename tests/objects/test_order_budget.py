@@ -104,7 +104,7 @@ def test_a_dependence_in_one_late_state_is_refused(name, is_property):
 
 def test_a_spent_budget_leaves_one_more_run_and_a_caveat(capsys):
     line = f"test_order_budget.py, line {total.__code__.co_firstlineno + 3}"
-    with pytest.warns(ModelWarning, match=f"{line} were tried only forward and backward"):
+    with pytest.warns(ModelWarning, match=f"{line} were tried in only a few orders"):
         report = check(planning(total))
     assert LAST + 1 == report.result.states
     assert capsys.readouterr().out.count("run") < 4 * LAST
@@ -206,3 +206,12 @@ def test_a_resumed_search_reports_what_its_first_part_has_skipped(tmp_path, caps
     resumed = report_of("--resume", str(tmp_path / "saved"))
     assert "set-orders" in json.dumps(whole["answer"]["caveats"])
     assert (whole["states"], whole["answer"]["caveats"]) == (resumed["states"], resumed["answer"]["caveats"])
+
+
+def test_two_zipped_sets_are_not_only_reversed_together():
+    def placed(pods, is_late):
+        nodes = dict(zip(pods, {pod[0].upper() for pod in pods}, strict=True))
+        return nodes["a", 1, "x"] if is_late else None
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(planning(placed))

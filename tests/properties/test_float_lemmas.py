@@ -127,3 +127,20 @@ def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
         proof = decide(f"not {start} <= n < {start + 12} or {body}")
     is_true = all(map(proof.lemma.claim, range(start, start + 12)))
     assert ("proved" if is_true else "refuted") == proof.verdict.value, body
+
+
+@pytest.mark.parametrize(
+    "call", ["__import__('decimal').Decimal(int(n / 2) + 1) > 0", "__import__('json').dumps(int(n)) != ''"]
+)
+def test_a_library_still_gets_a_plain_integer_from_int(call):
+    assert "proved" == decide(f"not 1 <= n <= 9 or {call}").verdict.value
+
+
+def test_an_array_of_int_still_overflows():
+    square = "bool((__import__('numpy').full(1, n, dtype=int) ** 2)[0] >= 0)"
+    assert "proved" != decide(f"not 0 <= n <= 2**40 or {square}").verdict.value
+
+
+def test_a_bounded_claim_that_rounding_makes_false_is_not_accepted():
+    """It is false for 134,217,731."""
+    assert not decide("not 1 <= n <= 10**9 or int(n * (n - 1) / 2) == n * (n - 1) // 2").as_expected

@@ -12,6 +12,7 @@ import math
 import operator
 from collections.abc import Callable
 from fractions import Fraction
+from importlib import import_module
 from typing import Any
 
 from attrs import Factory, define
@@ -329,6 +330,11 @@ class _IntType(type):
 
     def __instancecheck__(cls, instance: object) -> bool:
         return isinstance(instance, int)
+
+    @property
+    def dtype(cls) -> Any:
+        """Keep the meaning of ``dtype=int``. An array of objects would neither truncate nor overflow."""
+        return import_module("numpy").dtype(int)
 
 
 class RecordingInt(int, metaclass=_IntType):

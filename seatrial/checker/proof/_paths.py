@@ -53,6 +53,7 @@ class PathSearch:
         is_rounded: Whether the counterexample is one only because floats are rounded.
         is_approximate: Whether the function has a rounded constant such as 0.1, or `int` of a float.
         checks_rounding: Whether the arguments are covered a second time.
+        has_rejected_numbers: Whether some code has raised an exception only for recording numbers.
     """
 
     def __init__(self, lemma: Lemma, seconds: float, *, may_approximate: bool = True) -> None:
@@ -80,6 +81,7 @@ class PathSearch:
         self.is_rounded = False
         self.is_approximate = False
         self.checks_rounding = False
+        self.has_rejected_numbers = False
 
     def run(self) -> "PathSearch":
         """Search until the paths cover all arguments or a limit is reached, and return this search."""
@@ -153,6 +155,7 @@ class PathSearch:
         plain_errors = self._function.raised
         result, condition = self._record(point)
         if errors := self._function.raised - plain_errors:  # the function may have caught them
+            self.has_rejected_numbers = True
             self.gap = self.gap or say(
                 "the function calls code that accepts only plain numbers, and raises {} on symbolic ones",
                 Identifier(min(error.__name__ for error in errors)),
@@ -177,7 +180,8 @@ class PathSearch:
         numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
         result = None
         with suppress(Exception):  # a library may accept only a real int
-            result = self._function.recorded_result(numbers)
+            call = self._function.recorded_result if self._may_approximate else self._function.result
+            result = call(numbers)
         is_safe = not self.checks_rounding or is_unaffected_by_rounding(path)
         is_complete = path.is_recording
         path.is_recording = False

@@ -133,8 +133,13 @@ def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proo
 def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
-    if search.is_approximate and search.gap and search.counterexample is None:
+    if (
+        (search.is_approximate or search.has_rejected_numbers)
+        and search.gap
+        and search.counterexample is None
+    ):
         # A path for each value of a bounded operand has no ties, however large the other arguments are.
+        # There, `int` also returns a plain integer, which every library accepts.
         by_value = PathSearch(lemma, seconds, may_approximate=False).run()
         if not by_value.gap or by_value.counterexample is not None:
             search = by_value

@@ -37,7 +37,7 @@ def with_order_budget(system: System, engine: Engine, search: Callable[[], Resul
 def describe_sampled_orders(lines: Sequence[str]) -> str:
     """Return the caveat for the lines at which a budget has run out."""
     return say(
-        "In some states, the sets at {} were tried only forward and backward, because their other orders "
-        "had always agreed. To try those in every state, pass compare_all_orders=True to System.",
+        "In some states, the sets at {} were tried in only a few orders, so a result that depends on another "
+        "order may have been missed. To try more in every state, pass compare_all_orders=True to System.",
         Identifier("; ".join(lines)),
     )

@@ -2,8 +2,8 @@
 
 Comparing all orders in every state can multiply the time of a search by hundreds. An `OrderBudget` limits
 that to the runs that are likely to show something new. Every other run is still repeated once, with all its
-sets reversed. That exchanges every two members, so it finds a tie, a first match or a stored order in
-whichever state it occurs, and however the search has got there.
+sets reversed. That exchanges every two members, so it finds most ties, first matches and stored orders in
+whichever state they occur. A run with several sets is also repeated with only the first in another order.
 """
 
 from collections import deque
@@ -58,6 +58,9 @@ class OrderBudget:
         else:
             self.sampled_lines |= lines
             yield REVERSED
+            if len(choices) > 1:  # two sets that are zipped give the same pairs if both are reversed
+                first_alternatives, _ = choices[0]
+                yield (first_alternatives - 1,)
         if is_trusted:
             self._distrusted.remove(subject)
 
