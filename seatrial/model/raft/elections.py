@@ -145,7 +145,8 @@ def on_quorum_timeout(rules: CheckQuorum, server: Server, event: QuorumTimeout) 
         return None
     if rules.quorum_active(server.id, event.heard):
         return Outcome(_record_false_quorum(rules, server, event.heard | {server.id}))
-    return Outcome(replace(server, volatile=server.running().as_role(Role.FOLLOWER)))
+    durable = replace(server.durable, voted_for=rules.vote_after_quorum_loss(server.durable.voted_for))
+    return Outcome(replace(server, durable=durable, volatile=server.running().as_role(Role.FOLLOWER)))
 
 
 def _record_false_quorum(rules: Raft, leader: Server, active: frozenset[ServerId]) -> Server:

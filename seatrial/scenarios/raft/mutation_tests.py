@@ -80,6 +80,7 @@ CHECK_QUORUM_TESTS = (
     mutation_test(
         leases.QuorumCheckCountsLeaderTwice, quorum_check_needs_majority, ONE_ELECTION, in_flight=2
     ),
+    mutation_test(leases.VoteErasedOnQuorumLoss, election_safety, ONE_ELECTION, in_flight=4),
 )
 
 PREVOTE_TESTS = (

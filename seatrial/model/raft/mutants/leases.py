@@ -32,6 +32,14 @@ class QuorumCheckCountsLeaderTwice(CheckQuorum):
         return is_quorum(len(heard | {leader}) + 1, len(self.servers))
 
 
+@mutant("vote-erased-on-quorum-loss", cites="Raft paper §5.2; hazelcast#16643")
+class VoteErasedOnQuorumLoss(CheckQuorum):
+    """A leader that steps down for lack of a quorum erases its vote. It votes again in the same term."""
+
+    def vote_after_quorum_loss(self, voted_for: ServerId | None) -> ServerId | None:
+        return None
+
+
 @mutant("prevote-deadlock", cites="etcd#8243, etcd#8501")
 class PrevoteDeadlock(ImmediateHeartbeatPreVote):
     """A pre-vote request of an older term is dropped. Its sender never learns the newer term."""

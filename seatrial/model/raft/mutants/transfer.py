@@ -35,3 +35,11 @@ class TransferWithPrevote(PreVoteTransfer):
 
     def skips_pre_vote(self) -> bool:
         return False
+
+
+@mutant("transfer-never-abandoned", cites="Ongaro's dissertation §3.10; openraft#1747, openraft#2088")
+class TransferNeverAbandoned(PreVoteTransfer):
+    """A leader never gives up a transfer. If the target does not take over, it refuses requests forever."""
+
+    def abandons_transfer(self) -> bool:
+        return False

@@ -52,7 +52,7 @@ def dispatch(
         case SendTimeoutNow(peer):
             return on_send_timeout_now(rules, server, peer)
         case TransferTimeout():
-            return None if server.transferee is None else Outcome(_end_transfer(server))
+            return on_transfer_timeout(rules, server)
         case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
             return on_receive(rules, server, ServerId(source), payload)
         case _:
@@ -80,6 +80,12 @@ def on_send_timeout_now(rules: Transfer, server: TransferServer, peer: ServerId)
         return None
     message = Message(server.id, peer, TimeoutNow(server.durable.current_term))
     return Outcome(replace(server, timeout_now_sent=True), (message,))
+
+
+def on_transfer_timeout(rules: Transfer, server: TransferServer) -> Outcome | None:
+    if server.transferee is None or not rules.abandons_transfer():
+        return None
+    return Outcome(_end_transfer(server))
 
 
 def on_receive(

@@ -29,6 +29,11 @@ class Transfer(Raft):
         """A leader sends TimeoutNow only after the target has acknowledged its whole log."""
         return match_index == last_index(log)
 
+    @rule(cites="Ongaro's dissertation §3.10")
+    def abandons_transfer(self) -> bool:
+        """A leader gives up a transfer that has not completed within an election timeout."""
+        return True
+
     @rule(cites="Raft paper §5.1, Ongaro's dissertation §3.10; etcd-io/raft (stepFollower: MsgTimeoutNow)")
     def accepts_timeout_now(self, term: int, current_term: int, role: Role) -> bool:
         """Only a follower acts on TimeoutNow, and only if it is from the current term."""

@@ -44,6 +44,11 @@ class CheckQuorum(Raft):
         """A leader steps down unless a quorum responds to its heartbeats within an election timeout."""
         return self.is_replicated(heard | {leader})
 
+    @rule(cites="Raft paper §5.2; Ongaro's dissertation §6.2")
+    def vote_after_quorum_loss(self, voted_for: ServerId | None) -> ServerId | None:
+        """A leader that steps down for lack of a quorum stays in its term, so it keeps its vote."""
+        return voted_for
+
 
 @frozen
 class PreVote(CheckQuorum):

@@ -1,4 +1,4 @@
-"""The scenarios with leadership transfer, and their mutation tests. Both have PreVote and CheckQuorum."""
+"""The scenarios with leadership transfer, and their mutation tests. All have PreVote and CheckQuorum."""
 
 from collections.abc import Mapping
 from typing import Any
@@ -15,6 +15,7 @@ from seatrial.model.raft.transfer.group import transfer_group
 from seatrial.model.raft.transfer.rules import PreVoteTransfer
 from seatrial.properties.raft.pre_vote import PRE_VOTE_SAFETY
 from seatrial.properties.raft.transfer import properties
+from seatrial.properties.raft.transfer._liveness import a_transfer_ends
 from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -99,4 +100,29 @@ TIMELY = evolve(
 )
 """A timeout needs a group with no leader and no message to deliver, which only a failed transfer leaves."""
 
-TRANSFER_SCENARIOS = (TRANSFER, TIMELY)
+
+def build_one_election(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+    """Build a cluster in which only n1's transfers begin elections, so that no run reaches a bound."""
+    system = transfer_builder(Timing.ANY)(parameters, protocol)
+    kinds = []
+    for kind in system.kinds:
+        if kind.name == "transfer":
+            kinds.append(evolve(kind, static=tuple(item for item in kind.static if "n1" in dict(item.parts))))
+        elif kind.name != "time-out":
+            kinds.append(kind)
+    return evolve(system, kinds=tuple(kinds))
+
+
+LOST = evolve(
+    TRANSFER,
+    name="raft-transfer-lost",
+    summary="A message of a transfer may be lost. Does the leader give up, and accept requests again?",
+    parameters=with_defaults(RAFT_PARAMETERS, servers=2, entries=0, requests=0, losses=1, in_flight=None),
+    build=build_one_election,
+    properties=(*RAFT.properties, properties.transfer_aborted),
+    liveness=(a_transfer_ends,),
+    mutation_tests=(mutation_test(mutants.TransferNeverAbandoned, a_transfer_ends, {}),),
+    never=(*TRANSFER.never, "entry-committed"),
+)
+
+TRANSFER_SCENARIOS = (TRANSFER, TIMELY, LOST)
