@@ -1,5 +1,6 @@
 """The steps with which a Raft group recovers. `recovery` has the goals that they must reach."""
 
+from collections import Counter
 from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import lru_cache
 from typing import Any
@@ -16,8 +17,13 @@ from seatrial.model.raft.service import events as service
 from seatrial.model.raft.service.clients import CLIENTS
 from seatrial.model.raft.snapshots.state import Compact, SendSnapshot
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId
-from seatrial.model.raft.transfer.state import TransferTimeout
+from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferTimeout
 from seatrial.model.raft.variants.membership import configuration_of
+from seatrial.support.text import Identifier, joined, say
+
+LOOP_STEPS = 200
+MIN_REPEATS = 5
+"""A message belongs to a loop if it is delivered so often within the last steps."""
 
 
 @frozen
@@ -31,6 +37,7 @@ class Setting:
     has_reads: bool
     forwards: bool
     may_cut_off: bool
+    protocol: type
 
 
 @lru_cache(1024)
@@ -187,6 +194,8 @@ class RecoverySteps:
         kinds = self._setting.kinds
         if "transfer" in kinds:
             yield TransferTimeout()
+            if target := self._servers[leader].transferee:  # the rules insist on the transfer
+                yield SendTimeoutNow(target)
         if "leave" in kinds:
             yield events.LeaveJoint()
         for peer in self._servers:
@@ -219,3 +228,14 @@ class RecoverySteps:
 def _freshness(server: Server) -> tuple[int, int]:
     log = server.durable.log
     return log[-1].term if log else 0, len(log)
+
+
+def repeated_messages(actions: Sequence[Action]) -> str:
+    """Name the messages that the last steps of a run have delivered again and again, if there are any."""
+    counts = Counter(action.message for action in actions[-LOOP_STEPS:])
+    names = {
+        (type(message.payload).__name__, message.source, message.destination)
+        for message, count in counts.items()
+        if message is not None and count >= MIN_REPEATS
+    }
+    return joined(", ", [say("{} from {} to {}", *map(Identifier, name)) for name in sorted(names)])

@@ -53,12 +53,19 @@ class Story:
         self._unanswered: list[tuple[ServerId, Command]] = []
 
     def tell(self) -> None:
-        random = self._random
         operations = self._draw_operations()
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
-        if has_features and random.random() < 0.35:
+        if has_features and self._random.random() < 0.35:
             self._maintain(operations)
-            return
+        else:
+            self._alternate(operations)
+        # A recovery delivers every delayed message, which repairs what only a loss would break.
+        if not self._kinds.isdisjoint({"compact", "transfer", "lease"}) and self._random.random() < 0.3:
+            self._end_with_losses()
+
+    def _alternate(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
+        """Let the leaders of two sides reign in turn."""
+        random = self._random
         self._split()
         for _ in range(random.choice(REIGNS)):
             actor = self._next_actor()
@@ -69,6 +76,7 @@ class Story:
                 random.choice(operations)(actor)
                 self._partition(actor, needs_quorum=random.random() < self._quorum_rate)
                 self._work(actor, random.choice(ROUNDS))
+            self._try_quorum_checks(actor)
             self._try_late_messages()
             self._try_stale_servers()
             self._side = set(self._names) - self._side
@@ -92,6 +100,7 @@ class Story:
             self._partition(actor, needs_quorum=True)
             self._work(actor, random.choice((0, 1, 1, 4)))
             self._try_non_voters(actor)
+            self._try_quorum_checks(actor)
         self._try_late_messages()
         if "reply" in self._kinds and random.random() < 0.6:
             self._depose(actor)
@@ -107,6 +116,20 @@ class Story:
         self._commands.clear()
         self._commit(successor, self._reachable)
         self._try_stale_servers()
+
+    def _end_with_losses(self) -> None:
+        """Lose the messages in flight, among them the replies of a follower that then takes a snapshot."""
+        leaders = [name for name in self._names if self._server(name).leads()]
+        if leaders:
+            leader = max(leaders, key=lambda name: self._server(name).durable.current_term)
+            follower = self._random.choice([name for name in self._names if name != leader] or leaders)
+            self._commit(leader, set(self._names) - {follower})
+            self._send(self._server(leader), follower)
+            for action in _at(follower, self._script.candidates("deliver")):
+                self._script.try_take(action)
+            self._take(follower, Compact())
+        for action in self._script.candidates("lose"):
+            self._script.try_take(action)
 
     def _leave_behind(self, name: ServerId) -> None:
         self._side = set(self._names) - {name}
@@ -307,6 +330,13 @@ class Story:
             self._take(name, events.LeaderTimeout())
             self._take(name, events.ElectionTimeout())
             self._script.rewind(length)
+
+    def _try_quorum_checks(self, leader: ServerId) -> None:
+        """Let a leader check its quorum with each set of active peers."""
+        length = self._script.length
+        for action in _at(leader, self._script.candidates("quorum")):
+            if self._script.try_take(action):
+                self._script.rewind(length)
 
     def _try_stale_servers(self) -> None:
         """Let each server that lacks a committed entry serve a read, and then campaign."""

@@ -4,6 +4,9 @@ Raft promises progress only if messages are faster than timeouts (§5.6), and a 
 its terms and requests. So the recovery ignores the bounds: every message arrives at once, and one server
 times out at a time, if it has no leader to follow. It takes the model's own actions where it can, so that a
 violation has a trace, and adds those that the parameters have left out.
+
+Only what a client is owed is required. A follower may refuse a read, and a leader a transfer or a certain
+change. An operation that was accepted must complete.
 """
 
 from collections.abc import Callable, Iterator, Mapping
@@ -27,6 +30,7 @@ from seatrial.core.recovery import (
 )
 from seatrial.core.system import System
 from seatrial.model.raft import events
+from seatrial.model.raft.handlers import active_rules
 from seatrial.model.raft.service import events as service
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
@@ -35,9 +39,9 @@ from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.properties.raft._progress import CATCH_UP, CHANGES, COMMITS, ELECTED, GOALS, READS, TRANSFERS
 from seatrial.properties.raft.membership import first_servers
-from seatrial.scenarios.raft._recovery_steps import RecoverySteps, Setting
+from seatrial.scenarios.raft._recovery_steps import RecoverySteps, Setting, repeated_messages
 from seatrial.scenarios.raft._stories import Story
-from seatrial.support.text import say
+from seatrial.support.text import listed, say
 
 MAX_ROUNDS = 10
 """How often every server gets its turn to campaign. An election is uncontested, so few rounds are needed."""
@@ -67,6 +71,7 @@ def recovery_of(
         has_reads=issubclass(protocol, ReadIndex),
         forwards=forwards,
         may_cut_off=may_cut_off,
+        protocol=protocol,
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
     if setting.has_clients:
@@ -123,7 +128,8 @@ def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
             script.rewind(start)
             attempt.random.seed(seed)
             stall = _stall_of(_Run(setting, Attempt(script, attempt.random, ())), recover)
-            if stall is not None and stall.goal == goal.name:
+            # Release 0.7 could record an endless recovery under any goal.
+            if stall is not None and (stall.goal == goal.name or stall.is_out_of_steps):
                 return False
     return True
 
@@ -170,11 +176,31 @@ class _Run(RecoverySteps):
             self._grow()
 
     def stall(self, *, is_out_of_steps: bool) -> Stall:
-        goal, message = self.unmet
+        goal, message = self._unmet_in_loop() if is_out_of_steps else self.unmet
         if self._names != self._everyone:
             message = say("{}, although a majority is running ({})", message, ", ".join(self._names))
         self._names = self._everyone
         return Stall(goal, message, tuple(self.summaries()), is_out_of_steps)
+
+    def _unmet_in_loop(self) -> tuple[str, str]:
+        """Explain a recovery that never rests by its last steps. `unmet` may be from before they began."""
+        leader = self._leader()
+        repeated = repeated_messages(self._script.actions)
+        if leader is None:
+            goal = ELECTED
+            message = say("no server leads")
+        elif behind := [name for name in self._members(leader) if self._is_behind(name, leader)]:
+            goal = CATCH_UP
+            message = say("{} leads, but does not bring {} up to date", leader.id, listed(behind))
+        else:
+            goal = COMMITS
+            message = say("{} leads, but the group does not come to rest", leader.id)
+        return goal, say("{}, and these messages repeat: {}", message, repeated) if repeated else message
+
+    def _is_behind(self, name: ServerId, leader: Server) -> bool:
+        progress = leader.progress_of(name)
+        is_unconfirmed = progress is not None and progress.match_index < len(leader.durable.log)
+        return is_unconfirmed or self._servers[name].durable.log != leader.durable.log
 
     def summaries(self) -> Iterator[str]:
         """Yield a line about each server."""
@@ -247,13 +273,27 @@ class _Run(RecoverySteps):
     def _is_serving(self) -> bool:
         """Let the leaders work, and return whether every member has stored a new, committed request."""
         self._settle()
+        needed_a_write = None
         while (leader := self._leader()) and leader.durable.current_term not in self._requests:
-            self.unmet = (COMMITS, say("{} leads, but has not finished replicating a new request", leader.id))
+            needed_a_write = None if self._reads_before_a_write(leader) else leader.id
             self._request(leader)
             self._settle()
         unmet = next(self._unmet_goals(), None)
+        if unmet is None and needed_a_write:
+            self.unmet = (READS, say("{} leads, but answers no read until a client writes", needed_a_write))
+            raise _StalledError
         self.unmet = unmet or self.unmet
         return unmet is None
+
+    def _reads_before_a_write(self, leader: Server) -> bool:
+        """Return whether a leader that was sent no write answers a read. If it does, that is undone."""
+        if not self._setting.has_reads:
+            return True
+        length = self._script.length
+        is_answered = self._answers_read(leader.id, leader, "first probe")
+        if is_answered:
+            self._script.rewind(length)
+        return is_answered
 
     def _unmet_goals(self) -> Iterator[tuple[str, str]]:
         leader = self._leader()
@@ -306,23 +346,31 @@ class _Run(RecoverySteps):
             raise _StalledError
 
     def _read(self, leader: Server) -> None:
-        members = self._members(leader)
-        written = self._requests[leader.durable.current_term]
-        assert isinstance(written, Command)
-        for name in members if self._setting.forwards and self._setting.has_reads else [leader.id]:
+        forwards = self._setting.forwards and self._setting.has_reads
+        for name in self._members(leader) if forwards else [leader.id]:
             self.unmet = (READS, say("{} does not answer a read, although {} leads", name, leader.id))
-            command = self._submit(name, Command(f"probe of {name}", 1, GET, written.key))
-            self._deliver()
-            if "start-lease" in self._setting.kinds:
-                self._take(leader.id, service.StartLease())
-            if self._setting.has_reads:
-                for peer in members:
-                    self._take(leader.id, service.Confirm(peer))
-                self._deliver()
-            else:  # the read goes through the log
-                self._settle()
-            if not self._take(name, service.Reply(command)):
+            if not self._answers_read(name, leader, f"probe of {name}"):
                 raise _StalledError
+
+    def _answers_read(self, name: ServerId, leader: Server, client: str) -> bool:
+        """Return whether a server answers a read. A follower may refuse it, since the leader can be asked."""
+        length = self._script.length
+        written = self._requests.get(leader.durable.current_term)
+        key = written.key if isinstance(written, Command) else "probe"
+        command = self._submit(name, Command(client, 1, GET, key))
+        if self._script.length == length:
+            return name != leader.id
+        self._deliver()
+        if "start-lease" in self._setting.kinds:
+            self._take(leader.id, service.StartLease())
+        if self._setting.has_reads:
+            for peer in self._members(leader):
+                self._take(leader.id, service.Confirm(peer))
+            self._deliver()
+        if self._take(name, service.Reply(command)):
+            return True
+        self._settle()  # the read may go through the log
+        return self._take(name, service.Reply(command))
 
     def _transfer(self, leader: Server) -> None:
         targets = sorted(self._configuration(leader).voters.intersection(self._names) - {leader.id})
@@ -330,7 +378,8 @@ class _Run(RecoverySteps):
             return
         target = self._random.choice(targets)
         self.unmet = (TRANSFERS, say("{} cannot hand over to {}, which has its whole log", leader.id, target))
-        self._take(leader.id, TransferRequest(target))
+        if not self._take(leader.id, TransferRequest(target)):
+            return
         self._take(leader.id, SendTimeoutNow(target))
         self._deliver()
         if not self._servers[target].leads():
@@ -347,8 +396,7 @@ class _Run(RecoverySteps):
             return
         removed = self._random.choice(others)
         self.unmet = (CHANGES, say("{} leads, but cannot remove {}", leader.id, removed))
-        if not self._change(leader.id, Configuration(current.voters - {removed}, learners=current.learners)):
-            raise _StalledError
+        self._change(leader.id, Configuration(current.voters - {removed}, learners=current.learners))
 
     def _grow(self) -> None:
         """Add a voter, by way of a learner if the model has those. The new member must catch up."""
@@ -369,19 +417,27 @@ class _Run(RecoverySteps):
         self.unmet = (CHANGES, say("{} leads, but cannot add {}", leader.id, added))
         for target in (as_learner, as_voter):
             if target != current and self._script.with_event(events.ChangeRequest(target)):
-                if not self._change(leader.id, target) and target == as_voter:
-                    raise _StalledError
+                self._change(leader.id, target)
                 if unmet := next(self._unmet_goals(), None):
                     self.unmet = unmet
                     raise _StalledError
 
-    def _change(self, name: ServerId, target: Configuration) -> bool:
-        """Ask a leader for a configuration, and return whether that is then committed."""
-        self._take(name, events.ChangeRequest(target))
+    def _change(self, name: ServerId, target: Configuration) -> None:
+        """Ask a leader for a configuration. Unless its rules forbid that one, it must commit a change."""
+        before = self._configuration(self._servers[name])
+        if not self._take(name, events.ChangeRequest(target)) and not self._is_allowed(name, target):
+            return
         self._settle()
         leader = self._servers[name]
-        is_committed = leader.running().commit_index >= len(leader.durable.log)
-        return self._configuration(leader) == target and is_committed
+        after = self._configuration(leader)
+        if after == before or after.outgoing or leader.running().commit_index < len(leader.durable.log):
+            raise _StalledError
+
+    def _is_allowed(self, name: ServerId, target: Configuration) -> bool:
+        """Tell a policy, such as a minimum number of voters, from a leader that waits forever."""
+        rules = self._setting.protocol(tuple(sorted(self._setting.initial.voters)))
+        rules = active_rules(rules, self._servers[name])
+        return bool(rules.is_valid_change(rules.current, target))
 
 
 def _is_read(request: Value | Command) -> bool:
