@@ -28,7 +28,7 @@ from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 from seatrial.model.raft.variants.reads import ReadIndex
 
-# ruff: noqa: ARG002, S101  # a rule keeps its arguments, and a script asserts
+# ruff: noqa: ARG002  # an override keeps the arguments of its rule
 
 
 def commit(cluster: Cluster, leader: str, *followers: str) -> None:

@@ -35,6 +35,7 @@ from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
+from seatrial.registry._related import scenarios_for
 from seatrial.registry.catalogue import (
     find_listed,
     find_mutant,
@@ -46,7 +47,7 @@ from seatrial.registry.catalogue import (
 )
 from seatrial.registry.local import LocalName
 from seatrial.support.former import former_fields
-from seatrial.support.text import as_typed, say
+from seatrial.support.text import Identifier, as_typed, say
 
 OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
 
@@ -67,6 +68,8 @@ class CaseSettings:
         coverage: Whether to count the distinct arguments of each protocol rule, which slows a search.
         is_random: Whether to take the scenario's defaults for random runs.
         name: The name by which traces find the scenario, if it is known already.
+        asked: The scenario that the user has named, if the mutant has selected `scenario` in its place.
+        related: The scenarios in which the mutant is checked afterwards. `follow_mutant` sets both.
     """
 
     scenario: Scenario | str
@@ -78,6 +81,25 @@ class CaseSettings:
     coverage: bool = False
     is_random: bool = False
     name: str | None = None
+    asked: str | None = None
+    related: tuple[str, ...] = ()
+
+    def of_related(self) -> "list[CaseSettings]":
+        """Return the settings for each related scenario. The user's properties may not suit those."""
+        asked = self.asked or resolve_scenario(self.scenario).name
+        common = evolve(self, properties=(), name=None, asked=asked, related=())
+        return [evolve(common, scenario=name) for name in self.related]
+
+
+def follow_mutant(settings: CaseSettings) -> CaseSettings:
+    """Add the scenarios that have the mutant's features. One of them replaces a scenario that refuses it."""
+    if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
+        return settings
+    scenario = resolve_scenario(settings.scenario)
+    first, *related = scenarios_for(scenario, settings.mutant)
+    if first != scenario.name:
+        settings = evolve(settings, scenario=first, asked=scenario.name)
+    return evolve(settings, related=tuple(related))
 
 
 @former_fields(watch="rule_monitor", apart="secondary")
@@ -156,7 +178,10 @@ class Case:
 
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""
-        return self.scenario.recovery(self.parameters, self.whole_system)
+        scenario = self.scenario
+        if self.rule_monitor is not None:
+            scenario = scenario.with_rules(self.rule_monitor.protocol)
+        return scenario.recovery(self.parameters, self.whole_system)
 
     def settings(self) -> dict[str, Json]:
         """Return what identifies the case in a checkpoint, besides its names."""
@@ -170,6 +195,9 @@ class Case:
     def remarks(self) -> list[str]:
         """Return the scenario's remarks for a report, and where the runs start."""
         remarks = [*self.warnings, *self.scenario.remarks(self.parameters)]
+        if self.origin and self.origin.asked:
+            names = Identifier(self.name), Identifier(self.origin.asked)
+            remarks.insert(0, say("The mutant selected {}, which has more of what it needs than {}.", *names))
         if self.is_outdated:
             remarks.append(OLDER_MODEL)
         if self.start is not None:
@@ -389,6 +417,8 @@ def _assemble(
     _validate_properties(scenario, name, system)
     if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
+    if settings.asked is not None:
+        scenario = _with_optional_features(scenario, system, find_scenario(settings.asked))
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if selection is not None:
         selected = _select_properties(scenario, selection)
@@ -428,6 +458,12 @@ def _assemble(
         fixed=fixed,
         origin=origin,
     )
+
+
+def _with_optional_features(scenario: Scenario, system: System, asked: Scenario) -> Scenario:
+    """Require only the properties of the `asked` scenario to occur. A rule may refuse a feature's steps."""
+    added = [prop.name for prop in scenario.properties if prop.source is None and not asked.named(prop.name)]
+    return evolve(scenario, never=(*scenario.never, *added, *(kind.name for kind in system.kinds)))
 
 
 def _select_properties(scenario: Scenario, names: str) -> tuple[Property | LivenessProperty, ...]:

@@ -34,6 +34,7 @@ def list_command(
     def text(_: object) -> str:
         if name is not None or is_complete or verbose:
             return render_listing(name, verbose=verbose)
-        return render_starters(help_data()["starters"], help_data()["suggestions"])
+        data = help_data()
+        return render_starters(data["starters"], data["suggestions"], data["starter-notes"])
 
     return publish(listing_json(name), text, form, output)

@@ -1,12 +1,17 @@
 """The sampled searches that follow the examples of a `Fuzz` test."""
 
+from collections.abc import Iterator, Mapping
 from pathlib import Path
 
+from attrs import evolve
+
+from seatrial.checker.case import Case, build_case
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.search._stop import CTRL_C
+from seatrial.core.errors import WrongUsage
 from seatrial.core.view import warn_without_raising
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
@@ -21,13 +26,22 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     if not coverage.sizes or not models.sizes.scenario.sampled_groups({}):
         return
     model = models.select(max(coverage.sizes, key=weight))
-    coverage.samples = sample(
-        model.case,
-        models.sizes.given(model.size),
-        disabled=disabled_kinds(fuzz.weights),
-        effort=effort,
-        recovers=fuzz.recovery_steps != 0,
-    )
+    given = models.sizes.given(model.size)
+    for case in _cases(model.case, given):
+        samples = sample(
+            case,
+            given,
+            disabled=disabled_kinds(fuzz.weights),
+            effort=effort,
+            recovers=fuzz.recovery_steps != 0,
+        )
+        if samples is None:
+            continue
+        earlier = coverage.samples.searches if coverage.samples else ()
+        coverage.samples = evolve(samples, searches=(*earlier, *samples.searches))
+        coverage.sampled_scenarios.append(case.name)
+        if samples.finding or samples.stop:
+            break
     finding = coverage.samples.finding if coverage.samples else None
     if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
         raise KeyboardInterrupt
@@ -42,9 +56,20 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         explain_finding(failure, finding, Path(fuzz.traces))
         coverage.add_failure(failure)
         raise failure
-    lines = [f"{model.case.name}: {finding.sentence}"]
+    lines = [f"{coverage.sampled_scenarios[-1]}: {finding.sentence}"]
     if finding.case and finding.trace:
         lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
     if not finding.is_unsafe and fuzz.recovery_steps is None:
         lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
     warn_without_raising("\n".join(lines), 1)
+
+
+def _cases(case: Case, given: Mapping[str, object]) -> Iterator[Case]:
+    """Yield a test's case, and then one for each scenario that its mutant selects."""
+    yield case
+    assert case.origin is not None
+    for settings in case.origin.of_related():
+        try:
+            yield build_case(evolve(settings, given=given, is_random=False))
+        except WrongUsage as error:
+            warn_without_raising(f"the parameters of this test rule out {settings.scenario}: {error}", 1)

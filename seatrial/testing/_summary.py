@@ -150,6 +150,8 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
         runs, recoveries = (sum(item[key] for item in samples) for key in ("runs", "recoveries"))
         yield f"sampled with the built-in properties: {runs} more runs, {recoveries} with a recovery"
+    if others := dict.fromkeys(name for stats in group for name in stats.get("also sampled", ())):
+        yield f"also sampled, for the mutant's features: {', '.join(others)}"
     faults = [stats.get("faults off", ()) for stats in group]
     if off := [name for name in faults[0] if all(name in names for names in faults)]:
         yield f"faults that were off: {', '.join(off)}"

@@ -65,7 +65,8 @@ def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None
     with fitting_failure():
         trace = finding.trace
         run = render_unmet(finding) if trace is None else _attach_trace(case, failure, trace, directory)
-    failure.__notes__ = [f"Found by a sampled search, with {bounds}", printable(run)]
+    where = f" of {case.name}, which the mutant selected" if case.origin and case.origin.asked else ""
+    failure.__notes__ = [f"Found by a sampled search{where}, with {bounds}", printable(run)]
 
 
 def _describe_run(model: Model, failure: Failure, directory: Path) -> str:

@@ -71,6 +71,7 @@ class Coverage:
         self.wide = Series()
         self.steered = Series()
         self.samples: Samples | None = None
+        self.sampled_scenarios: list[str] = []
         self.survivor: RuleCalls | None = None
         self._faults_off: list[list[str]] = []
         self._taken, self._recoveries = Counter[str](), Counter[bool]()
@@ -188,6 +189,7 @@ class Coverage:
             "wide": self.wide.statistics() if self.wide.sizes else None,
             "steered": self.steered.statistics() if self.steered.sizes else None,
             "sampled": without_templates(self.samples.as_json()) if self.samples else None,
+            "also sampled": [other for other in self.sampled_scenarios if other != case.name],
             "faults off": [
                 name
                 for name in faults_never_taken(case, models.fuzz.weights)

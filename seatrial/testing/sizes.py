@@ -5,11 +5,19 @@ from functools import cached_property
 from math import inf
 from typing import Any
 
+from attrs import evolve
 from hypothesis import HealthCheck, Phase, Verbosity, given, seed, settings
 from hypothesis import strategies as st
 
 from seatrial.checker.added import AddedProperty
-from seatrial.checker.case import Case, make_case, parameter_values, resolve_scenario
+from seatrial.checker.case import (
+    Case,
+    CaseSettings,
+    build_case,
+    follow_mutant,
+    parameter_values,
+    resolve_scenario,
+)
 from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.checker.start import given_parameters, recorded_run, warn_if_outdated
 from seatrial.core.errors import WrongUsage
@@ -32,6 +40,7 @@ class Sizes:
     """Builds the case for each size.
 
     Attributes:
+        settings: The scenario and the mutant, with the scenarios that the mutant selects.
         strategy: Draws the values that are not fixed, or None if all are.
     """
 
@@ -43,10 +52,12 @@ class Sizes:
         properties: Sequence[AddedProperty] = (),
         start: Any = None,
     ) -> None:
-        self._given, self._mutant, self._origin = scenario, mutant, start
+        self.settings = follow_mutant(CaseSettings(scenario, {}, mutant, start_from=start, is_random=True))
+        self._mutant = mutant
+        self._origin = start
         self._properties = properties
         self.start = None if start is None else recorded_run(start).trace
-        self.scenario = resolve_scenario(scenario)
+        self.scenario = resolve_scenario(self.settings.scenario)
         warn_if_outdated(self.scenario, self.start)
         self.strategy: st.SearchStrategy[Any] | None = None
         self._fixed: dict[str, Any] = {}
@@ -107,9 +118,7 @@ class Sizes:
 
     def build(self, values: Mapping[str, Any], start: Any = None) -> Case:
         """Build a case with any parameter values."""
-        return make_case(
-            self._given, values, self._mutant, properties=self._properties, start_from=start, is_random=True
-        )
+        return build_case(evolve(self.settings, given=values, properties=self._properties, start_from=start))
 
     def _check_values(self, values: Mapping[str, Any]) -> None:
         for parameter in self.scenario.parameters:

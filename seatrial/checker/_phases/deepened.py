@@ -15,6 +15,7 @@ from seatrial.checker._phases.frontier import Frontier, Values
 from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
@@ -28,6 +29,9 @@ from seatrial.support.text import say
 
 DEFAULT_SECONDS = 60.0
 """The default time limit. It counts from the start of the check, but does not stop the earlier phases."""
+
+AFTER_STALL_SECONDS = 10.0
+"""The time for default deepening once the samples have found something to fix."""
 
 REFINING_SECONDS = 20.0
 """The time for requested deepening once a further search of the engine has found a violation."""
@@ -63,7 +67,8 @@ def search(question: Question, known: Known) -> Known:
     if known.is_early or not (is_requested or question.extent is Extent.DEFAULT_DEEPENING):
         return known
     if found.result.verdict in EXHAUSTED:
-        with known.deepening_deadline:
+        is_brief = finding_of(found) and not is_requested and not limits.seconds
+        with known.deepening_deadline, time_limit(AFTER_STALL_SECONDS if is_brief else None):
             return known.with_report(deepen(searches, found, limits, is_requested=is_requested))
     # Deepening cannot pass a first search that was not finished.
     if found.trace is None or not found.other_searches or found.other_searches[0].result.stop:

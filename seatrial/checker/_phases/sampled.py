@@ -32,12 +32,12 @@ def sample_early(question: Question, known: Known) -> Known:
     report = known.report
     case = report.case
     if question.limits.seconds and has_passed(report):
-        return _sample(question, known, EARLY_SHARE)
+        return run_samples(question, known, EARLY_SHARE)
     if not known.is_early or report.result.method or not case.scenario.smaller_groups(case.parameters):
         return known
     if case.added and not question.is_restricted and (found := _sample_added_properties(question, case)):
         return known.with_report(found_after(report, found))
-    known = _sample(question, known, EARLY_SHARE)
+    known = run_samples(question, known, EARLY_SHARE)
     sampled = with_samples(question, known)
     return sampled if sampled.report.trace else known
 
@@ -47,11 +47,11 @@ def sample(question: Question, known: Known) -> Known:
     if known.is_early:
         return known
     if has_passed(known.report):
-        known = _sample(question, known, share=1)
+        known = run_samples(question, known, share=1)
     return with_samples(question, known)
 
 
-def _sample(question: Question, known: Known, share: float) -> Known:
+def run_samples(question: Question, known: Known, share: float) -> Known:
     """Begin or continue the sampled searches, with a share of the time that is left."""
     case = known.report.case
     earlier = known.samples
@@ -111,6 +111,11 @@ def with_samples(question: Question, known: Known) -> Known:
         report = evolve(report, cut_short_by=limit.text)
     warnings = (*(_warning_of(finding, report.case) if finding else ()), *report.case.warnings)
     return known.with_report(evolve(report, case=evolve(report.case, warnings=warnings), samples=samples))
+
+
+def finding_of(report: Report) -> Finding | None:
+    """Return the stall or violation that the samples of a report have found, if any."""
+    return report.samples.finding if report.samples else None
 
 
 def _warning_of(finding: Finding, case: Case) -> list[str]:

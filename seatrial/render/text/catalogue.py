@@ -150,12 +150,19 @@ def _with_scenarios(
     return list(found.values())
 
 
-def render_starters(groups: Mapping[str, Sequence[str]], suggestions: Mapping[str, Sequence[str]]) -> str:
+def render_starters(
+    groups: Mapping[str, Sequence[str]],
+    suggestions: Mapping[str, Sequence[str]],
+    notes: Mapping[str, Sequence[str]] | None = None,
+) -> str:
     """Return one screen: the named scenarios under their headings, those of plugins, and commands to try."""
-    sections = [
-        [title, *(_row(name, catalogue.built_in_scenario(name).summary) for name in names)]
-        for title, names in groups.items()
-    ]
+    sections = []
+    for title, names in groups.items():
+        section = [title]
+        for name in names:
+            section.append(_row(name, catalogue.built_in_scenario(name).summary))
+            section += (f"    {line}" for line in (notes or {}).get(name, ()))
+        sections.append(section)
     built_in = {scenario.name for scenario in import_module(catalogue.BUILT_IN_CATALOGUE).SCENARIOS}
     added = [scenario.name for scenario in catalogue.scenarios() if scenario.name not in built_in]
     if added:

@@ -111,7 +111,7 @@ def cut_short_warning(report: Report) -> str | None:
     purposes = [search.purpose for search in report.other_searches if search.result.stopped_by]
     if report.samples and report.samples.stopped_by:
         purposes.append("sampled runs")
-    unfinished = "; ".join(dict.fromkeys(purposes))
+    unfinished = "; ".join(dict.fromkeys(purposes)) or "those with the mutant's features"
     return (
         f"{report.case.name} holds only for the bounds that were finished: {report.cut_short_by} cut short "
         f"the further searches ({unfinished}). Raise the limit to finish them"

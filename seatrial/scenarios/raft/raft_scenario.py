@@ -23,13 +23,25 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
+from seatrial.registry.catalogue import find_listed
+from seatrial.scenarios.raft._mutant_features import (
+    declared_features,
+    feature_names,
+    is_variant,
+    scenarios_for,
+)
 from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
 from seatrial.scenarios.raft._size_lesson import size_lesson
-from seatrial.support.text import Identifier
+from seatrial.support.text import Identifier, joined, say
 
-FEATURE_HINT = "switch features on in the name of the scenario, as in raft+pre-vote+snapshots"
+GENERAL = "raft"
 
-_CHECK_QUORUM_RULES = frozenset({"quorum_active", "leader_after_timeout", "overrides_lease"})
+SOUND_GENERAL = frozenset({GENERAL, "raft-faults", "raft-partition"})
+"""The scenarios from whose names a user expects that any mutant is tested thoroughly."""
+
+_CHECK_QUORUM_RULES = frozenset(
+    {"quorum_active", "vote_after_quorum_loss", "leader_after_timeout", "overrides_lease"}
+)
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
 
 _SERVERS_NEEDED = {
@@ -73,6 +85,30 @@ class RaftScenario(Scenario):
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
         return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
+
+    @property
+    def general_scenario(self) -> str | None:
+        """A scenario that a user has derived from ours may keep its name, so this compares the objects."""
+        listed = find_listed(self.name).get(self.name) if "@" not in self.name else None
+        is_listed = listed is not None and listed.build is self.build and listed.parameters == self.parameters
+        return GENERAL if is_listed or ("+" in self.name and takes_any_parameters(self)) else None
+
+    def related_scenarios(self, protocol: type, owner: str | None) -> Sequence[str]:
+        if self.name not in SOUND_GENERAL or Raft not in protocol.__mro__:
+            return ()
+        general = [] if self.name == GENERAL else [GENERAL]
+        return [*general, *([owner] if owner else scenarios_for(protocol))]
+
+    def survivor_remarks(self, protocol: type) -> Sequence[str]:
+        remarks = []
+        if off := declared_features(protocol) - declared_features(self.protocol or Raft) - {Feature.LEARNERS}:
+            names = joined(", ", map(Identifier, feature_names(off)))
+            remarks.append(say("These features of the mutant were off: {}.", names))
+        if self.name not in SOUND_GENERAL:
+            remarks.append(say("{} covers only this: {}", Identifier(self.name), self.summary))
+            command = Identifier(f"seatrial check {GENERAL}")
+            remarks.append(say("For all searches, with the mutant's features, give it to {}.", command))
+        return remarks
 
     def unknown_parameter(self, name: str, known: Sequence[str]) -> WrongUsage:
         if name in {"nodes", "replicas"} and "servers" in known:
@@ -124,6 +160,13 @@ class RaftScenario(Scenario):
             may_cut_off="crashes" in values and takes_any_parameters(self),
         )
 
+    def with_rules(self, protocol: type) -> Scenario:
+        return (
+            evolve(self, protocol=protocol)
+            if self.protocol and issubclass(self.protocol, Membership)
+            else self
+        )
+
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
         return sampled_groups(self, given)
 
@@ -160,17 +203,16 @@ def _members(values: Mapping[str, Any]) -> int:
     return int(values.get("members", values.get("servers", 3)))
 
 
-def _is_variant(cls: type) -> bool:
-    return cls is object or (
-        cls.__module__.startswith("seatrial.model.raft.") and "__mutant__" not in vars(cls)
-    )
+def _feature_hint(protocol: type) -> str:
+    name = next(iter(scenarios_for(protocol)), "raft+pre-vote+snapshots")
+    return f"switch features on in the name of the scenario, as in {name}"
 
 
 @cache
 def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
-    own = [cls for cls in protocol.__mro__ if not _is_variant(cls) and cls not in target.__mro__]
-    absent = [cls for cls in protocol.__mro__ if _is_variant(cls) and cls not in target.__mro__]
+    own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
+    absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in target.__mro__]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
     for name in () if is_preset else rules:  # released presets accept these mutants
@@ -183,9 +225,10 @@ def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):
         raise TypeError(
-            f"a mutant must override at least one rule, and its base classes add no feature; {FEATURE_HINT}"
+            "a mutant must override at least one rule, and its base classes add no feature; "
+            + _feature_hint(protocol)
         )
     for name in rules:
         if name not in rules_of(target):
-            raise TypeError(f"its rule {name} belongs to a feature that is off; {FEATURE_HINT}")
+            raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
     return transplant(own, target) if own else None

@@ -14,6 +14,7 @@ from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
+from seatrial.scenarios.raft._mutant_features import feature_names
 from seatrial.scenarios.raft.combined.names import ETCD_SERVER, features_of
 from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
 from seatrial.scenarios.raft.combined.properties import properties_for
@@ -130,7 +131,7 @@ class _CombinedScenario(RaftScenario):
 
 
 def _names(features: Features) -> str:
-    return joined(", ", [Identifier(feature.value) for feature in Feature if feature in features])
+    return joined(", ", map(Identifier, feature_names(features)))
 
 
 @cache
