@@ -86,7 +86,7 @@ class CaseSettings:
 
     def of_related(self) -> "list[CaseSettings]":
         """Return the settings for each related scenario. The user's properties may not suit those."""
-        asked = self.asked or resolve_scenario(self.scenario).name
+        asked = self.asked or (self.scenario if isinstance(self.scenario, str) else self.scenario.name)
         common = evolve(self, properties=(), name=None, asked=asked, related=())
         return [evolve(common, scenario=name) for name in self.related]
 
@@ -204,6 +204,9 @@ class Case:
             length, trace = len(self.start.actions), self.start.trace.id
             remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
         return remarks
+
+    def with_remarks(self, *remarks: str) -> "Case":
+        return evolve(self, warnings=(*self.warnings, *remarks))
 
     def __repr__(self) -> str:
         return f"Case(name={self.name!r}, parameters={self.parameters!r}, mutant={self.mutant!r})"

@@ -4,13 +4,13 @@ A trace does not record how it was found, so the candidates are tried in turn: a
 for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 """
 
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
 from shlex import quote
 from typing import Any
 
-from seatrial.checker.case import recorded_case
+from seatrial.checker.case import Case, recorded_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import DEADLOCK, Limits
 from seatrial.checker.trace.file import SCRIPTED, Trace, canonical, encode_action, trace_id
@@ -21,8 +21,10 @@ from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
+from seatrial.registry.local import LocalName
 from seatrial.registry.modules import as_typed, is_path, typed_reference
 from seatrial.registry.scripts import MAIN
+from seatrial.support.text import Identifier, say
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
 """The limits of the search that tests whether ``seatrial check`` finds a trace.
@@ -185,6 +187,17 @@ def search_command(
 def command_line(verb: str, scenario: str, mutant: str | None, *options: str) -> str:
     injected = () if mutant is None else ("--mutant", typed_reference(mutant))
     return " ".join(map(quote, ("seatrial", verb, typed_reference(scenario), *injected, *options)))
+
+
+def how_to_repeat(
+    verb: str, case: Case, given: Mapping[str, object], options: Iterable[tuple[str, object]]
+) -> list[str]:
+    """Return the remarks that name the command for a scenario which a mutant has selected, if one has."""
+    if case.origin is None or case.origin.asked is None or isinstance(case.mutant, LocalName):
+        return []
+    words = [*options_of(case.scenario, given, always=given)]
+    words += [word for name, value in options if value is not None for word in (name, str(value))]
+    return [say("To repeat this finding:"), Identifier(command_line(verb, case.name, case.mutant, *words))]
 
 
 def options_of(

@@ -1,6 +1,7 @@
 """Find the scenarios that suit a mutant, besides the one that the user has named."""
 
 from seatrial.core.errors import WrongUsage
+from seatrial.core.rule import overridden, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant, find_protocol, find_scenario, reference_name, scenarios
 from seatrial.registry.local import LocalName
@@ -9,10 +10,11 @@ from seatrial.registry.local import LocalName
 def scenarios_for(scenario: Scenario, mutant: type | str) -> list[str]:
     """Return the names of the scenarios in which to check a mutant, in order.
 
-    They begin with the scenario itself, unless it refuses the mutant and another accepts it.
+    They begin with the scenario itself, unless it cannot run the mutant and another can.
     """
     own = (key for test in scenario.mutation_tests for key in (test.mutant.name, test.mutant.protocol))
-    if scenario.general_scenario is None or mutant in own:
+    # The user may have derived a scenario from a listed one, and kept its name.
+    if not scenario.general_scenario or mutant in own or find_scenario(scenario.name) != scenario:
         return [scenario.name]
     mutant = reference_name(mutant) if isinstance(mutant, str) else mutant
     try:
@@ -23,7 +25,7 @@ def scenarios_for(scenario: Scenario, mutant: type | str) -> list[str]:
     if not related:
         return [scenario.name]
     candidates = [scenario, *map(find_scenario, related)]
-    return [other.name for other in candidates if _accepts(other, mutant)] or [scenario.name]
+    return [other.name for other in candidates if _runs(other, mutant, protocol)] or [scenario.name]
 
 
 def _owner_of(mutant: type | str) -> str | None:
@@ -34,9 +36,10 @@ def _owner_of(mutant: type | str) -> str | None:
     return next(name for name, test in tests if test.mutant.name == mutant)
 
 
-def _accepts(scenario: Scenario, mutant: type | str) -> bool:
+def _runs(scenario: Scenario, mutant: type | str, protocol: type) -> bool:
+    """Return whether a scenario accepts a mutant, and has the rules that it overrides."""
     try:
         find_mutant(scenario, LocalName.of(mutant, mutant.__name__) if isinstance(mutant, type) else mutant)
     except WrongUsage:
         return False
-    return True
+    return rules_of(scenario.protocol).keys() >= set(overridden(protocol))

@@ -72,4 +72,4 @@ def _cases(case: Case, given: Mapping[str, object]) -> Iterator[Case]:
         try:
             yield build_case(evolve(settings, given=given, is_random=False))
         except WrongUsage as error:
-            warn_without_raising(f"the parameters of this test rule out {settings.scenario}: {error}", 1)
+            warn_without_raising(f"{settings.scenario} could not run: {error}", 1)

@@ -20,7 +20,7 @@ from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
-from seatrial.checker.search.budget import Budget, LimitReached, time_limit
+from seatrial.checker.search.budget import Budget, LimitReached, ending_early, time_limit
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of, usage
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
@@ -29,9 +29,6 @@ from seatrial.support.text import say
 
 DEFAULT_SECONDS = 60.0
 """The default time limit. It counts from the start of the check, but does not stop the earlier phases."""
-
-AFTER_STALL_SECONDS = 10.0
-"""The time for default deepening once the samples have found something to fix."""
 
 REFINING_SECONDS = 20.0
 """The time for requested deepening once a further search of the engine has found a violation."""
@@ -67,8 +64,9 @@ def search(question: Question, known: Known) -> Known:
     if known.is_early or not (is_requested or question.extent is Extent.DEFAULT_DEEPENING):
         return known
     if found.result.verdict in EXHAUSTED:
+        # After a stall, the user has something to fix, and should not wait for the whole minute.
         is_brief = finding_of(found) and not is_requested and not limits.seconds
-        with known.deepening_deadline, time_limit(AFTER_STALL_SECONDS if is_brief else None):
+        with known.deepening_deadline, ending_early(DEFAULT_SECONDS / 2 if is_brief else 0):
             return known.with_report(deepen(searches, found, limits, is_requested=is_requested))
     # Deepening cannot pass a first search that was not finished.
     if found.trace is None or not found.other_searches or found.other_searches[0].result.stop:

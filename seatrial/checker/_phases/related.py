@@ -32,7 +32,7 @@ def check(question: Question, known: Known) -> Known:
         try:
             case = build_case(settings)
         except WrongUsage as error:
-            report = with_remarks(report, say("Your options rule out {}: {}.", settings.scenario, str(error)))
+            report = with_remarks(report, say("{} could not run: {}.", settings.scenario, str(error)))
             continue
         inner = evolve(question, settings=settings, engine=evolve(question.engine, symmetric=False))
         inner_known = Known(Searches(inner, known.searches.listener), known.deepening_deadline)
@@ -78,4 +78,5 @@ def _with_survival(question: Question, report: Report, other: Report) -> Report:
     limit = question.later_limits.requested(stop)
     if limit is None and stop and stop.reason not in {StopReason.STATES, StopReason.ACTIONS}:
         return stopped(report, stop)
-    return evolve(report, cut_short_by=report.cut_short_by or other.cut_short_by or (limit and limit.text))
+    cut_short_by = other.cut_short_by if limit is None else limit.text
+    return evolve(report, cut_short_by=report.cut_short_by or cut_short_by)

@@ -6,10 +6,10 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import CaseSettings, build_case, follow_mutant
+from seatrial.checker.case import CaseSettings, follow_mutant
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
-from seatrial.checker.reproduction import command_line, options_of
+from seatrial.checker.reproduction import how_to_repeat
 from seatrial.checker.search.budget import time_limit
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
@@ -26,65 +26,41 @@ def simulate_with_related(
     scenario: str, given: Mapping[str, object], plan: Plan, **options: Any
 ) -> SimulationReport:
     """Like `simulate`. Return the report of the scenario in which a run fails, or else of the first."""
-    asked = CaseSettings(scenario, given, options["mutant"], start_from=options["start_from"], is_random=True)
-    first = follow_mutant(asked)
-    if first == asked:
-        return simulate(scenario, given, plan, **options)
+    first = follow_mutant(CaseSettings(scenario, given, options["mutant"], start_from=options["start_from"]))
     runs = max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS))
     short = evolve(plan, runs=runs, seconds=plan.seconds and plan.seconds * TIME_SHARE)
     plain = {**options, "properties": (), "open_checkpoint": None}
     jobs = [(settings, short, plain) for settings in first.of_related()]
     jobs.insert(len(jobs) if plan.seconds else 0, (first, plan, options))
     remarks = []
-    with time_limit(plan.seconds):
+    with time_limit(plan.seconds if first.related else None):
         for settings, own_plan, own_options in jobs:
-            if settings is not first and (reason := _why_invalid(settings, options["property"])):
-                remarks.append(say("Your options rule out {}: {}.", settings.scenario, reason))
+            try:
+                report = simulate(settings.scenario, given, own_plan, asked=settings.asked, **own_options)
+            except WrongUsage as error:
+                if settings is first:
+                    raise
+                remarks.append(say("{} could not run: {}.", settings.scenario, str(error)))
                 continue
-            report = simulate(settings.scenario, given, own_plan, asked=settings.asked, **own_options)
-            if report.trace or report.simulation.unmet or report.interrupted:
-                return _with_remarks(report, _how_to_repeat(report, given, options))
+            if report.trace or report.simulation.unmet:
+                command = how_to_repeat("simulate", report.case, given, _options_of(own_plan, options))
+                return evolve(report, case=report.case.with_remarks(*command))
+            if report.interrupted:
+                return report
             if settings is first:
                 main = report
             else:
                 name = Identifier(report.case.name)
                 remarks.append(say("It also survived in {} (random runs: {}).", name, report.simulation.runs))
-    return _with_remarks(main, remarks)
+    return evolve(main, case=main.case.with_remarks(*remarks))
 
 
-def _why_invalid(settings: CaseSettings, selection: str | None) -> str | None:
-    try:
-        build_case(evolve(settings, property=selection))
-    except WrongUsage as error:
-        return str(error)
-    return None
-
-
-def _how_to_repeat(
-    report: SimulationReport, given: Mapping[str, object], options: Mapping[str, Any]
-) -> list[str]:
-    case = report.case
-    plan = report.plan
-    if report.interrupted or case.origin is None or case.origin.asked is None:
-        return []
-    words = [*options_of(case.scenario, given, always=given)]
-    strategy = plan.strategy.value if plan.runs else "macro-steps"
-    chosen = {
-        "--strategy": strategy,
-        "--runs": plan.runs or None,
-        "--steps": plan.steps if plan.runs else None,
-        "--seed": plan.seed or None,
-        "--max-delays": plan.late,
-        "--recovery-steps": None if options["default_recovery"] else plan.recovery_steps,
-        "--property": options["property"],
-    }
-    words += [word for name, value in chosen.items() if value is not None for word in (name, str(value))]
-    words += [word for kind, weight in plan.weights.items() for word in ("--weight", f"{kind}={weight}")]
+def _options_of(plan: Plan, options: Mapping[str, Any]) -> list[tuple[str, object]]:
     return [
-        say("To repeat this finding:"),
-        Identifier(command_line("simulate", case.name, case.mutant, *words)),
+        ("--strategy", plan.strategy.value if plan.runs else "macro-steps"),
+        *([("--runs", plan.runs), ("--steps", plan.steps), ("--seed", plan.seed)] if plan.runs else []),
+        ("--max-delays", plan.late),
+        ("--recovery-steps", None if options["default_recovery"] else plan.recovery_steps),
+        ("--property", options["property"]),
+        *(("--weight", f"{kind}={weight}") for kind, weight in plan.weights.items()),
     ]
-
-
-def _with_remarks(report: SimulationReport, remarks: list[str]) -> SimulationReport:
-    return evolve(report, case=evolve(report.case, warnings=(*report.case.warnings, *remarks)))

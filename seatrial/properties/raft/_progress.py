@@ -9,6 +9,7 @@ CATCH_UP = "followers-catch-up"
 READS = "reads-are-answered"
 CHANGES = "a-change-completes"
 TRANSFERS = "a-transfer-completes"
+RESTS = "the-group-comes-to-rest"
 
 GOALS = {
     ELECTED: Goal(
@@ -40,5 +41,10 @@ GOALS = {
         say("A leader can hand over to a voter that has its whole log."),
         "Ongaro's dissertation §3.10",
         say("a leader cannot hand over to a voter that has its whole log"),
+    ),
+    RESTS: Goal(
+        say("Once every member has the leader's log, only heartbeats are sent."),
+        "Raft paper §5.3",
+        say("there is a leader, but its messages never come to rest"),
     ),
 }

@@ -28,8 +28,6 @@ PARTNERS: dict[Feature, tuple[Features, ...]] = {
     Feature.ETCD: (_LEASES,),
     Feature.PRE_VOTE: (_LEARNERS,),
     Feature.CHECK_QUORUM: (_LEARNERS,),
-    Feature.SINGLE_CHANGE: (_LEARNERS,),
-    Feature.JOINT: (_LEARNERS,),
     Feature.SNAPSHOTS: (_LEARNERS,),
     Feature.READ_INDEX: (_LEARNERS,),
     Feature.SESSIONS: (_SNAPSHOTS,),
@@ -69,6 +67,8 @@ def scenarios_for(protocol: type) -> list[str]:
     if presets := [name for cls, name in PRESETS.items() if issubclass(protocol, cls)]:
         return presets
     own = declared_features(protocol)
+    if own & MEMBERSHIP:  # learners only add changes, so a scenario without them would find nothing more
+        own |= {Feature.LEARNERS}
     rules = _own_rules(protocol)
     combined = own
     for partner in (partner for feature in PARTNERS if feature in own for partner in PARTNERS[feature]):

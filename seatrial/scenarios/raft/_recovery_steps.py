@@ -204,7 +204,10 @@ class RecoverySteps:
                 if "send-snapshot" in kinds:
                     yield SendSnapshot(peer)
         if "quorum" in kinds:
-            yield events.QuorumTimeout(frozenset(self._members(self._servers[leader])) - {leader})
+            members = self._members(self._servers[leader])
+            # A server in a later term has either deposed the leader or ignored it.
+            heard = frozenset(name for name in members if self._term(name) <= self._term(leader))
+            yield events.QuorumTimeout(heard - {leader})
 
     def _deliver(self) -> None:
         while deliveries := self._script.candidates("deliver"):

@@ -88,9 +88,9 @@ class RaftScenario(Scenario):
 
     @property
     def general_scenario(self) -> str | None:
-        """A scenario that a user has derived from ours may keep its name, so this compares the objects."""
+        """A user's own scenario has none, even if it has kept the name of one of ours."""
         listed = find_listed(self.name).get(self.name) if "@" not in self.name else None
-        is_listed = listed is not None and listed.build is self.build and listed.parameters == self.parameters
+        is_listed = listed is not None and listed.build is self.build
         return GENERAL if is_listed or ("+" in self.name and takes_any_parameters(self)) else None
 
     def related_scenarios(self, protocol: type, owner: str | None) -> Sequence[str]:

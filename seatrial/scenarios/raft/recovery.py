@@ -37,7 +37,16 @@ from seatrial.model.raft.store import GET, PUT, Command, Write
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import ReadIndex
-from seatrial.properties.raft._progress import CATCH_UP, CHANGES, COMMITS, ELECTED, GOALS, READS, TRANSFERS
+from seatrial.properties.raft._progress import (
+    CATCH_UP,
+    CHANGES,
+    COMMITS,
+    ELECTED,
+    GOALS,
+    READS,
+    RESTS,
+    TRANSFERS,
+)
 from seatrial.properties.raft.membership import first_servers
 from seatrial.scenarios.raft._recovery_steps import RecoverySteps, Setting, repeated_messages
 from seatrial.scenarios.raft._stories import Story
@@ -193,7 +202,7 @@ class _Run(RecoverySteps):
             goal = CATCH_UP
             message = say("{} leads, but does not bring {} up to date", leader.id, listed(behind))
         else:
-            goal = COMMITS
+            goal = RESTS
             message = say("{} leads, but the group does not come to rest", leader.id)
         return goal, say("{}, and these messages repeat: {}", message, repeated) if repeated else message
 
@@ -302,6 +311,8 @@ class _Run(RecoverySteps):
             return
         log = leader.durable.log
         request = self._requests[leader.durable.current_term]
+        if target := getattr(leader, "transferee", None):
+            yield COMMITS, say("{} is still handing over to {}, and accepts no request", leader.id, target)
         if request not in [entry.value for entry in log[: leader.running().commit_index]]:
             yield COMMITS, say("{} leads, but has not committed a new request", leader.id)
         if self._configuration(leader).outgoing:

@@ -1,0 +1,163 @@
+"""A mutant of Raft selects the features with which it is checked, and no preset passes it silently."""
+
+import json
+import shlex
+
+import feature_changes as changes
+import pytest
+from attrs import evolve
+from console import run_in_process
+from hypothesis import settings
+
+from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
+from seatrial.checker._phases import advice
+from seatrial.checker._phases.question import Question
+from seatrial.checker.case import CaseSettings, follow_mutant, make_case
+from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.cli.help import help_data
+from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
+from seatrial.model.raft.features import Feature
+from seatrial.model.raft.rules import Raft
+from seatrial.registry.catalogue import find_scenario, scenarios
+
+LEARNERS = "single-change+learners"
+
+
+def plan_of(scenario, mutant, **more):
+    followed = follow_mutant(CaseSettings(scenario, {}, mutant, **more))
+    return [followed.scenario, *followed.related]
+
+
+def report_of(capsys, *words):
+    return json.loads(run_in_process(capsys, *words, "--format", "json").out)
+
+
+@pytest.mark.parametrize(
+    ("mutant", "expected"),
+    [
+        (changes.CommitsOldTerms, ["raft"]),
+        (changes.LearnerRefusesVote, ["raft", f"raft+{LEARNERS}"]),
+        (
+            changes.AdoptsProposedTerm,
+            ["raft", "raft+pre-vote+check-quorum", f"raft+pre-vote+check-quorum+{LEARNERS}"],
+        ),
+        (changes.OwnCampaignRule, ["raft", "raft+pre-vote"]),
+        (changes.CountsLearners, ["raft+check-quorum", f"raft+check-quorum+{LEARNERS}"]),
+        (changes.RefusesTransfers, ["raft+transfer", f"raft+pre-vote+check-quorum+{LEARNERS}+transfer"]),
+        (changes.OwnQuorum, ["raft+single-change+joint+learners"]),
+        (changes.JointWithSnapshots, ["raft+joint+learners+snapshots"]),
+        (changes.LongLease, ["raft-reads-lease"]),
+        ("prevote-raises-term", ["raft-prevote"]),
+        ("vote-twice", ["raft"]),
+    ],
+)
+def test_the_classes_of_a_mutant_select_its_scenarios(mutant, expected):
+    assert expected == plan_of("raft", mutant)
+
+
+def test_a_scenario_with_features_or_of_the_user_is_kept():
+    own = evolve(find_scenario("raft"), properties=find_scenario("raft").properties[:1])
+    assert ["raft+snapshots"] == plan_of("raft+snapshots", changes.AdoptsProposedTerm)
+    assert [own] == plan_of(own, changes.AdoptsProposedTerm)
+
+
+def test_a_script_keeps_its_scenario():
+    with pytest.raises(WrongUsage, match=r"as in raft\+check-quorum"):
+        Cluster("raft", mutant=changes.ErasesVote)
+    assert ["raft"] == plan_of("raft", changes.AdoptsProposedTerm, start_from=Cluster("raft"))
+
+
+@pytest.mark.parametrize("command", ["check", "simulate"])
+def test_the_printed_command_repeats_the_finding(capsys, command):
+    report = report_of(capsys, command, "raft", "--mutant", "feature_changes:ErasesVote", "--terms", 1)
+    assert ("violated", "raft+check-quorum") == (report["verdict"], report["scenario"])
+    _, *words = shlex.split(report["remarks"][-1])
+    assert [command, "raft+check-quorum"] == words[:2]
+    assert report["trace"]["id"] == report_of(capsys, *words)["trace"]["id"]
+
+
+@pytest.mark.slow
+def test_a_check_goes_on_to_a_combination():
+    with pytest.raises(CheckFailed, match="quorum-check-needs-majority") as failure:
+        check("raft", mutant=changes.CountsLearners, servers=3)
+    assert f"raft+check-quorum+{LEARNERS}" == failure.value.report.case.name
+
+
+@pytest.mark.slow
+def test_a_simulation_goes_on_to_the_feature(capsys):
+    report = report_of(
+        capsys, "simulate", "raft", "--mutant", "feature_changes:AdoptsProposedTerm", "--runs", 20
+    )
+    assert ("violated", "raft+pre-vote+check-quorum") == (report["verdict"], report["scenario"])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.ErasesVote])
+def test_fuzz_selects_the_features(mutant, tmp_path):
+    short = settings(max_examples=10, database=None, derandomize=True)
+    test = type(
+        "Test", (Fuzz,), {"scenario": "raft", "mutant": mutant, "traces": tmp_path, "settings": short}
+    )
+    with pytest.raises(CheckFailed) as failure:
+        test().test_keeps_its_properties()
+    assert "check-quorum" in failure.value.trace.scenario
+
+
+@pytest.mark.slow
+def test_options_that_rule_a_feature_out_are_named(capsys):
+    words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--terms", 0, "--no-deepen", "--servers", 1)
+    remarks = report_of(capsys, "check", "raft", *words)["remarks"]
+    assert any(line.startswith("raft+pre-vote+check-quorum could not run: ") for line in remarks)
+
+
+def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():
+    report = check(two_phase_commit, mutant=Forgetful, crashes=0)
+    assert "Your options turn off crashes" in report.case.remarks()[0]
+
+
+def remarks_if_it_survives(scenario, mutant):
+    question = Question(settings=follow_mutant(CaseSettings(scenario, {}, mutant)))
+    return " ".join(advice.why_it_survived(question, make_case(scenario, {}, mutant)))
+
+
+def test_a_named_combination_says_which_feature_is_off():
+    remarks = remarks_if_it_survives("raft+snapshots", changes.AdoptsProposedTerm)
+    assert "These features of the mutant were off: pre-vote, check-quorum." in remarks
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("preset", [item.name for item in scenarios() if item.name.startswith("raft")])
+def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
+    """Every pair of a preset and a built-in mutant is refused, or has one of these two guarantees."""
+    scenario = find_scenario(preset)
+    entries = [entry for entry in zoo_entries() if issubclass(entry.test.mutant.protocol, Raft)]
+    assert len(entries) > 50
+    for entry in entries:
+        plan = plan_of(preset, entry.name)
+        tests = (test for name in plan for test in find_scenario(name).mutation_tests)
+        is_tested = any(test.mutant.name == entry.name for test in tests)
+        if preset in {"raft", "raft-faults", "raft-partition"}:
+            assert is_tested, entry.name
+        elif not is_tested:
+            remarks = " ".join(scenario.survivor_remarks(entry.test.mutant.protocol))
+            assert scenario.general_scenario == "raft"
+            assert scenario.summary in remarks
+            assert "seatrial check raft." in remarks
+
+
+@pytest.mark.slow
+def test_a_preset_that_passes_a_mutant_says_what_it_is_for():
+    report = check("raft-election", mutant=changes.CommitsOldTerms, deepen=False, servers=2, terms=1)
+    assert "raft-election covers only this: Three servers elect a leader" in " ".join(report.case.remarks())
+
+
+@pytest.mark.parametrize(
+    "preset", [pytest.param(name, marks=pytest.mark.deep) for name in ("raft-faults", "raft-partition")]
+)
+def test_a_preset_that_sounds_strict_finds_figure_8(preset):
+    check(preset, mutant=changes.CommitsOldTerms, violates="leader-completeness")
+
+
+def test_the_first_screen_lists_every_feature():
+    _, _, listed = " ".join(help_data()["starter-notes"]["raft"]).partition(": ")
+    assert {feature.value for feature in Feature} == set(listed.split(", "))

@@ -1,0 +1,63 @@
+"""Raft's recovery reports real stalls, explains them truly, and lets rules refuse an operation."""
+
+import feature_changes as changes
+import pytest
+
+from seatrial.checker._finding import FindingKind
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._sampling import sampled_checks
+
+THREE = {"servers": 3}
+WITH_A_SPARE = {"servers": 4, "members": 3}
+
+
+def failures(scenario, mutant, given, runs):
+    _, recovery = next(sampled_checks(make_case(scenario, given, mutant), given))
+    return filter(None, (recovery.sample(seed, recovers=True) for seed in range(runs)))
+
+
+def first_failure(*arguments, runs):
+    return next(failures(*arguments, runs), None)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("scenario", "mutant", "goal", "message"),
+    [
+        ("raft+snapshots", changes.RejectsBelowSnapshot, "followers-catch-up", "lacks entries of its leader"),
+        ("raft+read-index", changes.ReadsWithoutNoOp, "reads-are-answered", "no read until a client writes"),
+        ("raft+transfer", changes.KeepsTransferring, "a-request-commits", "is still handing over to"),
+    ],
+)
+def test_a_stall_is_found(scenario, mutant, goal, message):
+    failure = first_failure(scenario, mutant, THREE, runs=60)
+    assert goal == failure.property
+    assert message in failure.violation.message
+
+
+def test_a_follower_is_stuck_below_its_snapshot_only_after_a_loss():
+    assert (
+        first_failure("raft+snapshots", changes.RejectsBelowSnapshot, {**THREE, "losses": 0}, runs=5) is None
+    )
+
+
+def test_a_loop_is_explained_by_its_leader_and_its_messages():
+    found = failures("raft+snapshots", changes.ResendsForever, {**THREE, "crashes": 0}, runs=20)
+    failure = next(item for item in found if item.kind is FindingKind.OUT_OF_STEPS)
+    assert "followers-catch-up" == failure.property
+    assert " leads, but does not bring " in failure.violation.message
+    assert "these messages repeat: AppendEntries from " in failure.violation.message
+
+
+@pytest.mark.parametrize(
+    ("scenario", "mutant", "given"),
+    [
+        ("raft+read-index", changes.ReadsThroughTheLog, THREE),
+        ("raft+read-index", changes.OnlyLeaderReads, THREE),
+        ("raft+transfer", changes.RefusesTransfers, THREE),
+        ("raft+single-change", changes.KeepsThreeVoters, THREE),
+        ("raft+single-change", changes.JoinsAsLearner, WITH_A_SPARE),
+    ],
+)
+def test_refusing_an_operation_or_serving_it_another_way_is_no_stall(scenario, mutant, given):
+    assert first_failure(scenario, mutant, given, runs=4) is None
