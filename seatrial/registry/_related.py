@@ -13,8 +13,7 @@ def scenarios_for(scenario: Scenario, mutant: type | str) -> list[str]:
     They begin with the scenario itself, unless it cannot run the mutant and another can.
     """
     own = (key for test in scenario.mutation_tests for key in (test.mutant.name, test.mutant.protocol))
-    # The user may have derived a scenario from a listed one, and kept its name.
-    if not scenario.general_scenario or mutant in own or find_scenario(scenario.name) != scenario:
+    if not scenario.general_scenario or mutant in own:
         return [scenario.name]
     mutant = reference_name(mutant) if isinstance(mutant, str) else mutant
     try:
@@ -22,7 +21,8 @@ def scenarios_for(scenario: Scenario, mutant: type | str) -> list[str]:
     except WrongUsage:  # building the case explains it, with the scenario's own mutants
         return [scenario.name]
     related = scenario.related_scenarios(protocol, _owner_of(mutant))
-    if not related:
+    # The user may have derived a scenario from a listed one, and kept its name.
+    if not related or find_scenario(scenario.name) != scenario:
         return [scenario.name]
     candidates = [scenario, *map(find_scenario, related)]
     return [other.name for other in candidates if _runs(other, mutant, protocol)] or [scenario.name]

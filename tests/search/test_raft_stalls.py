@@ -41,12 +41,15 @@ def test_a_follower_is_stuck_below_its_snapshot_only_after_a_loss():
     )
 
 
+@pytest.mark.slow
 def test_a_loop_is_explained_by_its_leader_and_its_messages():
-    found = failures("raft+snapshots", changes.ResendsForever, {**THREE, "crashes": 0}, runs=20)
-    failure = next(item for item in found if item.kind is FindingKind.OUT_OF_STEPS)
-    assert "followers-catch-up" == failure.property
-    assert " leads, but does not bring " in failure.violation.message
-    assert "these messages repeat: AppendEntries from " in failure.violation.message
+    found = failures("raft+snapshots", changes.ResendsForever, {**THREE, "crashes": 0}, runs=8)
+    messages = {
+        item.property: item.violation.message for item in found if item.kind is FindingKind.OUT_OF_STEPS
+    }
+    assert {"followers-catch-up", "the-group-comes-to-rest"} == messages.keys()
+    assert " leads, but does not bring " in messages["followers-catch-up"]
+    assert all("these messages repeat: AppendEntries from " in message for message in messages.values())
 
 
 @pytest.mark.parametrize(

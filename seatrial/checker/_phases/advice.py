@@ -46,5 +46,6 @@ def why_it_survived(question: Question, case: Case) -> Iterator[str]:
     if off:
         yield say("Your options turn off {}, so a bug that needs this cannot show.", joined(", ", off))
     is_followed = question.settings.related or question.settings.asked
-    if case.mutant and case.scenario.general_scenario and not is_followed:
+    has_own_test = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
+    if case.mutant and case.scenario.general_scenario and not is_followed and not has_own_test:
         yield from case.scenario.survivor_remarks(find_protocol(case.mutant))

@@ -119,7 +119,12 @@ LOST = evolve(
     summary="A message of a transfer may be lost. Does the leader give up, and accept requests again?",
     parameters=with_defaults(RAFT_PARAMETERS, servers=2, entries=0, requests=0, losses=1, in_flight=None),
     build=build_one_election,
-    properties=(*RAFT.properties, properties.transfer_aborted),
+    properties=(
+        *RAFT.properties,
+        properties.transferee_is_up_to_date,
+        properties.transfer_aborted,
+        *PRE_VOTE_SAFETY,
+    ),
     liveness=(a_transfer_ends,),
     mutation_tests=(mutation_test(mutants.TransferNeverAbandoned, a_transfer_ends, {}),),
     never=(*TRANSFER.never, "entry-committed"),
