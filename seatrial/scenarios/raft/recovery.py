@@ -48,7 +48,7 @@ from seatrial.properties.raft._progress import (
     TRANSFERS,
 )
 from seatrial.properties.raft.membership import first_servers
-from seatrial.scenarios.raft._recovery_steps import RecoverySteps, Setting, repeated_messages
+from seatrial.scenarios.raft._recovery_steps import LOOP_STEPS, RecoverySteps, Setting, repeated_messages
 from seatrial.scenarios.raft._stories import Story
 from seatrial.support.text import listed, say
 
@@ -193,6 +193,8 @@ class _Run(RecoverySteps):
 
     def _unmet_in_loop(self) -> tuple[str, str]:
         """Explain a recovery that never rests by its last steps. `unmet` may be from before they began."""
+        if self._script.length - self._attempt.phase_start < LOOP_STEPS:  # the user's limit is just too low
+            return self.unmet[0], say("the cluster has not come to rest")
         leader = self._leader()
         repeated = repeated_messages(self._script.actions)
         if leader is None:
@@ -285,6 +287,7 @@ class _Run(RecoverySteps):
         needed_a_write = None
         while (leader := self._leader()) and leader.durable.current_term not in self._requests:
             needed_a_write = None if self._reads_before_a_write(leader) else leader.id
+            self.unmet = (COMMITS, say("{} leads, but has not finished replicating a new request", leader.id))
             self._request(leader)
             self._settle()
         unmet = next(self._unmet_goals(), None)
