@@ -99,7 +99,8 @@ def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
 
 
 def test_harmless_mutant_gets_no_warning():
-    assert check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"] == []
+    remarks = check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"]
+    assert [remark.split()[:2] for remark in remarks] == [["raft-election", "covers"], ["For", "all"]]
 
 
 class SkipsTheLogCheck(Raft):

@@ -26,6 +26,7 @@ def first_failure(*arguments, runs):
     [
         ("raft+snapshots", changes.RejectsBelowSnapshot, "followers-catch-up", "lacks entries of its leader"),
         ("raft+read-index", changes.ReadsWithoutNoOp, "reads-are-answered", "no read until a client writes"),
+        ("raft+single-change", changes.RefusesEveryChange, "a-change-completes", "cannot remove"),
         ("raft+transfer", changes.KeepsTransferring, "a-request-commits", "is still handing over to"),
     ],
 )
@@ -60,6 +61,7 @@ def test_a_loop_is_explained_by_its_leader_and_its_messages():
         ("raft+transfer", changes.RefusesTransfers, THREE),
         ("raft+single-change", changes.KeepsThreeVoters, THREE),
         ("raft+single-change", changes.JoinsAsLearner, WITH_A_SPARE),
+        ("raft+single-change+learners", changes.AtMostThreeVoters, WITH_A_SPARE),
     ],
 )
 def test_refusing_an_operation_or_serving_it_another_way_is_no_stall(scenario, mutant, given):

@@ -56,6 +56,11 @@ class ResendsForever(Snapshots):
         return max(next_index - 1, 1)
 
 
+class RefusesEveryChange(SingleChange):
+    def is_valid_change(self, current, target):
+        return False
+
+
 class ReadsWithoutNoOp(ReadIndex):
     def entries_on_election(self, term):
         return ()
@@ -97,6 +102,11 @@ class RefusesTransfers(Transfer):
 class KeepsThreeVoters(SingleChange):
     def is_valid_change(self, current, target):
         return len(target.voters) >= 3 and super().is_valid_change(current, target)
+
+
+class AtMostThreeVoters(SingleChange):
+    def is_valid_change(self, current, target):
+        return len(target.voters) <= 3 and super().is_valid_change(current, target)
 
 
 class JoinsAsLearner(SingleChange):

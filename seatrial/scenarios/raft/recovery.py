@@ -439,7 +439,7 @@ class _Run(RecoverySteps):
     def _change(self, name: ServerId, target: Configuration) -> None:
         """Ask a leader for a configuration. Unless its rules forbid that one, it must commit a change."""
         before = self._configuration(self._servers[name])
-        if not self._take(name, events.ChangeRequest(target)) and not self._is_allowed(name, target):
+        if not self._take(name, events.ChangeRequest(target)) and self._is_policy(name, target):
             return
         self._settle()
         leader = self._servers[name]
@@ -447,11 +447,28 @@ class _Run(RecoverySteps):
         if after == before or after.outgoing or leader.running().commit_index < len(leader.durable.log):
             raise _StalledError
 
-    def _is_allowed(self, name: ServerId, target: Configuration) -> bool:
-        """Tell a policy, such as a minimum number of voters, from a leader that waits forever."""
+    def _is_policy(self, name: ServerId, target: Configuration) -> bool:
+        """Return whether the rules refuse a change on purpose, as with a minimum number of voters.
+
+        They do not if the leader only waits, if they allow no change at all, or if they strand a learner
+        that could have joined as a voter.
+        """
         rules = self._setting.protocol(tuple(sorted(self._setting.initial.voters)))
         rules = active_rules(rules, self._servers[name])
-        return bool(rules.is_valid_change(rules.current, target))
+        current = rules.current
+        newcomer = {ServerId("newcomer")}
+        others = [
+            Configuration(current.voters | newcomer, learners=current.learners),
+            Configuration(current.voters, learners=current.learners | newcomer),
+            *(
+                Configuration(current.voters - {voter}, learners=current.learners)
+                for voter in sorted(current.voters)
+            ),
+        ]
+        unpromoted = Configuration(current.voters, learners=current.learners - target.voters)
+        if rules.is_valid_change(current, target) or rules.is_valid_change(unpromoted, target):
+            return False
+        return any(rules.is_valid_change(current, other) for other in others)
 
 
 def _is_read(request: Value | Command) -> bool:
