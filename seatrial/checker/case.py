@@ -421,7 +421,7 @@ def _assemble(
     if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
     if settings.asked is not None:
-        scenario = _with_optional_features(scenario, system, find_scenario(settings.asked))
+        scenario = _with_optional_steps(scenario, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if selection is not None:
         selected = _select_properties(scenario, selection)
@@ -463,10 +463,13 @@ def _assemble(
     )
 
 
-def _with_optional_features(scenario: Scenario, system: System, asked: Scenario) -> Scenario:
-    """Require only the properties of the `asked` scenario to occur. A rule may refuse a feature's steps."""
-    added = [prop.name for prop in scenario.properties if prop.source is None and not asked.named(prop.name)]
-    return evolve(scenario, never=(*scenario.never, *added, *(kind.name for kind in system.kinds)))
+def _with_optional_steps(scenario: Scenario, system: System) -> Scenario:
+    """Require nothing built in to occur, in a scenario whose bounds the user has not chosen.
+
+    A correct rule may refuse an operation, or need larger bounds. The recovery check notices a real stall.
+    """
+    built_in = [prop.name for prop in scenario.properties if prop.source is None]
+    return evolve(scenario, never=(*scenario.never, *built_in, *(kind.name for kind in system.kinds)))
 
 
 def _select_properties(scenario: Scenario, names: str) -> tuple[Property | LivenessProperty, ...]:

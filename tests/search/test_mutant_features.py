@@ -13,6 +13,7 @@ from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
 from seatrial.checker._phases import advice
 from seatrial.checker._phases.question import Question
 from seatrial.checker.case import CaseSettings, follow_mutant, make_case
+from seatrial.checker.check import check as search
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.cli.help import help_data
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
@@ -108,6 +109,13 @@ def test_options_that_rule_a_feature_out_are_named(capsys):
     words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--terms", 0, "--no-deepen", "--servers", 1)
     remarks = report_of(capsys, "check", "raft", *words)["remarks"]
     assert any(line.startswith("raft+pre-vote+check-quorum could not run: ") for line in remarks)
+
+
+def test_a_selected_scenario_is_not_vacuous_for_a_rule_that_needs_other_bounds():
+    """The first search of joint consensus has no request, so this leader changes and commits nothing."""
+    settings = follow_mutant(CaseSettings("raft", {}, changes.JointWaitsForOwnTerm))
+    assert "holds" == search(settings.scenario, mutant=settings.mutant, asked=settings.asked).verdict
+    assert "vacuous" == search(settings.scenario, mutant=settings.mutant).verdict
 
 
 def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():

@@ -114,6 +114,11 @@ class JoinsAsLearner(SingleChange):
         return target.voters <= current.voters | current.learners and super().is_valid_change(current, target)
 
 
+class JointWaitsForOwnTerm(JointConsensus):
+    def has_committed_in_term(self, log, commit_index, current_term):
+        return Membership.has_committed_in_term(self, log, commit_index, current_term)
+
+
 class OwnCampaignRule(PreVoteOnly):
     """Membership changes have another version of this rule."""
 
