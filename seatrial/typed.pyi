@@ -134,7 +134,7 @@ class Cluster(_Cluster):
         "raft-clients+read-index", "raft-clients+transfer", "raft-transfer", "raft-transfer+etcd",
         "raft-transfer+no-op", "raft-transfer+single-change", "raft-transfer+joint",
         "raft-transfer+snapshots", "raft-transfer+read-index", "raft-transfer+sessions",
-        "raft-transfer-timely", "kubernetes-on-raft"
+        "raft-transfer-timely", "raft-transfer-lost", "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[

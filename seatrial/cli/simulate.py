@@ -123,8 +123,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     """
     # Imported late to keep --help fast.
     from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
+    from seatrial.checker.fuzzing._related_runs import simulate_with_related  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
-    from seatrial.checker.fuzzing.simulate import simulate as run_simulation  # noqa: PLC0415
     from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415
     from seatrial.render.text.simulation import render_simulation, summarize_simulation  # noqa: PLC0415
 
@@ -168,7 +168,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
         recovery_steps or 0,
     )
     with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):
-        report = run_simulation(
+        report = simulate_with_related(
             scenario,
             given,
             plan,

@@ -22,12 +22,14 @@ from time import monotonic
 from attrs import evolve
 
 from seatrial.checker._phases import (
+    advice,
     deepened,
     first,
     further,
     modes,
     progress,
     readings,
+    related,
     sampled,
     shortest,
     smaller,
@@ -35,6 +37,7 @@ from seatrial.checker._phases import (
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.searches import Searches
+from seatrial.checker.case import follow_mutant
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import time_limit
@@ -56,10 +59,14 @@ PHASES = (
     shortest.search,
     # Random runs and recoveries, at sizes that are too large to search.
     sampled.sample,
+    # The same searches and samples in the scenarios that have the features which the mutant changes.
+    related.check,
     # Searches with growing bounds, on request or for a mutant of the user's.
     deepened.search,
     # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
     progress.check,
+    # Remarks: the command that repeats a related scenario's finding, or what a surviving mutant was spared.
+    advice.add,
 )
 
 PHASES_WITHOUT_MODE = (
@@ -78,6 +85,7 @@ PHASES_WITHOUT_MODE = (
 def run_check(question: Question, listener: Listener = Listener()) -> Report:  # noqa: B008  # it is immutable
     """Run the phases within the user's time limit. Ctrl-C makes a report without a violation incomplete."""
     started = monotonic()
+    question = evolve(question, settings=follow_mutant(question.settings))
     deepening_deadline = time_limit(question.limits.seconds or deepened.DEFAULT_SECONDS)
     with time_limit(question.limits.seconds):
         known = _run_phases(question, Known(Searches(question, listener), deepening_deadline))
