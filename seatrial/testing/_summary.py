@@ -50,7 +50,11 @@ def row_of(stats: Mapping[str, Any]) -> Row:
         runs=sum(item["runs"] for item in series),
         steps=sum(item["steps"] for item in series),
         situations=[len(stats["reached"]), len(stats["reached"]) + len(stats["not reached"])],
-        gaps=[*unchecked, *stats["not reached"], *stats["never taken"]],
+        gaps=[
+            *(f"goal {name}" for name in unchecked),
+            *stats["not reached"],
+            *(f"action {kind}" for kind in stats["never taken"]),
+        ],
         faults_off=list(stats.get("faults off", ())),
         notes=notes,
     )
@@ -68,7 +72,7 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
     cells = [("test", "runs", "steps", "situations", "not covered")]
     for name, row in rows:
         reached, total = row["situations"]
-        gaps = [*dict.fromkeys([*row["gaps"], *row["faults_off"]])]
+        gaps = [*dict.fromkeys([*row["gaps"], *(f"fault {name} (off)" for name in row["faults_off"])])]
         named = ", ".join(gaps[:MAX_GAPS])
         if not row["steps"]:
             named = "everything"

@@ -53,6 +53,11 @@ def test_a_terminal_gets_only_the_table():
     assert LONGER not in summary_of(LARGE)
 
 
+def test_an_action_and_a_fault_are_not_mistaken_for_situations():
+    report = report_of({**COMMON, "runs": 1, "never taken": ["give-up"], "faults off": ["stops"]})
+    assert summary_of(report)[1].endswith("action give-up, fault stops (off)")
+
+
 def test_a_pipe_gets_the_labels_too():
     labelled = "shop: 1,002 runs, 18 steps; sizes tried: n = 3; witnesses reached: paid; not reached: a, b, c"
     assert [labelled, "", *TABLE] == summary_of(SMALL, LARGE, is_terminal=False)

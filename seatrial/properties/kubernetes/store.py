@@ -235,7 +235,7 @@ def serializable_read_is_stale(user: User) -> PropertyResult:
     )
 
 
-@sometimes(Shape.ONE, Store, cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741")
+@sometimes(Shape.ONE, Store, cites="an experiment that paused the leader of etcd; etcd-io/etcd#741")
 def stale_leader_exists(store: Store) -> PropertyResult:
     """A partitioned member still acts as the leader after another has been elected."""
     return say("{} does not know that {} leads", min(store.unaware), store.leader) if store.unaware else None
@@ -251,7 +251,7 @@ def stale_leaders_and_reads(state: ProcessState) -> ProcessState:
 @sometimes(
     Shape.ALL,
     ProcessState,
-    cites="etcd, measured: a former leader that was paused; etcd-io/etcd#741",
+    cites="an experiment that paused the leader of etcd; etcd-io/etcd#741",
     projection=stale_leaders_and_reads,
 )
 def deposed_leader_answers(states: tuple[ProcessState, ...]) -> PropertyResult:

@@ -35,7 +35,7 @@ def entry_committed(server: Server) -> PropertyResult:
     return say("{} knows of {}", server.id, server.history.committed[0])
 
 
-@sometimes(Shape.STEP, Server, cites="Raft paper §5.3, Figure 7")
+@sometimes(Shape.STEP, Server, cites="Raft paper §5.3, Figures 7 and 8")
 def entry_overwritten(before: Server, after: Server) -> PropertyResult:
     """An entry that conflicts with a leader's is overwritten."""
     if before.volatile is None or after.volatile is None:

@@ -114,6 +114,12 @@ def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
     return brief(model), caveats
 
 
+def scope_lines_of(case: Case, *, is_answered: bool) -> Sequence[str]:
+    """Return the labelled line on the model. Unless a run `is_answered`, those on its omissions follow."""
+    lines = case.scenario.describe_scope(case.parameters)
+    return lines[:1] if is_answered else lines
+
+
 def liveness_caveat(case: Case) -> Caveat:
     text = say("liveness, that is, whether anything must eventually happen")
     command = None if case.mutant else case.scenario.liveness_command()
@@ -134,7 +140,9 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     lines += [(line, None) for line in (*exhibits, "")]
     if statistics and answer.scope_lines:
         # Programs read these labelled lines, so a pipe has them in place of the rows that say the same.
-        others = [caveat for caveat in answer.caveats if caveat.kind not in KINDS_IN_SCOPE_LINES]
+        others = answer.caveats
+        if len(answer.scope_lines) > 1:  # the first is about the model
+            others = [caveat for caveat in others if caveat.kind not in KINDS_IN_SCOPE_LINES]
         lines += [(line, None) for text in answer.scope_lines for line in sentence_lines(text, language)]
         lines.append(("", None))
         lines += _rows(evolve(answer, model=None, caveats=others), language)

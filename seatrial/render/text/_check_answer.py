@@ -10,7 +10,7 @@ from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import suggest_options
 from seatrial.render.lines import format_parameters
 from seatrial.render.text import report as sentences
-from seatrial.render.text._answer import Answer, brief, liveness_caveat, scope_of
+from seatrial.render.text._answer import Answer, brief, liveness_caveat, scope_lines_of, scope_of
 from seatrial.render.text.further import (
     NETWORK_PARAMETERS,
     all_searches,
@@ -59,8 +59,7 @@ def _scope_lines(report: Report) -> Sequence[str]:
     """Say what was modelled and, unless a search of states has a trace, what was not checked."""
     if report.survival:
         return [*survival_scope(report), *report.survival.assumptions]
-    lines = report.case.scenario.describe_scope(report.case.parameters)
-    return lines[:1] if report.trace else lines
+    return scope_lines_of(report.case, is_answered=report.trace is not None)
 
 
 def _colour(report: Report) -> str:

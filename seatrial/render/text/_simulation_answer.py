@@ -10,7 +10,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.render.language import Glossed
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, liveness_caveat, scope_of
+from seatrial.render.text._answer import Answer, liveness_caveat, scope_lines_of, scope_of
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import names_of, subject_of, suggest_never
@@ -43,6 +43,9 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
         caveats=[*_failure_caveats(report)] if has_failed(report) else [*_caveats(report)],
         seconds=report.total_seconds or report.simulation.seconds,
         next_step=step,
+        scope_lines=scope_lines_of(
+            report.case, is_answered=bool(report.trace) or checks_availability(report)
+        ),
     )
 
 

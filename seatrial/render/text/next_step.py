@@ -44,37 +44,20 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return None if is_saved else SAVE_TRACE
     if verdict is Verdict.VACUOUS or report.deepened:
         return None
-    if (
-        verdict is Verdict.INCOMPLETE
-        and modes.can_choose(case.scenario, case.parameters)
-        and not report.survival
-    ):
-        return _instead_of_all_states(report)
-    if report.survival and report.result.stop and report.result.stop.reason is StopReason.UNDECIDED:
+    stop = report.result.stop
+    if stop and not report.survival and modes.can_choose(case.scenario, case.parameters):
+        if stop.reason is StopReason.SECONDS:
+            return say(
+                "no search of all states finishes here; for a verdict, add --events 1 or remove the time limit"
+            )
+        return say("no search of all states finishes here; a higher limit only searches more of them")
+    if report.survival and stop and stop.reason is StopReason.UNDECIDED:
         return after_events(report)
     if verdict is Verdict.INCOMPLETE or (count_unfinished(report) and not report.survival):
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
     return after_events(report) if report.survival else _larger_or_mutant(report, is_brief=is_brief)
-
-
-def _instead_of_all_states(report: Report) -> str:
-    """Say how to get a verdict on a whole cluster, after a limit has ended its search of all states."""
-    case = report.case
-    model = case.scenario.failure_model()
-    assert model is not None
-    stop = report.result.stop
-    if case.witness or stop is None or stop.reason is not StopReason.SECONDS:
-        return say("no search of all states finishes here; a higher limit only searches more of them")
-    values = case.scenario.with_defaults(case.parameters)
-    changed = [item for item in case.scenario.parameters if values[item.name] != item.default_value(values)]
-    kept = model.divide(
-        {item.name: values[item.name] for item in changed}, is_new=case.start is None
-    ).parameters
-    if any(kept.get(item.name) != values[item.name] for item in changed):
-        return say("no search of all states finishes here; for a verdict, remove the time limit")
-    return say("no search of all states finishes here; for a verdict, add {}", suggest_options("--events 1"))
 
 
 def after_events(report: Report) -> str:

@@ -12,9 +12,8 @@ from seatrial.core._suggestion import suggest_options
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
-from seatrial.render.language import ENGLISH, Glossed
+from seatrial.render.language import Glossed
 from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
-from seatrial.render.text._answer import sentence_lines
 from seatrial.render.text.further import (
     all_searches,
     bounds_in_words,
@@ -46,12 +45,6 @@ With its label, a list of this length fills one line.
 NEGLIGIBLE_PROBABILITY = 1e-6
 """A fingerprint collision that is less likely than this does not qualify a verdict, so only ``--verbose``
 shows it. The probability grows roughly with the square of the number of states, and is 2e-12 for 200,000."""
-
-
-def scope_lines(case: Case, language: str = ENGLISH, *, has_trace: bool) -> Iterator[str]:
-    """Say what was modelled and, unless there is a trace, what was not checked."""
-    for line in case.scenario.describe_scope(case.parameters)[: 1 if has_trace else None]:
-        yield from sentence_lines(line, language)
 
 
 def headline(report: Report, verdict: str | None = None) -> str:

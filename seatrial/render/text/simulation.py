@@ -26,14 +26,13 @@ from seatrial.render.phrases import describe_length
 from seatrial.render.text._answer import Answer, as_text, lay_out
 from seatrial.render.text._simulation_answer import (
     answer_of,
-    checks_availability,
     has_failed,
     missed_witnesses,
     more_runs,
 )
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import names_of, scope_lines
+from seatrial.render.text.report import names_of
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, say
 
@@ -47,8 +46,7 @@ def render_simulation(
     answer: Answer | None = None,
 ) -> str:
     """Return a simulation report as text, with the labelled lines that programs read."""
-    is_answered = report.trace is not None or checks_availability(report)
-    statistics = [*scope_lines(report.case, language, has_trace=is_answered)]
+    statistics: list[str] = []
     for line in _statistics(report, verbose=verbose):
         statistics += paragraph(line, "  ", language=language)
     exhibits = [*_exhibits(report, narrative, language, verbose=verbose)]

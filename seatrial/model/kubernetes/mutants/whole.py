@@ -12,7 +12,10 @@ class ForwardAcrossCut(WholeCluster):
         return True
 
 
-@mutant("requests-outlive-host", cites="etcd, measured: a write that only a dead host had received")
+@mutant(
+    "requests-outlive-host",
+    cites="an experiment with etcd, which lost a write that only a dead host had received",
+)
 class RequestsOutliveHost(WholeCluster):
     """A request that only a dead host has received can still be committed and answered."""
 

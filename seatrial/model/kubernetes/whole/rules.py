@@ -26,7 +26,7 @@ class WholeCluster(Kubernetes):
         """A member forwards a request to the leader only over its own link to the leader."""
         return is_linked
 
-    @rule(cites="etcd, measured: a write that only a dead host had received")
+    @rule(cites="an experiment with etcd, which lost a write that only a dead host had received")
     def requests_survive_crash(self) -> bool:
         """An API server and a member keep pending requests only in memory, and lose them in a crash."""
         return False

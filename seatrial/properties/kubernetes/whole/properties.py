@@ -58,7 +58,7 @@ def pending_requests(state: ProcessState) -> ProcessState:
 @always(
     Shape.ALL,
     ProcessState,
-    cites="etcd, measured: a write that only a dead host had received",
+    cites="an experiment with etcd, which lost a write that only a dead host had received",
     projection=pending_requests,
 )
 def requests_die_with_their_host(states: States) -> PropertyResult:
