@@ -48,7 +48,7 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
     if stop and not report.survival and modes.can_choose(case.scenario, case.parameters):
         if stop.reason is StopReason.SECONDS:
             return say(
-                "no search of all states finishes here; for a verdict, add --events 1 or remove the time limit"
+                "no search of all states finishes here; for a verdict, add --events 1 or remove the limit"
             )
         return say("no search of all states finishes here; a higher limit only searches more of them")
     if report.survival and stop and stop.reason is StopReason.UNDECIDED:
