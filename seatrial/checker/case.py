@@ -35,7 +35,6 @@ from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
-from seatrial.registry._related import scenarios_for
 from seatrial.registry.catalogue import (
     find_listed,
     find_mutant,
@@ -69,7 +68,7 @@ class CaseSettings:
         is_random: Whether to take the scenario's defaults for random runs.
         name: The name by which traces find the scenario, if it is known already.
         asked: The scenario that the user has named, if the mutant has selected `scenario` in its place.
-        related: The scenarios in which the mutant is checked afterwards. `follow_mutant` sets both.
+        related: The settings with which the mutant is checked afterwards. `follow_mutant` sets both.
     """
 
     scenario: Scenario | str
@@ -82,13 +81,7 @@ class CaseSettings:
     is_random: bool = False
     name: str | None = None
     asked: str | None = None
-    related: tuple[str, ...] = ()
-
-    def of_related(self) -> "list[CaseSettings]":
-        """Return the settings for each related scenario. The user's properties may not suit those."""
-        asked = self.asked or (self.scenario if isinstance(self.scenario, str) else self.scenario.name)
-        common = evolve(self, properties=(), name=None, asked=asked, related=())
-        return [evolve(common, scenario=name) for name in self.related]
+    related: "tuple[CaseSettings, ...]" = ()
 
 
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
@@ -96,10 +89,11 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
     if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
         return settings
     scenario = resolve_scenario(settings.scenario)
-    first, *related = scenarios_for(scenario, settings.mutant)
-    if first != scenario.name:
-        settings = evolve(settings, scenario=first, asked=scenario.name)
-    return evolve(settings, related=tuple(related))
+    first, *others = scenario.scenarios_for(settings.mutant)
+    selected = evolve(settings, scenario=first.name, name=None, asked=scenario.name)
+    # The user's properties may not suit the others.
+    related = tuple(evolve(selected, scenario=other.name, properties=()) for other in others)
+    return evolve(settings if first.name == scenario.name else selected, related=related)
 
 
 @former_fields(watch="rule_monitor", apart="secondary")
@@ -178,10 +172,7 @@ class Case:
 
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""
-        scenario = self.scenario
-        if self.rule_monitor is not None:
-            scenario = scenario.with_rules(self.rule_monitor.protocol)
-        return scenario.recovery(self.parameters, self.whole_system)
+        return self.scenario.recovery(self.parameters, self.whole_system)
 
     def settings(self) -> dict[str, Json]:
         """Return what identifies the case in a checkpoint, besides its names."""
@@ -204,6 +195,10 @@ class Case:
             length, trace = len(self.start.actions), self.start.trace.id
             remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
         return remarks
+
+    def survival_remark(self, runs: int) -> str:
+        """Return the sentence for another report that the mutant has passed in this case too."""
+        return say("It also survived in {} (random runs: {}).", Identifier(self.name), f"{runs:,}")
 
     def with_remarks(self, *remarks: str) -> "Case":
         return evolve(self, warnings=(*self.warnings, *remarks))

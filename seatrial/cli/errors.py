@@ -15,7 +15,6 @@ import click
 
 from seatrial.cli._unknown_options import describe_unknown_option, takes_only_options
 from seatrial.core.errors import WrongUsage
-from seatrial.registry._related import scenarios_for
 from seatrial.registry.catalogue import find_mutant, find_scenario
 
 TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
@@ -70,9 +69,8 @@ def mentioning_mutant(scenario: str, mutant: str | None) -> Iterator[None]:
         raise
     except Exception as error:
         if mutant is not None:
-            asked = find_scenario(scenario)
-            first, *_ = scenarios_for(asked, mutant)
-            rules = find_mutant(asked if first == asked.name else find_scenario(first), mutant)[0].rules
+            first = find_scenario(scenario).scenarios_for(mutant)[0]
+            rules = find_mutant(first, mutant)[0].rules
             error.add_note(f"the active mutant is {mutant}, which overrides {' and '.join(rules)}")
         raise
 

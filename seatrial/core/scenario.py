@@ -426,20 +426,12 @@ class Scenario:
         """
         return None
 
-    @property
-    def general_scenario(self) -> str | None:
-        """The name of the scenario that suits any mutant of this one's protocol, if there is one."""
-        return None
+    def scenarios_for(self, mutant: type | str) -> "Sequence[Scenario]":
+        """Return the scenarios in which a check of this one tries a mutant, in order."""
+        return (self,)
 
-    def related_scenarios(self, protocol: type, owner: str | None) -> Sequence[str]:
-        """Return the names of the scenarios in which a check of this one also tries a mutant.
-
-        Called only if there is a `general_scenario`. A listed mutant's `owner` has its mutation test.
-        """
-        return ()
-
-    def survivor_remarks(self, protocol: type) -> Sequence[str]:
-        """Return sentences on what this scenario has left out for a mutant, and the general one would not."""
+    def survivor_remarks(self, mutant: str) -> Sequence[str]:
+        """Return sentences on what this scenario has left out for a mutant that has passed."""
         return ()
 
     def exposures(self) -> Mapping[str, Exposure]:
@@ -459,10 +451,6 @@ class Scenario:
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
         return None
-
-    def with_rules(self, protocol: type) -> "Scenario":
-        """Return the scenario whose `recovery` suits a mutant. It may ask the rules what they refuse."""
-        return self
 
     def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
         """Return parameter values for the random runs whose `recovery` tests a user's mutant for progress."""

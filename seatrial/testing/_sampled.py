@@ -68,7 +68,7 @@ def _cases(case: Case, given: Mapping[str, object]) -> Iterator[Case]:
     """Yield a test's case, and then one for each scenario that its mutant selects."""
     yield case
     assert case.origin is not None
-    for settings in case.origin.of_related():
+    for settings in case.origin.related:
         try:
             yield build_case(evolve(settings, given=given, is_random=False))
         except WrongUsage as error:

@@ -26,7 +26,7 @@ LEARNERS = "single-change+learners"
 
 def plan_of(scenario, mutant, **more):
     followed = follow_mutant(CaseSettings(scenario, {}, mutant, **more))
-    return [followed.scenario, *followed.related]
+    return [followed.scenario, *(other.scenario for other in followed.related)]
 
 
 def report_of(capsys, *words):
@@ -147,8 +147,7 @@ def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
         if preset in {"raft", "raft-faults", "raft-partition"}:
             assert is_tested, entry.name
         elif not is_tested:
-            remarks = " ".join(scenario.survivor_remarks(entry.test.mutant.protocol))
-            assert scenario.general_scenario == "raft"
+            remarks = " ".join(scenario.survivor_remarks(entry.name))
             assert scenario.summary in remarks
             assert "seatrial check raft." in remarks
 

@@ -27,6 +27,7 @@ def first_failure(*arguments, runs):
         ("raft+snapshots", changes.RejectsBelowSnapshot, "followers-catch-up", "lacks entries of its leader"),
         ("raft+read-index", changes.ReadsWithoutNoOp, "reads-are-answered", "no read until a client writes"),
         ("raft+single-change", changes.RefusesEveryChange, "a-change-completes", "cannot remove"),
+        ("raft+etcd+single-change", changes.RefusesEveryChange, "a-change-completes", "cannot remove"),
         ("raft+transfer", changes.KeepsTransferring, "a-request-commits", "is still handing over to"),
     ],
 )
@@ -60,9 +61,16 @@ def test_a_loop_is_explained_by_its_leader_and_its_messages():
         ("raft+read-index", changes.OnlyLeaderReads, THREE),
         ("raft+transfer", changes.RefusesTransfers, THREE),
         ("raft+single-change", changes.KeepsThreeVoters, THREE),
+        ("raft+etcd+single-change", changes.KeepsThreeVoters, THREE),
         ("raft+single-change", changes.JoinsAsLearner, WITH_A_SPARE),
         ("raft+single-change+learners", changes.AtMostThreeVoters, WITH_A_SPARE),
     ],
 )
 def test_refusing_an_operation_or_serving_it_another_way_is_no_stall(scenario, mutant, given):
     assert first_failure(scenario, mutant, given, runs=4) is None
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("change", ["single-change", "joint"])
+def test_a_group_recovers_if_it_adopts_configurations_on_commit(change):
+    assert first_failure(f"raft+etcd+{change}+learners", None, WITH_A_SPARE, runs=20) is None

@@ -9,7 +9,6 @@ from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
-from seatrial.registry.catalogue import find_protocol
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -47,5 +46,5 @@ def why_it_survived(question: Question, case: Case) -> Iterator[str]:
         yield say("Your options turn off {}, so a bug that needs this cannot show.", joined(", ", off))
     is_followed = question.settings.related or question.settings.asked
     has_own_test = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
-    if case.mutant and case.scenario.general_scenario and not is_followed and not has_own_test:
-        yield from case.scenario.survivor_remarks(find_protocol(case.mutant))
+    if case.mutant and not is_followed and not has_own_test:
+        yield from case.scenario.survivor_remarks(case.mutant)

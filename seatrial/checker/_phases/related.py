@@ -17,7 +17,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.errors import WrongUsage
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import say
 
 MAX_STATES = 2_000_000
 """The limit on the first search of a related scenario, for which the user's bounds may be far too large."""
@@ -28,7 +28,7 @@ def check(question: Question, known: Known) -> Known:
     report = known.report
     if known.is_early or not has_passed(report) or report.case.has_own_bounds:
         return known
-    for settings in question.settings.of_related():
+    for settings in question.settings.related:
         try:
             case = build_case(settings)
         except WrongUsage as error:
@@ -64,16 +64,8 @@ def _with_survival(question: Question, report: Report, other: Report) -> Report:
     if sampled.finding_of(other):
         report = with_remarks(evolve(report, samples=other.samples), *other.case.warnings)
     else:
-        results = [other.result, *(search.result for search in other.other_searches)]
-        finished = sum(result.states > 0 and result.stop is None for result in results)
         runs = other.samples.runs if other.samples else 0
-        remark = say(
-            "It also survived in {} (finished searches: {}; sampled runs: {}).",
-            Identifier(other.case.name),
-            finished,
-            f"{runs:,}",
-        )
-        report = with_remarks(report, remark)
+        report = with_remarks(report, other.case.survival_remark(runs))
     stop = other.result.stop
     limit = question.later_limits.requested(stop)
     if limit is None and stop and stop.reason not in {StopReason.STATES, StopReason.ACTIONS}:

@@ -1,14 +1,18 @@
 """Choose the scenarios in which a mutant of Raft is checked, from the classes that it derives from."""
 
-from collections.abc import Iterable
-
-from seatrial.core.rule import rules_of
+from seatrial.core.errors import WrongUsage
+from seatrial.core.rule import overridden, rules_of
+from seatrial.core.scenario import Scenario
 from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature, Features, rules_for
+from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import UnbatchedSnapshots
 from seatrial.model.raft.variants.membership import JointAfterCommit, Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads
+from seatrial.registry.catalogue import find_mutant, find_protocol, find_scenario, reference_name, scenarios
+from seatrial.registry.local import LocalName
+from seatrial.support.text import Identifier, joined
 
 PRESETS: dict[type, str] = {
     LeaseReads: "raft-reads-lease",
@@ -19,21 +23,53 @@ PRESETS: dict[type, str] = {
 
 _LEARNERS = frozenset({Feature.SINGLE_CHANGE, Feature.LEARNERS})
 _LEASES = frozenset({Feature.PRE_VOTE, Feature.CHECK_QUORUM})
-_SNAPSHOTS = frozenset({Feature.SNAPSHOTS})
 
-RULE_FEATURES = {"may_vote": _LEARNERS}
-"""The rules of basic Raft that exist for the sake of a feature."""
-
-PARTNERS: dict[Feature, tuple[Features, ...]] = {
-    Feature.ETCD: (_LEASES,),
-    Feature.PRE_VOTE: (_LEARNERS,),
-    Feature.CHECK_QUORUM: (_LEARNERS,),
-    Feature.SNAPSHOTS: (_LEARNERS,),
-    Feature.READ_INDEX: (_LEARNERS,),
-    Feature.SESSIONS: (_SNAPSHOTS,),
-    Feature.TRANSFER: (_LEASES, _LEARNERS),
-}
+PARTNERS = (
+    (Feature.ETCD, _LEASES),
+    (Feature.PRE_VOTE, _LEARNERS),
+    (Feature.CHECK_QUORUM, _LEARNERS),
+    (Feature.SNAPSHOTS, _LEARNERS),
+    (Feature.READ_INDEX, _LEARNERS),
+    (Feature.SESSIONS, frozenset({Feature.SNAPSHOTS})),
+    (Feature.TRANSFER, _LEASES),
+    (Feature.TRANSFER, _LEARNERS),
+)
 """The features that give the rules of another one new cases to decide, such as a target without a vote."""
+
+
+def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]:
+    """Return those that can run a mutant among a scenario, plain Raft and those with its features.
+
+    Return none if the scenario has a mutation test for it, or if it is no mutant of Raft.
+    """
+    if any(mutant in (test.mutant.name, test.mutant.protocol) for test in scenario.mutation_tests):
+        return []
+    name = LocalName.of(mutant, mutant.__name__) if isinstance(mutant, type) else reference_name(mutant)
+    try:
+        protocol = find_protocol(name)
+    except WrongUsage:  # building the case explains it, with the scenario's own mutants
+        return []
+    if not issubclass(protocol, Raft):
+        return []
+    selected = feature_scenarios(protocol) if ":" in name else [_owner_of(name)]
+    candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
+    return [other for other in candidates if _runs(other, name, protocol)]
+
+
+def _owner_of(mutant: str) -> str:
+    """Return the first scenario that has a mutation test with this name."""
+    return next(
+        other.name for other in scenarios() for test in other.mutation_tests if test.mutant.name == mutant
+    )
+
+
+def _runs(scenario: Scenario, mutant: str, protocol: type) -> bool:
+    """Return whether a scenario accepts a mutant, and has the rules that it overrides."""
+    try:
+        find_mutant(scenario, mutant)
+    except WrongUsage:
+        return False
+    return rules_of(scenario.protocol).keys() >= set(overridden(protocol))
 
 
 def is_variant(cls: type) -> bool:
@@ -52,13 +88,12 @@ def declared_features(protocol: type) -> Features:
         features |= MEMBERSHIP
     if issubclass(rules_for(frozenset(features - {Feature.NO_OP})), NoOp):  # another feature brings it
         features.discard(Feature.NO_OP)
-    found = frozenset(features)
-    for rule in _own_rules(protocol):
-        found = _with(found, RULE_FEATURES.get(rule, frozenset()))
-    return found
+    if "may_vote" in _own_rules(protocol):  # basic Raft has this rule only for the sake of learners
+        return _with(frozenset(features), _LEARNERS)
+    return frozenset(features)
 
 
-def scenarios_for(protocol: type) -> list[str]:
+def feature_scenarios(protocol: type) -> list[str]:
     """Return the scenario with a mutant's own features, and then the one that adds their partners.
 
     A partner is left out if it redefines an overridden rule. The mutant was not written for that version of
@@ -71,20 +106,21 @@ def scenarios_for(protocol: type) -> list[str]:
         own |= {Feature.LEARNERS}
     rules = _own_rules(protocol)
     combined = own
-    for partner in (partner for feature in PARTNERS if feature in own for partner in PARTNERS[feature]):
-        larger = _with(combined, partner)
-        before = rules_for(combined)
-        after = rules_for(larger)
-        if all(getattr(before, rule, None) is getattr(after, rule, None) for rule in rules):
-            combined = larger
-    return [scenario_name(features) for features in dict.fromkeys((own, combined)) if features]
+    for feature, partner in PARTNERS:
+        if feature in own:
+            larger = _with(combined, partner)
+            before = rules_for(combined)
+            after = rules_for(larger)
+            if all(getattr(before, rule, None) is getattr(after, rule, None) for rule in rules):
+                combined = larger
+    return ["+".join(["raft", *_names(features)]) for features in dict.fromkeys((own, combined)) if features]
 
 
-def scenario_name(features: Features) -> str:
-    return "+".join(["raft", *feature_names(features)])
+def listed_features(features: Features) -> str:
+    return joined(", ", map(Identifier, _names(features)))
 
 
-def feature_names(features: Iterable[Feature]) -> list[str]:
+def _names(features: Features) -> list[str]:
     return [feature.value for feature in Feature if feature in features]
 
 

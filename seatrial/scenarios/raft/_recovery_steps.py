@@ -37,7 +37,6 @@ class Setting:
     has_reads: bool
     forwards: bool
     may_cut_off: bool
-    protocol: type
 
 
 @lru_cache(1024)

@@ -23,20 +23,19 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
-from seatrial.registry.catalogue import find_listed
+from seatrial.registry.catalogue import find_listed, find_protocol, find_scenario
 from seatrial.scenarios.raft._mutant_features import (
     declared_features,
-    feature_names,
+    feature_scenarios,
     is_variant,
-    scenarios_for,
+    listed_features,
+    suitable_scenarios,
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
 from seatrial.scenarios.raft._size_lesson import size_lesson
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, say
 
-GENERAL = "raft"
-
-SOUND_GENERAL = frozenset({GENERAL, "raft-faults", "raft-partition"})
+SOUND_GENERAL = frozenset({"raft", "raft-faults", "raft-partition"})
 """The scenarios from whose names a user expects that any mutant is tested thoroughly."""
 
 _CHECK_QUORUM_RULES = frozenset(
@@ -86,27 +85,22 @@ class RaftScenario(Scenario):
             return None
         return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
 
-    @property
-    def general_scenario(self) -> str | None:
-        """A user's own scenario has none, even if it has kept the name of one of ours."""
-        listed = find_listed(self.name).get(self.name) if "@" not in self.name else None
-        is_listed = listed is not None and listed.build is self.build
-        return GENERAL if is_listed or ("+" in self.name and takes_any_parameters(self)) else None
+    def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
+        # The user may have derived a scenario from a listed one, and kept its name.
+        if self.name not in SOUND_GENERAL or find_scenario(self.name) != self:
+            return (self,)
+        return suitable_scenarios(self, mutant) or (self,)
 
-    def related_scenarios(self, protocol: type, owner: str | None) -> Sequence[str]:
-        if self.name not in SOUND_GENERAL or Raft not in protocol.__mro__:
-            return ()
-        general = [] if self.name == GENERAL else [GENERAL]
-        return [*general, *([owner] if owner else scenarios_for(protocol))]
-
-    def survivor_remarks(self, protocol: type) -> Sequence[str]:
+    def survivor_remarks(self, mutant: str) -> Sequence[str]:
+        if not takes_any_parameters(self) or not ("+" in self.name or find_listed(self.name)):
+            return ()  # the user's own scenario
         remarks = []
-        if off := declared_features(protocol) - declared_features(self.protocol or Raft) - {Feature.LEARNERS}:
-            names = joined(", ", map(Identifier, feature_names(off)))
-            remarks.append(say("These features of the mutant were off: {}.", names))
+        needed = declared_features(find_protocol(mutant)) - {Feature.LEARNERS}
+        if off := needed - declared_features(self.protocol or Raft):
+            remarks.append(say("These features of the mutant were off: {}.", listed_features(off)))
         if self.name not in SOUND_GENERAL:
             remarks.append(say("{} covers only this: {}", Identifier(self.name), self.summary))
-            command = Identifier(f"seatrial check {GENERAL}")
+            command = Identifier("seatrial check raft")
             remarks.append(say("For all searches, with the mutant's features, give it to {}.", command))
         return remarks
 
@@ -160,13 +154,6 @@ class RaftScenario(Scenario):
             may_cut_off="crashes" in values and takes_any_parameters(self),
         )
 
-    def with_rules(self, protocol: type) -> Scenario:
-        return (
-            evolve(self, protocol=protocol)
-            if self.protocol and issubclass(self.protocol, Membership)
-            else self
-        )
-
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
         return sampled_groups(self, given)
 
@@ -204,7 +191,7 @@ def _members(values: Mapping[str, Any]) -> int:
 
 
 def _feature_hint(protocol: type) -> str:
-    name = next(iter(scenarios_for(protocol)), "raft+pre-vote+snapshots")
+    name = next(iter(feature_scenarios(protocol)), "raft+pre-vote+snapshots")
     return f"switch features on in the name of the scenario, as in {name}"
 
 

@@ -30,7 +30,6 @@ from seatrial.core.recovery import (
 )
 from seatrial.core.system import System
 from seatrial.model.raft import events
-from seatrial.model.raft.handlers import active_rules
 from seatrial.model.raft.service import events as service
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
@@ -80,7 +79,6 @@ def recovery_of(
         has_reads=issubclass(protocol, ReadIndex),
         forwards=forwards,
         may_cut_off=may_cut_off,
-        protocol=protocol,
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
     if setting.has_clients:
@@ -448,27 +446,22 @@ class _Run(RecoverySteps):
             raise _StalledError
 
     def _is_policy(self, name: ServerId, target: Configuration) -> bool:
-        """Return whether the rules refuse a change on purpose, as with a minimum number of voters.
+        """Return whether a leader has refused a change on purpose, as with a minimum number of voters.
 
-        They do not if the leader only waits, if they allow no change at all, or if they strand a learner
-        that could have joined as a voter.
+        It has not if it accepts no change at all, or if it strands a learner but accepts a new voter.
         """
-        rules = self._setting.protocol(tuple(sorted(self._setting.initial.voters)))
-        rules = active_rules(rules, self._servers[name])
-        current = rules.current
+        leader = self._servers[name]
+        current = self._configuration(leader)
         newcomer = {ServerId("newcomer")}
-        others = [
-            Configuration(current.voters | newcomer, learners=current.learners),
-            Configuration(current.voters, learners=current.learners | newcomer),
-            *(
-                Configuration(current.voters - {voter}, learners=current.learners)
-                for voter in sorted(current.voters)
-            ),
-        ]
-        unpromoted = Configuration(current.voters, learners=current.learners - target.voters)
-        if rules.is_valid_change(current, target) or rules.is_valid_change(unpromoted, target):
-            return False
-        return any(rules.is_valid_change(current, other) for other in others)
+
+        def accepts(voters: frozenset[ServerId], learners: frozenset[ServerId] = current.learners) -> bool:
+            request = events.ChangeRequest(Configuration(voters, learners=learners))
+            return self._setting.system.react(name, leader, request) is not None
+
+        if accepts(current.voters | newcomer):
+            return target.voters <= current.voters
+        can_shrink = any(accepts(current.voters - {voter}) for voter in current.voters)
+        return can_shrink or accepts(current.voters, current.learners | newcomer)
 
 
 def _is_read(request: Value | Command) -> bool:

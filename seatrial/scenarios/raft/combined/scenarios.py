@@ -14,7 +14,7 @@ from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
-from seatrial.scenarios.raft._mutant_features import feature_names
+from seatrial.scenarios.raft._mutant_features import listed_features
 from seatrial.scenarios.raft.combined.names import ETCD_SERVER, features_of
 from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
 from seatrial.scenarios.raft.combined.properties import properties_for
@@ -25,7 +25,7 @@ from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
 from seatrial.scenarios.raft.transfer.description import TransferDescription
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import say
 
 CENTRAL_WITNESSES = frozenset(
     {
@@ -123,15 +123,13 @@ class _CombinedScenario(RaftScenario):
 
     def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
         features = features_of(self.name)
-        lines = [say("features: {}", _names(features))]
+        lines = [say("features: {}", listed_features(features))]
         if idle := features & idle_features(parameters):
-            brief = say("these features, in the first search: {}", _names(idle))
-            lines.append(say("features that these parameters leave unused: {}", _names(idle), brief=brief))
+            brief = say("these features, in the first search: {}", listed_features(idle))
+            lines.append(
+                say("features that these parameters leave unused: {}", listed_features(idle), brief=brief)
+            )
         return lines
-
-
-def _names(features: Features) -> str:
-    return joined(", ", map(Identifier, feature_names(features)))
 
 
 @cache
