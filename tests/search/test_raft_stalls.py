@@ -37,6 +37,19 @@ def test_a_stall_is_found(scenario, mutant, goal, message):
     assert message in failure.violation.message
 
 
+@pytest.mark.parametrize(
+    ("mutant", "given", "message"),
+    [
+        (changes.NeverChangesVoters, WITH_A_SPARE, "cannot add"),
+        (changes.NeverRemoves, {"servers": 4, "members": 4}, "cannot remove"),
+        (changes.NeverAdds, THREE, "cannot add"),
+        (changes.DropsPromotedLearner, WITH_A_SPARE, "cannot add"),
+    ],
+)
+def test_a_rule_that_prevents_a_kind_of_change_is_no_policy(mutant, given, message):
+    assert message in first_failure("raft+single-change+learners", mutant, given, runs=6).violation.message
+
+
 def test_a_follower_is_stuck_below_its_snapshot_only_after_a_loss():
     assert (
         first_failure("raft+snapshots", changes.RejectsBelowSnapshot, {**THREE, "losses": 0}, runs=5) is None

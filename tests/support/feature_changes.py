@@ -1,5 +1,6 @@
 """Changes of the rules of Raft's features, as a user would write them: bugs, and correct variants."""
 
+from seatrial.core.process import replace
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
@@ -59,6 +60,26 @@ class ResendsForever(Snapshots):
 class RefusesEveryChange(SingleChange):
     def is_valid_change(self, current, target):
         return False
+
+
+class NeverChangesVoters(SingleChange):
+    def is_valid_change(self, current, target):
+        return target.voters == current.voters and super().is_valid_change(current, target)
+
+
+class NeverRemoves(SingleChange):
+    def is_valid_change(self, current, target):
+        return target.voters >= current.voters and super().is_valid_change(current, target)
+
+
+class NeverAdds(SingleChange):
+    def is_valid_change(self, current, target):
+        return target.voters <= current.voters and super().is_valid_change(current, target)
+
+
+class DropsPromotedLearner(SingleChange):
+    def next_configuration(self, current, target):
+        return replace(target, voters=target.voters - current.learners)
 
 
 class ReadsWithoutNoOp(ReadIndex):

@@ -6,6 +6,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature, Features, rules_for
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import UnbatchedSnapshots
+from seatrial.model.raft.variants.etcd import EtcdMembership
 from seatrial.model.raft.variants.membership import JointAfterCommit, Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import PreVoteOnly
@@ -84,6 +85,8 @@ def declared_features(protocol: type) -> Features:
     features = {item for cls, needed in VARIANTS.items() if issubclass(protocol, cls) for item in needed}
     if issubclass(protocol, PreVoteOnly):
         features.remove(Feature.CHECK_QUORUM)
+    if issubclass(protocol, EtcdMembership):
+        features.add(Feature.ETCD)
     if issubclass(protocol, Membership) and not features & MEMBERSHIP:
         features |= MEMBERSHIP
     if issubclass(rules_for(frozenset(features - {Feature.NO_OP})), NoOp):  # another feature brings it

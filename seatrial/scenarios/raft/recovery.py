@@ -57,6 +57,9 @@ MAX_ROUNDS = 10
 SCHEDULES = 16
 """The seeds of a recovery with a bare majority. They are few, so that a replay can try them all."""
 
+USUAL_VOTERS = 3
+"""A policy may refuse to shrink a group below this size, or to let it grow further."""
+
 
 def recovery_of(
     system: System,
@@ -300,7 +303,9 @@ class _Run(RecoverySteps):
         if not self._setting.has_reads:
             return True
         length = self._script.length
+        random_state = self._random.getstate()  # stored examples rely on the choices that follow
         is_answered = self._answers_read(leader.id, leader, "first probe")
+        self._random.setstate(random_state)
         if is_answered:
             self._script.rewind(length)
         return is_answered
@@ -435,20 +440,21 @@ class _Run(RecoverySteps):
                     raise _StalledError
 
     def _change(self, name: ServerId, target: Configuration) -> None:
-        """Ask a leader for a configuration. Unless its rules forbid that one, it must commit a change."""
-        before = self._configuration(self._servers[name])
+        """Ask a leader for a configuration. Unless its rules forbid that one, it must commit it."""
         if not self._take(name, events.ChangeRequest(target)) and self._is_policy(name, target):
             return
         self._settle()
         leader = self._servers[name]
         after = self._configuration(leader)
-        if after == before or after.outgoing or leader.running().commit_index < len(leader.durable.log):
+        is_committed = leader.running().commit_index == len(leader.durable.log)
+        if after != target or not is_committed:
             raise _StalledError
 
     def _is_policy(self, name: ServerId, target: Configuration) -> bool:
-        """Return whether a leader has refused a change on purpose, as with a minimum number of voters.
+        """Return whether a leader's refusal of a change fits a deliberate policy.
 
-        It has not if it accepts no change at all, or if it strands a learner but accepts a new voter.
+        A leader may protect one voter, keep at least or at most `USUAL_VOTERS` voters, have no learners, or
+        require a server to join as a learner. Any other refusal is a stall.
         """
         leader = self._servers[name]
         current = self._configuration(leader)
@@ -458,10 +464,15 @@ class _Run(RecoverySteps):
             request = events.ChangeRequest(Configuration(voters, learners=learners))
             return self._setting.system.react(name, leader, request) is not None
 
-        if accepts(current.voters | newcomer):
-            return target.voters <= current.voters
+        takes_voter = accepts(current.voters | newcomer)
+        takes_learner = accepts(current.voters, current.learners | newcomer)
         can_shrink = any(accepts(current.voters - {voter}) for voter in current.voters)
-        return can_shrink or accepts(current.voters, current.learners | newcomer)
+        if target.voters < current.voters:
+            return can_shrink or (len(current.voters) <= USUAL_VOTERS and (takes_voter or takes_learner))
+        if takes_voter:
+            return target.voters == current.voters
+        is_full = can_shrink and len(current.voters) >= USUAL_VOTERS
+        return is_full or (takes_learner and target.voters.isdisjoint(current.learners))
 
 
 def _is_read(request: Value | Command) -> bool:
