@@ -37,7 +37,7 @@ def decide(expression):
         "not 0 <= n <= 10**9 or int(n / 2) == n // 2",
         "not 1 <= n <= 10**9 or 2 * math.ceil(2 * n / 3) > n",
         "not 1 <= n <= 1000 or 2 * math.ceil(0.67 * n) > n",
-        "n != 1 or n / 49 * 49 != n",
+        "n != 3 or n * 0.1 != 0.3",
         "isinstance(n, int) and int('7') + int(n) > n",
     ],
 )
@@ -72,7 +72,7 @@ def test_a_false_claim_has_its_smallest_counterexample(expression):
     "expression",
     [
         "math.ceil((n + 1) / 2) == n // 2 + 1",
-        "int(n) / 3 * 3 >= n - 1",
+        "n < 1 or (votes / n > 0.5) == (votes > n // 2)",
         "n > 1e40 or n - 1 < 1e40",
         "not 98 <= n <= 102 or votes < math.ceil(0.67 * n) or 2 * votes > n",
         "not 1 <= n <= 5 or votes / 2 <= int(n / 2) or votes >= n",

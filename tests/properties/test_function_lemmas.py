@@ -135,6 +135,7 @@ TESTED = {
     "library": ("a, b: statistics.mean([a, b]) <= max(a, b)", "only plain numbers"),
     "used-up-iterator": ("n: n not in ODD_SIZES", "iterator"),
     "iterator-in-a-default": ("n, sizes=iter([3, 5]): n not in sizes", "iterator"),
+    "only-with-rounding": ("n: n != 1 or n / 49 * 49 != n", "exact"),
 }
 
 REFUTED = {

@@ -55,9 +55,9 @@ class Path:
         conditions: SMT-LIB formulas, as the keys of a dictionary, which keeps their order.
         narrowed_by: The first reason for which a value was fixed.
         has_fractions: Whether an exact fraction has stood in for a float.
-        may_approximate: Whether a rounded constant such as 0.1, or `int` of a float, may get a term.
+        may_approximate: Whether a rounded constant such as 0.1, or the result of `int`, may get a term.
             Otherwise it fixes its operand.
-        is_approximate: Whether the call has met one of those two.
+        is_approximate: Whether one of those two has got a term.
         comparisons: The pairs of numbers that must compare in Python as their fractions do, for floats to
             take this path too. A number that must not be rounded at all is paired with None.
         is_recording: False after the call, and once the path has become too long.
@@ -191,7 +191,7 @@ class Ratio(_Number):
 def _path_of(*numbers: Any) -> Path:
     """Return the path that is recording some numbers, or a new one if they are all constants."""
     parts = [part for number in numbers if isinstance(number, _Number) for part in parts_of(number)]
-    return next((part.path for part in parts if _is_live(part)), None) or Path()
+    return next((part.path for part in parts if _is_live(part)), Path())
 
 
 def _rely_on(left: Any, right: Any) -> None:
@@ -200,10 +200,10 @@ def _rely_on(left: Any, right: Any) -> None:
 
 
 def _approximates(*numbers: Any) -> bool:
-    """Mark the path of some numbers as approximate, and return whether it may be."""
+    """Mark the path of some numbers as approximate if it may be, and return whether it is."""
     path = _path_of(*numbers)
-    path.is_approximate = True
-    return path.may_approximate
+    path.is_approximate = path.may_approximate
+    return path.is_approximate
 
 
 def _fixed(number: Any, reason: str) -> Any:
@@ -240,10 +240,8 @@ def _has_parts(number: Any, other: Any) -> bool:
     """Return whether a fraction may stand for a number, in an operation with another."""
     if type(number) is not float:
         return isinstance(number, int | Ratio)
-    if not math.isfinite(number):
-        return False
-    is_exact = number.as_integer_ratio()[1] <= MAX_DENOMINATOR
-    return is_exact or (abs(number) > MIN_DECIMAL and _approximates(other))
+    is_exact = math.isfinite(number) and number.as_integer_ratio()[1] <= MAX_DENOMINATOR
+    return is_exact or (MIN_DECIMAL < abs(number) < math.inf and _approximates(other))
 
 
 def _apply(name: str, left: Any, right: Any) -> Any:
@@ -323,9 +321,8 @@ def _apply_to_fractions(name: str, left: Any, right: Any) -> Any:
 
 class _IntType(type):
     def __call__(cls, *args: Any, **kwargs: Any) -> Any:
-        number = args[0] if len(args) == 1 and not kwargs else None
-        if isinstance(number, Integer) or (isinstance(number, Ratio) and _approximates(number)):
-            return math.trunc(number)
+        if len(args) == 1 and not kwargs and isinstance(args[0], _Number) and _approximates(*args):
+            return math.trunc(*args)
         return int(*args, **kwargs)
 
     def __instancecheck__(cls, instance: object) -> bool:

@@ -4,7 +4,7 @@ Z3 chooses arguments that no path covers yet. The function runs on them twice: a
 whether it holds there, and as `_numbers`, which record the conditions of the path. The lemma is proved when
 Z3 shows that no arguments remain. After a counterexample, the search goes on among the smaller arguments.
 
-The paths take floats for exact fractions. A function with a rounded constant or with `int` of a float is
+The paths take floats for exact fractions. A function with a rounded constant or with a call of `int` is
 therefore covered a second time, with paths on which rounding changes nothing. Any other arguments need a
 plain run of their own. A function that only divides is proved on the assumption that ``/`` is exact.
 """
@@ -51,9 +51,8 @@ class PathSearch:
         tested: The plain arguments for which the function was true.
         with_fractions: The arguments of each path that has used exact fractions for floats.
         is_rounded: Whether the counterexample is one only because floats are rounded.
-        is_approximate: Whether the function has a rounded constant such as 0.1, or `int` of a float.
+        is_approximate: Whether the function has a rounded constant such as 0.1, or a call of `int`.
         checks_rounding: Whether the arguments are covered a second time.
-        has_rejected_numbers: Whether some code has raised an exception only for recording numbers.
     """
 
     def __init__(self, lemma: Lemma, seconds: float, *, may_approximate: bool = True) -> None:
@@ -81,7 +80,6 @@ class PathSearch:
         self.is_rounded = False
         self.is_approximate = False
         self.checks_rounding = False
-        self.has_rejected_numbers = False
 
     def run(self) -> "PathSearch":
         """Search until the paths cover all arguments or a limit is reached, and return this search."""
@@ -89,8 +87,7 @@ class PathSearch:
         gap = self._cover()
         if self.with_fractions and not gap and self.counterexample is None:
             self._test(self._function.rounding_samples(self.with_fractions))
-        is_doubtful = (self.gap and self.with_fractions) or (self.is_approximate and self._may_approximate)
-        if is_doubtful and not gap and self.counterexample is None:
+        if self.is_approximate and not gap and self.counterexample is None:
             gap = self._cover_with_rounding()
         self.gap = self.gap or gap
         return self
@@ -155,7 +152,6 @@ class PathSearch:
         plain_errors = self._function.raised
         result, condition = self._record(point)
         if errors := self._function.raised - plain_errors:  # the function may have caught them
-            self.has_rejected_numbers = True
             self.gap = self.gap or say(
                 "the function calls code that accepts only plain numbers, and raises {} on symbolic ones",
                 Identifier(min(error.__name__ for error in errors)),
@@ -180,8 +176,7 @@ class PathSearch:
         numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
         result = None
         with suppress(Exception):  # a library may accept only a real int
-            call = self._function.recorded_result if self._may_approximate else self._function.result
-            result = call(numbers)
+            result = self._function.recorded_result(numbers)
         is_safe = not self.checks_rounding or is_unaffected_by_rounding(path)
         is_complete = path.is_recording
         path.is_recording = False

@@ -65,7 +65,7 @@ class Proof:
     A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous, unknown or
     tested outcome has a `reason`, and so has a counterexample that may not be the smallest. `notes` say what
     the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples,
-    and a function with a rounded constant or `int` of a float that is proved only up to ``10**9``.
+    and a function with a rounded constant or `int` that is proved only up to ``10**9``.
     """
 
     lemma: Lemma
@@ -133,15 +133,11 @@ def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proo
 def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
-    if (
-        (search.is_approximate or search.has_rejected_numbers)
-        and search.gap
-        and search.counterexample is None
-    ):
+    if search.is_approximate and search.gap and not search.counterexample:
         # A path for each value of a bounded operand has no ties, however large the other arguments are.
         # There, `int` also returns a plain integer, which every library accepts.
         by_value = PathSearch(lemma, seconds, may_approximate=False).run()
-        if not by_value.gap or by_value.counterexample is not None:
+        if not by_value.gap or by_value.counterexample:
             search = by_value
     notes = []
     if search.with_fractions and not search.checks_rounding:
@@ -182,7 +178,7 @@ def _proved_scope(lemma: Lemma, search: PathSearch) -> Text:
             "exact fractions. For a full proof, bound them in a premise, or use // instead of floats.",
             names,
         )
-    if search.checks_rounding:
+    if search.with_fractions and search.checks_rounding:
         return say(
             "It holds for all integers {} unless a float overflows or underflows. Paths checked: {}.",
             names,
