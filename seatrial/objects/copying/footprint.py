@@ -112,7 +112,7 @@ class Fields(dict[str, Any]):
         return True
 
     def _record(self, read: SetRead) -> None:
-        self.reads[read] = None  # type: ignore[index]  # see `StepMemo.begin_with_sets`
+        self.reads[read] = None  # type: ignore[index]  # see `StepMemo.begin_unstored`
 
     def select(self, *names: str) -> None:
         """Make the run depend on whole fields, and load those not yet assigned."""
@@ -151,8 +151,8 @@ class StepMemo:
         self._reads: Reads = {}
         self.refusals = 0 if can_track else MAX_REFUSALS
         """The runs that failed only when tracked, since a function such as ``heappush`` refuses a proxy."""
-        self.set_refusals = self.refusals
-        """The runs that failed after `begin_with_sets`."""
+        self.unstored_refusals = self.refusals
+        """The runs that failed after `begin_unstored`."""
         self._streak = 0
 
     def get(self, parts: Parts, choices: Hashable) -> Any:
@@ -217,7 +217,7 @@ class StepMemo:
             offset += len(everything)
         return gap
 
-    def begin_with_sets(self, parts: Parts, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
+    def begin_unstored(self, parts: Parts, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
         """Prepare the fields for a run that is not stored here. Return the reads that it will record."""
         self.begin(parts, None, tracks=True)
         for fields, _ in self._members:

@@ -195,17 +195,21 @@ class DirectPath:
     def run(
         self, process: str, parts: Parts, event: Event, choices: Choices, large_sets: Mapping[int, Bits]
     ) -> tuple[_Run, Sequence[Read | SetRead]]:
-        """Return one run of a step and its reads, given the parts of a process and of its shared objects."""
+        """Return one run of a step and its reads, given the parts of a process and of its shared objects.
+
+        The leaf search stores the run itself. The memo is used only for a step that proxies do not suit,
+        because it would store each run a second time, and add the reads of other runs to it.
+        """
         actor = self._actors[process]
         call = actor.calls.get(id(event)) or actor.prepare(event)
         invocation, memo = call
-        if large_sets and memo.set_refusals < MAX_REFUSALS:
+        if (large_sets or memo.is_tracked) and memo.unstored_refusals < MAX_REFUSALS:
             self._activate(actor)
-            reads = memo.begin_with_sets(parts, large_sets)
+            reads = memo.begin_unstored(parts, large_sets)
             try:
                 return self._run_in_all_orders(actor, parts, invocation, choices), [*reads]
             except _UNUSUAL:
-                memo.set_refusals += 1
+                memo.unstored_refusals += 1
                 if not self.runner.is_open:
                     raise DetourError from None
         try:
