@@ -30,7 +30,7 @@ def simulate_with_related(
     report = simulate(first.scenario, given, plan, asked=first.asked, **options)
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
     options.update(properties=(), open_checkpoint=None)
-    remarks = []
+    remarks: list[str] = []
     for settings in first.related:
         if _is_final(report):
             break
