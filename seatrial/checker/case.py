@@ -188,7 +188,7 @@ class Case:
         remarks = [*self.warnings, *self.scenario.remarks(self.parameters)]
         if self.origin and self.origin.asked:
             names = Identifier(self.name), Identifier(self.origin.asked)
-            remarks.insert(0, say("The mutant selected {}, which has more of what it needs than {}.", *names))
+            remarks.insert(0, say("The mutant ran in {}, because {} may not exercise its change.", *names))
         if self.is_outdated:
             remarks.append(OLDER_MODEL)
         if self.start is not None:

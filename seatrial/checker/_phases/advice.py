@@ -43,7 +43,7 @@ def why_it_survived(question: Question, case: Case) -> Iterator[str]:
         if parameter.is_fault or parameter.wide != 0 or parameter.default_value(values) != 0
     ]
     if off:
-        yield say("Your options turn off {}, so a bug that needs this cannot show.", joined(", ", off))
+        yield say("Your options turn off {}, so a bug that needs any of that cannot show.", joined(", ", off))
     is_followed = question.settings.related or question.settings.asked
     has_own_test = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
     if case.mutant and not is_followed and not has_own_test:

@@ -35,7 +35,7 @@ from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_group
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier, say
 
-SOUND_GENERAL = frozenset({"raft", "raft-faults", "raft-partition"})
+GENERAL_NAMES = frozenset({"raft", "raft-faults", "raft-partition"})
 """The scenarios from whose names a user expects that any mutant is tested thoroughly."""
 
 _CHECK_QUORUM_RULES = frozenset(
@@ -87,7 +87,7 @@ class RaftScenario(Scenario):
 
     def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
         # The user may have derived a scenario from a listed one, and kept its name.
-        if self.name not in SOUND_GENERAL or find_scenario(self.name) != self:
+        if self.name not in GENERAL_NAMES or find_scenario(self.name) != self:
             return (self,)
         return suitable_scenarios(self, mutant) or (self,)
 
@@ -98,7 +98,7 @@ class RaftScenario(Scenario):
         needed = declared_features(find_protocol(mutant)) - {Feature.LEARNERS}
         if off := needed - declared_features(self.protocol or Raft):
             remarks.append(say("These features of the mutant were off: {}.", listed_features(off)))
-        if self.name not in SOUND_GENERAL:
+        if self.name not in GENERAL_NAMES:
             remarks.append(say("{} covers only this: {}", Identifier(self.name), self.summary))
             command = Identifier("seatrial check raft")
             remarks.append(say("For all searches, with the mutant's features, give it to {}.", command))
