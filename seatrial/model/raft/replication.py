@@ -17,6 +17,7 @@ from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
+    ConfChange,
     Configuration,
     Entry,
     Progress,
@@ -147,6 +148,8 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     commit_index = rules.leader_commit_index(durable, committed, server.id, volatile.progress)
     volatile = replace(volatile, commit_index=commit_index)
     if commit_index > committed and applies_change(server, commit_index):
+        if not isinstance(durable.log[:commit_index][-1].value, ConfChange):  # a mutant may exceed the log
+            server = replace(server, history=replace(server.history, committed_with_change_=commit_index))
         rules = rules.with_active_configuration(durable.log, commit_index)
         server = _track_members(rules, replace(server, volatile=volatile))
         if not rules.must_step_down(server.id, durable.log, commit_index):

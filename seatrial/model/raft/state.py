@@ -158,12 +158,15 @@ class History:
 
     The paper's properties refer to past elections and commits, which a crash would erase from ordinary state.
     `false_quorum_` has the servers with which a leader first passed CheckQuorum although they were no quorum.
+    `committed_with_change_` is the last index that an etcd leader committed in the same step as an earlier
+    `ConfChange`, and therefore with a quorum of the old voters.
     """
 
     elected: tuple[int, ...] = ()
     committed: tuple[Committed, ...] = ()
     pre_votes_as_leader: tuple[int, ...] = ()
     false_quorum_: frozenset[ServerId] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
+    committed_with_change_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
 
     @cached_property
     def commits_only(self) -> "History":

@@ -4,7 +4,11 @@ from functools import cache
 
 from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, replaceable
 from seatrial.model.raft.state import ConfChange, Configuration, Role, Server, ServerId, format_servers
-from seatrial.model.raft.variants.membership import configurations_in, replaced_configuration
+from seatrial.model.raft.variants.membership import (
+    configuration_of,
+    configurations_in,
+    replaced_configuration,
+)
 from seatrial.properties.raft import projections
 from seatrial.properties.raft.safety import has_entry
 from seatrial.support.text import say
@@ -25,6 +29,9 @@ def membership_properties(members: int) -> tuple[Property, Property]:
         log = server.durable.log
         latest = configurations_in(log, initial)[-1]
         previous = replaced_configuration(log, server.running().commit_index, initial) or latest
+        if isinstance(latest, ConfChange):  # in etcd, an uncommitted change gives nobody a vote
+            latest = configuration_of(server, initial)
+            previous = latest
         voters = latest.voters | latest.outgoing | previous.voters | previous.outgoing
         return None if server.id in voters else latest
 
@@ -68,7 +75,8 @@ def commit_property(members: int) -> Property:
                 peer.id for peer in servers if has_entry(peer.durable.log, last.index, last.entry)
             )
             entries = tuple(item.entry for item in server.history.committed)
-            configuration = configurations_in(entries, initial)[-1]
+            configurations = configurations_in(entries, initial)
+            configuration = configurations[-2 if _needed_only_old_voters(server) else -1]
             if not _are_enough(holders, server, configuration):
                 return say(
                     "{} (as {} knows), is on the disks of {}, which is not a quorum of {}",
@@ -82,14 +90,22 @@ def commit_property(members: int) -> Property:
     return replaceable(committed_on_majority)
 
 
+def _needed_only_old_voters(server: Server) -> bool:
+    """Return whether a server's last commit was decided by the voters from before etcd's latest change."""
+    last = server.history.committed[-1]
+    is_change = isinstance(last.entry.value, ConfChange)
+    return is_change or last.index == server.history.committed_with_change_
+
+
 def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Configuration) -> bool:
-    """Return whether enough servers hold a server's last commit, at whose index `configuration` applies."""
+    """Return whether enough servers hold a server's last commit, for which `configuration` was in force."""
     last = server.history.committed[-1]
     suffix = server.durable.log[last.index :]
     has_led = last.term in server.history.elected and all(entry.term <= last.term for entry in suffix)
-    if has_led and not isinstance(configuration, ConfChange):
+    if has_led:
         # It committed the entry as the leader, and still has the configuration by which it counted.
-        return any(candidate.has_quorum(holders) for candidate in configurations_in(suffix, configuration))
+        adopted = tuple(entry for entry in suffix if not isinstance(entry.value, ConfChange))
+        return any(candidate.has_quorum(holders) for candidate in configurations_in(adopted, configuration))
     # The leader may have counted by the next configuration, which this log lacks, or in etcd by the previous
     # one. Their quorums overlap.
     return not configuration.has_quorum((configuration.voters | configuration.outgoing) - holders)
