@@ -174,15 +174,29 @@ def without_timeout_location(text: str) -> str:
 
 
 def _replay_or_fall_back(trace: Trace) -> Replay:
-    """Replay a trace on the current model or, if only that reproduces it, on an earlier one."""
+    """Replay a trace on the current model or, if only that reproduces it or its steps, on an earlier one."""
     try:
         replayed = _replay(trace)
     except WrongUsage:  # a step is not enabled, or a correction has changed its action
         if earlier := _replay_on_earlier_model(trace):
             return earlier
         raise
-    earlier = None if _reproduces(trace, replayed) else _replay_on_earlier_model(trace)
-    return replayed if earlier is None or earlier.finding is None else earlier
+    is_reproduced = _reproduces(trace, replayed)
+    if is_reproduced and not _count_changed_steps(trace, replayed):
+        return replayed
+    earlier = _replay_on_earlier_model(trace)
+    if earlier is None or earlier.finding is None:
+        return replayed
+    if not is_reproduced:
+        return earlier
+    # Release 0.7 did not go back to model 0 merely because of the steps, and its results must stay.
+    fits_better = _count_changed_steps(trace, earlier) < _count_changed_steps(trace, replayed)
+    return earlier if fits_better and earlier.model_number > 0 else replayed
+
+
+def _count_changed_steps(trace: Trace, replayed: Replay) -> int:
+    """Return how many of the stored steps, if the trace has any, differ in a replay."""
+    return sum(stored != actual for stored, actual in zip(trace.steps, replayed.trace.steps, strict=False))
 
 
 def _reproduces(trace: Trace, replayed: Replay) -> bool:
