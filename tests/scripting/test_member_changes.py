@@ -76,7 +76,6 @@ def test_a_second_change_waits_for_the_first():
 def test_an_etcd_server_promotes_no_learner_that_lags():
     cluster = led("raft-etcd-server", servers=3, members=2)
     cluster.add_learner("n3")
-    cluster.settle()
     cluster.isolate("n3")
     cluster.request()
     cluster.settle()

@@ -4,11 +4,10 @@ from collections.abc import Collection, Iterable
 
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.events import ChangeRequest
+from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.model.raft.state import ConfChange, Configuration, ServerId, term_at
 from seatrial.properties.raft.view import ServerView
 from seatrial.scenarios.raft.scripting.basic_verbs import BasicVerbs
-
-IN_PROGRESS = "another change is in progress; call settle() first"
 
 
 class MembershipVerbs(BasicVerbs):
@@ -89,24 +88,33 @@ class MembershipVerbs(BasicVerbs):
         self._require("change", "single-change", f"{verb} {name}")
         self._servers([name])
         current = self._view[self._leader(leader, "change the configuration at")]
-        if self._has_uncommitted(current.name, ConfChange):  # the view does not show that change yet
-            raise self.script.impossible(f"{verb} {name}", IN_PROGRESS)
         statuses = dict.fromkeys(current.learners, "a learner") | dict.fromkeys(current.voters, "a voter")
         status = statuses.get(name, "not a member")
         if status not in allowed:
-            raise self.script.impossible(f"{verb} {name}", f"it is {status}")
+            reason = f"it is {status}"
+            if self._has_uncommitted(current.name, ConfChange):  # the view does not show that change yet
+                reason += f", and {self._change_in_progress(current)}"
+            raise self.script.impossible(f"{verb} {name}", reason)
         return current
 
     def _has_uncommitted(self, leader: str, kind: type[Configuration]) -> bool:
         entries = self._local(leader).durable.log[self._view[leader].commit_index :]
         return any(isinstance(entry.value, kind) for entry in entries)
 
+    def _change_in_progress(self, leader: ServerView) -> str:
+        """Say that a leader has an unfinished change, and whether it can finish it."""
+        running = [server.name for server in self._view.servers if server.is_up]
+        reached = [name for name in running if self._are_connected(leader.name, name)]
+        if is_joint_quorum(*map(self._servers, (reached, leader.voters, leader.outgoing))):
+            return "another change is in progress; call settle() first"
+        return f"another change is in progress, and {leader.name} reaches no quorum to commit it"
+
     def _why_refused(self, leader: str, target: Configuration) -> str:
         """Return the reason that the correct protocol has, if it refuses a change."""
         view = self._view[leader]
         log = self._local(leader).durable.log
         if view.outgoing or self._has_uncommitted(leader, Configuration):
-            return IN_PROGRESS
+            return self._change_in_progress(view)
         if {*view.voters} == target.voters and {*view.learners} == target.learners:
             return "that is the configuration already"
         if term_at(log, view.commit_index) != view.term:
