@@ -25,6 +25,7 @@ from seatrial.model.raft.transfer.state import (
     TransferVote,
 )
 from seatrial.model.raft.variants.clients import Sessions
+from seatrial.model.raft.variants.etcd import applies_change
 
 
 def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
@@ -56,7 +57,18 @@ def dispatch(
         case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
             return on_receive(rules, server, ServerId(source), payload)
         case _:
-            return inner(rules, server, event)
+            return _after_change(rules, server, inner(rules, server, event))
+
+
+def _after_change(rules: Raft, before: TransferServer, outcome: Outcome | None) -> Outcome | None:
+    """End a transfer if the leader applies a change that takes the target's vote, as etcd does."""
+    if before.transferee is None or outcome is None or not outcome.local.leads():
+        return outcome
+    after = outcome.local
+    has_applied = applies_change(before, after.running().commit_index)
+    if has_applied and before.transferee not in handlers.active_rules(rules, after).servers:
+        return replace(outcome, local=_end_transfer(after))
+    return outcome
 
 
 def _appends(rules: Raft, event: Event) -> bool:
