@@ -1,4 +1,4 @@
-"""Is a maintenance procedure safe? After each step, try the failure of every host. Copy it for your own."""
+"""Is a maintenance procedure safe? After each step, try the loss of every host and zone. Copy this file."""
 
 from seatrial import Cluster, check
 
@@ -6,15 +6,20 @@ GOALS = ["writes-succeed", "new-pod-runs", "replicas-restored"]
 
 
 def runbook(steps, scenario="kubernetes-stacked", **parameters):
-    """Take each step, which is a verb of `Cluster` with its arguments. Yield it with the risk after it."""
+    """Take each step, which is a verb of `Cluster` with its arguments. Yield it with the risk after it.
+
+    In a cluster with zones, a step that adds a host can end with its zone: ``("add_learner", "cp4", "c")``.
+    """
     cluster = Cluster(scenario, **parameters)
     for verb, *arguments in steps:
-        is_addition = verb in ("add_member", "add_learner")
-        options = {"start": False} if is_addition else {}  # starting it is a step of its own
-        getattr(cluster, verb)(*arguments, **options)
+        if verb in ("add_member", "add_learner"):
+            add(cluster, verb, *arguments)
+        else:
+            getattr(cluster, verb)(*arguments)
         cluster.settle()
+        categories = ["host", "zone"] if any(host.zone for host in cluster.hosts) else ["host"]
         # With no goal to meet, an outage raises no error, and the table still shows it.
-        report = check(scenario, start_from=cluster, events=1, categories=["host"], never=GOALS)
+        report = check(scenario, start_from=cluster, events=1, categories=categories, never=GOALS)
         risks = [f"if {row.failure}, {harm}" for row in report.survival.table if (harm := lasting_harm(row))]
         if cluster.outcomes("write") != {"acknowledged"}:
             risks = [f"writes already fail: {cluster.outage or 'some time out'}"]
@@ -22,7 +27,13 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
         members = f"{up} of {len(cluster.etcd.voters)} members up"
         if cluster.etcd.learners:
             members += " + learner"
-        yield " ".join(map(str, [verb, *arguments])), members, "; ".join(risks) or "survives any one host"
+        verdict = "; ".join(risks) or f"survives any one {' or '.join(categories)}"
+        yield " ".join(str(word) for word in (verb, *arguments) if word is not None), members, verdict
+
+
+def add(cluster, verb, host, zone=None):
+    """Add a member that does not run yet. Starting it is a step of its own."""
+    getattr(cluster, verb)(host, start=False, zone=zone)
 
 
 def lasting_harm(row):
@@ -31,14 +42,14 @@ def lasting_harm(row):
     return next((f"{cell.heading}: {cell.text}" for cell in lasting), None)
 
 
-def kubeadm_join(host):
+def kubeadm_join(host, zone=None):
     """Return the steps of `kubeadm join --control-plane`, which uses a learner since Kubernetes 1.29."""
-    return [("add_learner", host), ("start", host, "etcd"), ("promote", host)]
+    return [("add_learner", host, zone), ("start", host, "etcd"), ("promote", host)]
 
 
-def replace(old, new):
+def replace(old, new, zone=None):
     """Return the steps that join a host, and then retire another."""
-    return [*kubeadm_join(new), ("remove_member", old), ("crash", old)]
+    return [*kubeadm_join(new, zone), ("remove_member", old), ("crash", old)]
 
 
 ADD_CP4 = [("add_member", "cp4"), ("start", "cp4", "etcd")]
