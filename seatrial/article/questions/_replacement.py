@@ -14,7 +14,8 @@ REPLACE_ALL = Question(
     "How do I replace all control plane nodes (masters), one by one?",
     short=(
         line(
-            "Join a new node as a learner, promote it, remove one old member, and only then shut down its host. Repeat that for each node. Writes work after every step.",
+            "Join a new node as a learner, promote it, remove one old member, and only then shut down its host. Repeat that for each node. "
+            "Writes work after every step if the load balancer checks `/readyz`. With a TCP check, it also uses the API server beside a learner, where writes fail.",
             "Even when the nodes are replaced one at a time, writes stop.",
             some_run(GROWTH, write_after_change),
             Count(
@@ -34,7 +35,8 @@ REPLACE_ALL = Question(
             about=[subjects.REMOVAL & subjects.MEMBER_DOWN],
         ),
     ),
-    background="kubeadm adds and promotes the learner by itself, by default since Kubernetes 1.29. Clients must use an address that outlives the old nodes.",
+    background="kubeadm adds and promotes the learner by itself, by default since Kubernetes 1.29. Clients must use an address that outlives the old nodes. "
+    "To try a failure after each step of your own procedure, copy `examples/runbook.py` from seatrial's repository.",
     pages=("https://kubernetes.io/blog/2023/09/25/kubeadm-use-etcd-learner-mode/",),
-    keywords="every three new machines hosts migrate move rotate rolling swap",
+    keywords="every three new machines hosts migrate move rotate rolling swap kubeadm learner",
 )

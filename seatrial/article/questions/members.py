@@ -86,7 +86,7 @@ THREE_TO_FIVE = Question(
     ),
     limitations="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
     tables=(GROWTH_TABLE,),
-    keywords="add grow scale learner",
+    keywords="add grow scale learner promote",
 )
 
 SECOND_MEMBER = Question(
