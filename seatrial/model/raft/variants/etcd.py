@@ -88,7 +88,10 @@ class EtcdMembership(Membership):
 
     @rule(cites="etcd-io/raft (becomeLeader, stepLeader: pendingConfIndex)")
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
-        """A leader changes the configuration only after all entries of earlier terms are committed."""
+        """A leader changes the configuration only after all entries of earlier terms are committed.
+
+        Despite the rule's name, etcd does not wait for an entry of the leader's own term.
+        """
         return all(entry.term == current_term for entry in log[commit_index:])
 
     def value_to_append(self, configuration: Configuration) -> Configuration:

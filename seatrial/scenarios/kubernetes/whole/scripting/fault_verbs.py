@@ -154,6 +154,8 @@ class FaultVerbs(WholeRoutine):
         status = survey.status_of(host)
         if status is None:
             return "its member is not running"
+        if host in status.learners:
+            return f"it is a learner; call promote({host!r}) first"
         return "its log is outdated" if survey.reaches_quorum(status) else "it reaches no quorum"
 
     # Conditions
