@@ -212,7 +212,7 @@ def test_links_point_to_upstream_issues_and_docs() -> None:
     sources = [source for question in QUESTIONS for source in question.sources]
     issue = r"https://github\.com/(etcd-io/etcd|kubernetes/kubernetes)/issues/\d+"
     assert [] == [source for source in sources if not re.fullmatch(issue, source)]
-    official = r"https://(etcd\.io/docs|kubernetes\.io/docs|pkg\.go\.dev/k8s\.io)/.+"
+    official = r"https://(etcd\.io/docs|kubernetes\.io/(docs|blog)|pkg\.go\.dev/k8s\.io)/.+"
     assert [] == [
         page for question in QUESTIONS for page in question.pages if not re.fullmatch(official, page)
     ]

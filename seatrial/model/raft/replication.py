@@ -210,7 +210,8 @@ def on_leave_joint(rules: JointConsensus, server: Server, event: LeaveJoint) -> 
 def _append_configuration(rules: Membership, server: Server, configuration: Configuration) -> Outcome:
     """Append a configuration. If it takes effect immediately, start tracking its members."""
     durable = server.durable
-    entry = Entry(durable.current_term, rules.value_to_append(configuration))
+    value = rules.logged_as(configuration.voters, configuration.outgoing, configuration.learners)
+    entry = Entry(durable.current_term, value)
     log = rules.log_after_request(durable.log, entry)
     rules = rules.with_active_configuration(log, server.running().commit_index)
     server = replace(_track_members(rules, server), durable=replace(durable, log=log))

@@ -80,6 +80,8 @@ class EtcdMembership(Membership):
     persisted commit index of `Etcd`: a server that stores two changes knows that the first is committed.
     """
 
+    logged_as = ConfChange
+
     @rule(cites="etcd-io/raft (applyConfChange); etcd#11401, etcd#12186")
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         """A server uses the latest configuration that it knows to be committed."""
@@ -93,9 +95,6 @@ class EtcdMembership(Membership):
         Despite the rule's name, etcd does not wait for an entry of the leader's own term.
         """
         return all(entry.term == current_term for entry in log[commit_index:])
-
-    def value_to_append(self, configuration: Configuration) -> Configuration:
-        return ConfChange(configuration.voters, configuration.outgoing, configuration.learners)
 
 
 def applies_change(server: Server, commit_index: int) -> bool:

@@ -11,7 +11,7 @@ Differences from the dissertation:
 - A new server can become a voter without catching up first.
 """
 
-from typing import Self
+from typing import ClassVar, Self
 
 from attrs import Factory, field, frozen
 
@@ -63,6 +63,9 @@ class Membership(Raft):
         servers: The voters of `current`, including outgoing voters.
         previous: The configuration before `current`, or None once `current` is known to be committed.
     """
+
+    logged_as: ClassVar[type[Configuration]] = Configuration
+    """The class of a configuration in the log, from which a view can tell when it takes effect."""
 
     initial: Configuration = Factory(lambda rules: Configuration(frozenset(rules.servers)), takes_self=True)
     current: Configuration = Factory(lambda rules: rules.initial, takes_self=True)
@@ -148,10 +151,6 @@ class Membership(Raft):
     def next_configuration(self, current: Configuration, target: Configuration) -> Configuration:
         """A change is made in one step."""
         return target
-
-    def value_to_append(self, configuration: Configuration) -> Configuration:
-        """Return the value of the log entry for a configuration."""
-        return configuration
 
 
 def is_single(current: Configuration, target: Configuration) -> bool:
