@@ -63,7 +63,7 @@ def _with_survival(question: Question, report: Report, other: Report) -> Report:
     """Add what a related scenario without a violation has shown, and any limit that has ended it."""
     if sampled.finding_of(other):
         report = with_remarks(evolve(report, samples=other.samples), *other.case.warnings)
-    else:
+    elif other.samples or other.result.states:  # after a stall, with --no-deepen, nothing has run
         runs = other.samples.runs if other.samples else 0
         report = with_remarks(report, other.case.survival_remark(runs))
     stop = other.result.stop

@@ -33,7 +33,10 @@ LARGE = 10**9
 """Arguments beyond this size get no runs of their own, since every float is rounded from some size on."""
 
 TOO_LARGE = say("Python rounds the floats of very large numbers")
-NEAR_TIE = say("a rounded float is too close to a number that it is compared with, or to an integer")
+NEAR_TIE = say(
+    "a rounded float is too close to a number that it is compared with, or to an integer; bound the "
+    "parameters, or use only integers, as in 667 * n // 1000"
+)
 
 
 class _UndecidedError(Exception):
