@@ -739,8 +739,8 @@ class WholeCluster(KubernetesCluster):
         """Add a voting member with an empty disk, on a former member's host or on the next new one.
 
         The host comes up if it is down. Without `start`, the member counts towards the quorum, but does not
-        run until ``start(host, "etcd")``. A new host is in `zone`, which may be a new one, or else in a
-        working one.
+        run until ``start(host, "etcd")``. If the cluster has zones, a new host goes into `zone`, which need
+        not have a host yet, or by default into a working zone.
 
         Raises NotPossible with etcd's error if that refuses.
         """
