@@ -105,7 +105,7 @@ class MembershipVerbs(BasicVerbs):
         """Say that a leader has an unfinished change, and whether it can finish it."""
         running = [server.name for server in self._view.servers if server.is_up]
         reached = [name for name in running if self._are_connected(leader.name, name)]
-        if is_joint_quorum(*map(self._servers, (reached, leader.voters, leader.outgoing))):
+        if is_joint_quorum(frozenset(reached), frozenset(leader.voters), frozenset(leader.outgoing)):
             return "another change is in progress; call settle() first"
         return f"another change is in progress, and {leader.name} reaches no quorum to commit it"
 
