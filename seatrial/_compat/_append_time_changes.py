@@ -22,14 +22,13 @@ class _AppendTime(EtcdMembership):
 
     __slots__ = ()
 
+    logged_as = Configuration
+
     def configuration(self, log: Log, commit_index: int) -> Configuration:
         return super(EtcdMembership, self).configuration(log, commit_index)
 
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         return super(EtcdMembership, self).has_committed_in_term(log, commit_index, current_term)
-
-    def value_to_append(self, configuration: Configuration) -> Configuration:
-        return configuration
 
 
 @cache

@@ -92,7 +92,7 @@ class Division:
         events: The length of its sequences, or 0 if the parameters allow no event.
         parameters: The parameters that it accepts.
         uncovered: The names of those that allow more than it tries. They are left to random runs.
-        exceeded: Those among them that count events, and allow more than the sequences have.
+        exceeded: The names of the budgets of failures that allow more events than the sequences have.
     """
 
     events: int

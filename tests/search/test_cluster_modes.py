@@ -90,6 +90,14 @@ def test_fewer_events_than_the_user_allows_are_no_pass(capsys):
     assert "replace --host-failures and --cuts with --events 2" in text
 
 
+@pytest.mark.parametrize("given", [{"deaths": 1, "cuts": 1}, {"stops": 2}, {"deaths": 3, "cuts": 0}])
+@pytest.mark.parametrize("is_new", [True, False])
+def test_budgets_are_exceeded_alone_or_together(given, is_new):
+    assert {name for name in given if given[name]} == set(
+        ClusterFailures.divide(given, is_new=is_new).exceeded
+    )
+
+
 def test_the_faults_that_expose_a_mutant_give_way_to_the_users_parameters(capsys):
     options = ("--control-planes", 1, "--worker-nodes", 2, "--replicas", 1, "--first-nodes", "w1")
     result = run_in_process(
@@ -106,7 +114,7 @@ def test_the_faults_that_expose_a_mutant_give_way_to_the_users_parameters(capsys
         ({"deaths": 1}, 1),
         ({"deaths": 2, "cuts": 1}, 1),
         ({"deaths": 2, "stops": 1}, 1),
-        ({"stops": 2}, 2),
+        ({"stops": 2}, 1),
         ({"deaths": 0, "cuts": 0, "disk-stalls": 1}, 1),
         ({"deaths": 0, "cuts": 0}, 0),
     ],

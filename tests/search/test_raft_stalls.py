@@ -40,7 +40,7 @@ def test_a_stall_is_found(scenario, mutant, goal, message):
 @pytest.mark.parametrize(
     ("mutant", "given", "message"),
     [
-        (changes.NeverChangesVoters, WITH_A_SPARE, "cannot add"),
+        (changes.NeverChangesVoters, THREE, "cannot remove"),
         (changes.NeverRemoves, {"servers": 4, "members": 4}, "cannot remove"),
         (changes.NeverAdds, THREE, "cannot add"),
         (changes.DropsPromotedLearner, WITH_A_SPARE, "cannot add"),
@@ -74,6 +74,7 @@ def test_a_loop_is_explained_by_its_leader_and_its_messages():
         ("raft+read-index", changes.OnlyLeaderReads, THREE),
         ("raft+transfer", changes.RefusesTransfers, THREE),
         ("raft+single-change", changes.KeepsThreeVoters, THREE),
+        ("raft+single-change+learners", changes.RetainsRemovedVoters, THREE),
         ("raft+etcd+single-change", changes.KeepsThreeVoters, THREE),
         ("raft+single-change", changes.JoinsAsLearner, WITH_A_SPARE),
         ("raft+single-change+learners", changes.AtMostThreeVoters, WITH_A_SPARE),

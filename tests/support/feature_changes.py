@@ -125,6 +125,11 @@ class KeepsThreeVoters(SingleChange):
         return len(target.voters) >= 3 and super().is_valid_change(current, target)
 
 
+class RetainsRemovedVoters(SingleChange):
+    def next_configuration(self, current, target):
+        return replace(target, learners=target.learners | (current.voters - target.voters))
+
+
 class AtMostThreeVoters(SingleChange):
     def is_valid_change(self, current, target):
         return len(target.voters) <= 3 and super().is_valid_change(current, target)

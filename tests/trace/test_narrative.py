@@ -176,12 +176,16 @@ STALLED = {"leave-what-failed", "first-endpoint-only"}
 def test_every_zoo_trace_shows_a_deviation(name: str) -> None:
     """The mutated rule is called and returns a different result from the correct rule.
 
-    The exceptions are two traces that stall forever: their bug is a missing action after the last step.
+    The exceptions are three traces that stall forever: their bug is an action that never becomes possible.
     """
     narrative = zoo_narrative(name)
     deviations = [deviation for moment in narrative.moments for deviation in moment.deviations]
     if name in STALLED:
         assert (narrative.loop, deviations) == (len(narrative.steps()), [])
+        return
+    if name == "transfer-never-abandoned":  # heartbeats go on
+        assert narrative.loop < len(narrative.steps())
+        assert [] == deviations
         return
     assert deviations
     assert {narrative.rule} == {deviation.rule for deviation in deviations}

@@ -208,7 +208,8 @@ def require_enough_events(question: Question, known: Known) -> Known:
     exceeded = _modes_of(question).division.exceeded
     if report.survival is None or report.result.verdict is not Verdict.HOLDS or not exceeded:
         return known
-    options = [Identifier(item.option) for item in report.case.scenario.parameters if item.name in exceeded]
+    parameters = report.case.scenario.parameters
+    options = Identifier(" + ".join(item.option for item in parameters if item.name in exceeded))
     reason = say(
         "{} allows more events in a row than the {} that were searched", options, report.survival.events
     )

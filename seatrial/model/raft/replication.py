@@ -17,7 +17,6 @@ from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
-    ConfChange,
     Configuration,
     Entry,
     Progress,
@@ -25,7 +24,7 @@ from seatrial.model.raft.state import (
     Server,
     ServerId,
 )
-from seatrial.model.raft.variants.etcd import applies_change
+from seatrial.model.raft.variants.etcd import applies_change, ends_with_change
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 
 # Equal records are usually one object, so that long logs are compared by identity.
@@ -148,7 +147,7 @@ def advance_commit(rules: Raft, server: Server) -> Server:
     commit_index = rules.leader_commit_index(durable, committed, server.id, volatile.progress)
     volatile = replace(volatile, commit_index=commit_index)
     if commit_index > committed and applies_change(server, commit_index):
-        if not isinstance(durable.log[:commit_index][-1].value, ConfChange):  # a mutant may exceed the log
+        if not ends_with_change(durable.log[:commit_index]):
             server = replace(server, history=replace(server.history, committed_with_change_=commit_index))
         rules = rules.with_active_configuration(durable.log, commit_index)
         server = _track_members(rules, replace(server, volatile=volatile))

@@ -141,7 +141,8 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     if statistics and answer.scope_lines:
         # Programs read these labelled lines, so a pipe has them in place of the rows that say the same.
         others = answer.caveats
-        if len(answer.scope_lines) > 1:  # the first is about the model
+        # Only a search over events has assumptions. The caveats of others are worded unlike their lines.
+        if any(caveat.kind is CaveatKind.ASSUMPTION for caveat in others):
             others = [caveat for caveat in others if caveat.kind not in KINDS_IN_SCOPE_LINES]
         lines += [(line, None) for text in answer.scope_lines for line in sentence_lines(text, language)]
         lines.append(("", None))

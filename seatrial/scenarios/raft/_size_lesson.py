@@ -1,5 +1,6 @@
 """Tell the reader of a report when a group's size gives less fault tolerance than it seems to."""
 
+from seatrial.core._suggestion import Promise, suggest_command
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.support.text import say
 
@@ -12,11 +13,12 @@ def size_lesson(members: int) -> list[str]:
     if members % 2 == 0:
         comparison = say(
             "{even} members tolerate no more failures than {odd}, because the quorum grows from {smaller} to "
-            "{larger} (seatrial prove even-member-adds-nothing).",
+            "{larger} ({proof}).",
             even=members,
             odd=members - 1,
             smaller=majority(members - 1),
             larger=majority(members),
+            proof=suggest_command("seatrial prove even-member-adds-nothing", Promise.SUCCESS),
         )
         sentences.append(comparison)
     return sentences

@@ -447,14 +447,18 @@ class _Run(RecoverySteps):
         leader = self._servers[name]
         after = self._configuration(leader)
         is_committed = leader.running().commit_index == len(leader.durable.log)
-        if after != target or not is_committed:
+        # A removed voter may stay on as a learner.
+        is_reached = (
+            after.voters == target.voters and after.learners >= target.learners and not after.outgoing
+        )
+        if not is_reached or not is_committed:
             raise _StalledError
 
     def _is_policy(self, name: ServerId, target: Configuration) -> bool:
         """Return whether a leader's refusal of a change fits a deliberate policy.
 
-        A leader may protect one voter, keep at least or at most `USUAL_VOTERS` voters, have no learners, or
-        require a server to join as a learner. Any other refusal is a stall.
+        A leader may protect some voters, have no learners, or require a server to join as a learner. It may
+        have a minimum size of up to `USUAL_VOTERS`, or a maximum of at least that.
         """
         leader = self._servers[name]
         current = self._configuration(leader)
@@ -468,7 +472,7 @@ class _Run(RecoverySteps):
         takes_learner = accepts(current.voters, current.learners | newcomer)
         can_shrink = any(accepts(current.voters - {voter}) for voter in current.voters)
         if target.voters < current.voters:
-            return can_shrink or (len(current.voters) <= USUAL_VOTERS and (takes_voter or takes_learner))
+            return can_shrink or (len(current.voters) <= USUAL_VOTERS and takes_voter)
         if takes_voter:
             return target.voters == current.voters
         is_full = can_shrink and len(current.voters) >= USUAL_VOTERS

@@ -4,6 +4,8 @@
 the differences preserve safety.
 """
 
+from typing import ClassVar
+
 from attrs import frozen
 
 from seatrial.core.rule import rule
@@ -80,7 +82,7 @@ class EtcdMembership(Membership):
     persisted commit index of `Etcd`: a server that stores two changes knows that the first is committed.
     """
 
-    logged_as = ConfChange
+    logged_as: ClassVar[type[Configuration]] = ConfChange
 
     @rule(cites="etcd-io/raft (applyConfChange); etcd#11401, etcd#12186")
     def configuration(self, log: Log, commit_index: int) -> Configuration:
@@ -101,3 +103,8 @@ def applies_change(server: Server, commit_index: int) -> bool:
     """Return whether raising a server's commit index makes one of etcd's configurations take effect."""
     entries = server.durable.log[server.running().commit_index : commit_index]
     return any(isinstance(entry.value, ConfChange) for entry in entries)
+
+
+def ends_with_change(log: Log) -> bool:
+    """Return whether the last entry of a log, which must not be empty, is one of etcd's configurations."""
+    return isinstance(log[-1].value, ConfChange)

@@ -28,7 +28,7 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
 )
 from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, clauses, joined, say
 
 
 def diagnose(
@@ -226,7 +226,7 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
         yield assumed(say("pods start spread over nodes, not zones"), _spreading(values))
     if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
         yield assumed(say("the pods of db start on different nodes, if those have room"))
-    yield assumed(say("each node has room for {} pods", values["capacity"]), "--capacity")
-    yield assumed(say("no new pod is bound to a lost node before it is found unreachable"))
+    room = say("each node has room for {} pods", values["capacity"])
+    yield assumed(clauses(room, say("no new pod is bound to a lost node before it is found unreachable")))
     yield assumed(say("default timers, {} s toleration", values["toleration"]), "--toleration")
     yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))

@@ -81,10 +81,11 @@ def _events_for(given: Mapping[str, object], *, is_new: bool) -> int:
     if given.get("deaths") == given.get("cuts") == 0 and not any(given.get(name) for name in OPTIONAL_FAULTS):
         return 0
     # Someone who allows two host failures wants to know what happens after the second. No sequence may
-    # exceed a budget that was given, however, and a story may have used a part of one.
+    # exceed a budget that was given, however, and a story may have used a part of one. Pairs of stopped
+    # programs are too many.
     budgets = [given[name] for name in COUNTED_FAILURES if given.get(name)]
     counts = [count for count in budgets if isinstance(count, int)]
-    return 2 if is_new and counts and min(counts) > 1 else 1
+    return 2 if is_new and counts and min(counts) > 1 and not given.get("stops") else 1
 
 
 class ClusterFailures(StagedVerbs):
@@ -152,7 +153,12 @@ class ClusterFailures(StagedVerbs):
             for name, value in given.items()
             if value != kept.get(name) and not (isinstance(value, int) and value <= tried.get(name, 0))
         ]
-        exceeded = [name for name in uncovered if name in COUNTED_FAILURES]
+        counts = {
+            name: count for name in COUNTED_FAILURES if isinstance(count := given.get(name), int) and count
+        }
+        exceeded = [name for name, count in counts.items() if count > events]
+        if not exceeded and sum(counts.values()) > events:  # such as a lost host together with a partition
+            exceeded = list(counts)
         return Division(events, kept, tuple(uncovered), tuple(exceeded))
 
     @staticmethod
