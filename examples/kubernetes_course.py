@@ -432,6 +432,69 @@ def five_hosts():
     return cluster
 
 
+@story
+def one_control_plane():
+    """One control plane starts a pod, and then dies"""
+    cluster = whole_cluster(workers=2, control_planes=1, api_endpoint="fixed")
+    cluster.phase("p1 runs on w1")
+    cluster.settle()
+    cluster.phase("The user asks for a second pod")
+    cluster.scale("web", 2)
+    assert [pod.name for pod in cluster.pods] == ["p1"]
+    cluster.phase("The controller manager creates p2")
+    cluster.reconcile("replicaset")
+    assert (cluster["p2"].phase, cluster["p2"].node) == ("Pending", None)
+    cluster.phase("The scheduler assigns p2 to w2")
+    cluster.reconcile("scheduler")
+    assert (cluster["p2"].node, cluster.running) == ("w2", ("p1",))
+    cluster.phase("The kubelet on w2 starts p2")
+    cluster.reconcile("w2")
+    assert cluster.running == ("p1", "p2")
+    cluster.phase("kube-proxy routes the Service to p2")
+    cluster.settle()
+    assert cluster.responders("p1", "web") == ("p1", "p2")
+    cluster.phase("cp1 dies, and the pods keep running")
+    cluster.crash("cp1")
+    cluster.settle()
+    assert (cluster.serving, cluster.running) == ((), ("p1", "p2"))
+    cluster.phase("w1 dies, and nothing replaces p1")
+    cluster.crash("w1")
+    cluster.settle()
+    assert cluster.running == ("p2",)
+    return cluster
+
+
+@story
+def pod_replaced():
+    """A whole cluster replaces the pod of a dead worker"""
+    cluster = whole_cluster(workers=2, control_planes=1)
+    cluster.phase("p1 runs on w1")
+    cluster.settle()
+    cluster.phase("w1 dies, and etcd still lists p1 as Running")
+    cluster.crash("w1")
+    assert (cluster["p1"].phase, cluster.running) == ("Running", ())
+    cluster.phase("p2 runs on w2")
+    cluster.settle()
+    assert (cluster["p2"].node, cluster.running) == ("w2", ("p2",))
+    return cluster
+
+
+@story
+def cluster_restored():
+    """A restore makes a whole cluster forget a pod"""
+    cluster = whole_cluster(workers=2, control_planes=1)
+    cluster.phase("The operator saves a snapshot")
+    cluster.settle()
+    cluster.backup()
+    cluster.phase("p2 runs on w2")
+    run_a_pod(cluster)
+    cluster.phase("The operator restores the snapshot, and etcd no longer lists p2")
+    cluster.restore()
+    assert [pod.name for pod in cluster.pods] == ["p1"]
+    assert cluster.running == ("p1", "p2")
+    return cluster
+
+
 def save(name, directory):
     """Run a story, and write its trace to a directory.
 

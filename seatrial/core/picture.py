@@ -102,11 +102,13 @@ class Fact:
         text: The line.
         is_alarming: Whether to emphasize it.
         is_lost_quorum: Whether it reports a lost quorum. A figure then shows each running ``store``.
+        name: The name by which a screen of a lecture can show this line.
     """
 
     text: str
     is_alarming: bool = False
     is_lost_quorum: bool = False
+    name: str = ""
 
 
 @frozen

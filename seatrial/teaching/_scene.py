@@ -20,7 +20,10 @@ def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> 
         "zones": [
             {"name": zone.name, "isDown": zone.is_down, "target": zone.target} for zone in picture.zones
         ],
-        "facts": [{"text": text_pair(fact.text), "isAlarming": fact.is_alarming} for fact in picture.facts],
+        "facts": [
+            {"text": text_pair(fact.text), "isAlarming": fact.is_alarming, "name": fact.name}
+            for fact in picture.facts
+        ],
         "client": picture.client,
         "star": text_pair(picture.star),
         "requests": [_request(hops) for hops in requests],

@@ -150,12 +150,57 @@ class Lesson:
 
 
 @frozen
+class Screen:
+    """One sentence of a lecture, shown above one state of a `trace`.
+
+    `when` and `phase` select the state as in `Picture`, searching from the start of the trace. `focus` names
+    the parts of the picture to emphasize. With `predict`, the sentence is a question for the class. The
+    proof of a `lemma`, or with `cite` the trace's citation, is shown in place of the picture.
+    """
+
+    name: str
+    text: Bilingual
+    trace: str
+    when: Mapping[str, str] = Factory(dict)
+    phase: str | None = None
+    focus: tuple[str, ...] = ()
+    predict: bool = False
+    lemma: str | None = None
+    cite: bool = False
+
+
+@frozen
+class Lecture:
+    """A sequence of screens for a teacher to present."""
+
+    name: str
+    title: Bilingual
+    screen: tuple[Screen, ...]
+
+    @property
+    def page(self) -> str:
+        """File name of the lecture's page."""
+        return f"lecture-{self.name}.html"
+
+    @property
+    def traces(self) -> tuple[str, ...]:
+        """Relative paths of the traces that the lecture uses."""
+        return tuple(screen.trace for screen in self.screen)
+
+
+@frozen
 class Course:
     """The contents of a course file."""
 
-    lesson: tuple[Lesson, ...]
+    lesson: tuple[Lesson, ...] = ()
     title: Bilingual | None = None
     text: Bilingual | None = None
+    lecture: tuple[Lecture, ...] = ()
+
+    @property
+    def parts(self) -> tuple[Lecture | Lesson, ...]:
+        """The lectures and the lessons, each of which has a page."""
+        return (*self.lecture, *self.lesson)
 
 
 def load_course(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ...]:
@@ -167,10 +212,18 @@ def load_course(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ..
 def load_courses(traces: Path, drivers: Collection[str] = ()) -> tuple[Course, ...]:
     """Load ``course.toml`` and each ``NAME.course.toml``. Raises WrongUsage if one is invalid."""
     courses = tuple(_load(file, drivers) for file in _course_files(traces))
-    names = Counter(lesson.name for course in courses for lesson in course.lesson)
-    if repeated := [name for name, count in names.items() if count > 1]:
-        raise WrongUsage(f"{traces}: two lessons are named {repeated[0]!r}; rename one of them")
+    _check_names([lesson for course in courses for lesson in course.lesson], "lesson", traces)
+    _check_names([lecture for course in courses for lecture in course.lecture], "lecture", traces)
     return courses
+
+
+def _check_names(items: Iterable[Lesson | Lecture | Screen], kind: str, source: Path) -> None:
+    """Raise WrongUsage unless the items have distinct names that can be part of a file name or a link."""
+    for name, count in Counter(item.name for item in items).items():
+        if count > 1:
+            raise WrongUsage(f"{source}: two {kind}s are named {name!r}; rename one of them")
+        if re.search(r"[/\\\x00-\x1f]", name):
+            raise WrongUsage(f"{source}: the {kind} name {name!r} cannot be part of a file name; rename it")
 
 
 def find_course(traces: Path, name: str, drivers: Collection[str] = ()) -> Course:
@@ -199,16 +252,26 @@ def _load(file: Path, drivers: Collection[str]) -> Course:
         raise WrongUsage(f"{file} cannot be read: {error}") from error
     except BaseValidationError as error:
         raise WrongUsage(f"{file} is damaged: {describe_invalid(error)}") from error
+    if not course.parts and "lesson" not in content:
+        raise WrongUsage(f"{file} has no lesson; add a [[lesson]] or a [[lecture]]")
+    _check_names(course.lesson, "lesson", file)
+    for lecture in course.lecture:
+        _check_lecture(lecture, file)
     for lesson in course.lesson:
-        if re.search(r"[/\\\x00-\x1f]", lesson.name):
-            raise WrongUsage(
-                f"{file}: the lesson name {lesson.name!r} cannot be part of a file name; rename it"
-            )
         check_names(str(file), lesson.task.scenario, lesson.task.mutant, drivers)
         _check_task(lesson.task, f"{file}: the task of {lesson.name}")
         if lesson.question.phase is not None and lesson.question.property is not None:
             raise WrongUsage(f"{file}: the question of {lesson.name} has a phase and a property; remove one")
     return course
+
+
+def _check_lecture(lecture: Lecture, file: Path) -> None:
+    if not lecture.screen:
+        raise WrongUsage(f"{file}: the lecture {lecture.name} has no screen; add a [[lecture.screen]]")
+    _check_names(lecture.screen, "screen", file)
+    for screen in lecture.screen:
+        if screen.cite and screen.lemma is not None:
+            raise WrongUsage(f"{file}: the screen {screen.name} has lemma and cite; remove one")
 
 
 def _check_task(task: Task, source: str) -> None:

@@ -35,7 +35,8 @@ from seatrial.render.pictures.layout import lay_out
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_text
 from seatrial.support.text import as_typed
-from seatrial.teaching.course import Course, Lesson, load_courses, quiz_answer
+from seatrial.teaching._lecture import lecture_html
+from seatrial.teaching.course import Course, Lecture, Lesson, load_courses, quiz_answer
 from seatrial.teaching.lesson import draw_walkthrough, lemma_of, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.teaching.play import Goal, encode_run, play_html
 from seatrial.teaching.recordings import recording_html
@@ -91,6 +92,15 @@ class GalleryEntry:
     claim: Caption | None = None
     play: tuple[str, str | None] | None = None
     """The URL of the trace's play page, and its encoded run unless that page is `Live`."""
+
+    @property
+    def live_url(self) -> str | None:
+        """The URL that opens the trace in a live player when a step's number is appended, if there is one."""
+        return self.play[0] if self.play and self.play[1] is None else None
+
+    def href_at(self, step: int) -> str:
+        """Return the URL that shows a step: in the live player if there is one, or on the trace's page."""
+        return f"{self.live_url or f'{self.href}#step-'}{step}"
 
     @property
     def page(self) -> str:
@@ -194,6 +204,10 @@ def gallery_files(
                 on_page()
 
     for course in courses:
+        for lecture in course.lecture:
+            _require_traces(lecture, files)
+            yield from trace_pages(lecture.traces)
+            yield lecture.page, lecture_html(lecture, entries, files, INDEX)
         for lesson in course.lesson:
             _require_traces(lesson, files)
             yield from trace_pages(lesson.traces)
@@ -203,11 +217,11 @@ def gallery_files(
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
-    if not (live.pages or any(course.lesson for course in courses)):
+    if not (live.pages or any(course.parts for course in courses)):
         yield INDEX, index_html(entries.values())
         return
     yield CATALOGUE, index_html(entries.values(), home=INDEX)
-    yield INDEX, _front_html(entries, [course for course in courses if course.lesson], live)
+    yield INDEX, _front_html(entries, courses, live)
 
 
 def _front_html(entries: Mapping[str, GalleryEntry], courses: Sequence[Course], live: Live) -> str:
@@ -231,7 +245,8 @@ def _front_html(entries: Mapping[str, GalleryEntry], courses: Sequence[Course], 
         to_bilingual("See how distributed systems fail"),
         assets=("gallery.css", "gallery.js"),
         figures=[Markup(figure) for figure in figures],  # noqa: S704  # the XML writer has escaped all text
-        courses=courses,
+        lectures=[lecture for course in courses for lecture in course.lecture],
+        courses=[course for course in courses if course.lesson],
         live=live.pages,
         catalogue=CATALOGUE,
         count=len(entries),
@@ -253,15 +268,15 @@ def _trace_name(path: Path, traces: Path) -> str:
     return path.relative_to(traces).with_suffix("").as_posix()
 
 
-def _require_traces(lesson: Lesson, names: Collection[str]) -> None:
+def _require_traces(lesson: Lesson | Lecture, names: Collection[str]) -> None:
     for name in lesson.traces:
         if name not in names:
-            raise unknown_name(f"trace for the lesson {lesson.name}", name, names)
+            raise unknown_name(f"trace for the {type(lesson).__name__.lower()} {lesson.name}", name, names)
 
 
 def course_trace_files(traces: Path, course: Course) -> tuple[Path, ...]:
     """Return the trace files that a course uses."""
-    used = {name for lesson in course.lesson for name in lesson.traces}
+    used = {name for part in course.parts for name in part.traces}
     return tuple(path for path in trace_files(traces) if _trace_name(path, traces) in used)
 
 

@@ -102,8 +102,11 @@ def lemma_of(theorem: Theorem) -> Lemma:
     return lemma
 
 
-def prove_theorem(theorem: Theorem) -> str:
-    """Prove a theorem's lemma, and return its notation. Raises WrongUsage if Z3 does not prove it."""
+def prove_theorem(theorem: Theorem, *, has_instances: bool = True) -> str:
+    """Prove a theorem's lemma, and return its notation. Raises WrongUsage if Z3 does not prove it.
+
+    With `has_instances`, the notation ends with the lemma's values for some small numbers.
+    """
     from seatrial.checker.proof.exposition import exposition_of  # noqa: PLC0415  # as below
     from seatrial.checker.proof.lemmas import ProofOutcome, prove  # noqa: PLC0415  # Z3 is slow to import
 
@@ -111,7 +114,7 @@ def prove_theorem(theorem: Theorem) -> str:
     if proof.outcome is not ProofOutcome.PROVED:
         raise WrongUsage(f"the lemma {proof}; a lesson can list only lemmas that are proved")
     exposition = exposition_of(proof)
-    sections = (exposition.definitions, exposition.statement, exposition.instances)
+    sections = (exposition.definitions, exposition.statement, exposition.instances if has_instances else ())
     return "\n\n".join("\n".join(lines) for lines in sections if lines)
 
 

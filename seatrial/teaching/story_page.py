@@ -51,6 +51,7 @@ ASSETS = (
     "connection.js",
     "story.js",
     "story.css",
+    "presented.css",
 )
 
 

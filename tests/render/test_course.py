@@ -30,7 +30,7 @@ from seatrial.teaching.lesson import quiz_choices
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
 
-RAFT, KUBERNETES = load_courses(TRACES)
+RAFT, KUBERNETES = (course for course in load_courses(TRACES) if course.lesson)
 
 LESSONS = {lesson.name: lesson for lesson in (*RAFT.lesson, *KUBERNETES.lesson)}
 

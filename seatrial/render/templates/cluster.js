@@ -6,6 +6,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     return createElement("div", { className: classes.join(" ") }, ...children);
   };
   const SIZES = [1.125, 1]; // in rem
+  const PRESENTED_SIZES = [2, 1.75, 1.625, 1.5, 1.375, 1.25, ...SIZES]; // in a lecture, where the picture is alone
   const sizes = new Map();
   let stops; // the element for each name that a request can use
   let wires;
@@ -16,6 +17,11 @@ const createCluster = (stage, { gettext, isChinese }) => {
   const clickable = (element, target) => {
     const control = controls.get(target);
     if (control) element.append(control);
+    return element;
+  };
+  // A lecture emphasizes shapes by their English names.
+  const labelled = (element, name) => {
+    element.dataset.name = name;
     return element;
   };
   const named = (element, ids, name) => {
@@ -29,7 +35,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     const note = createElement("span", { className: isAlarming ? "alarming" : "quiet" }, notes.map(localize).join(" · "));
     const title = createElement("b", {}, localize(name), standsOut ? " ★" : "");
     const element = box(`program ${look}`, { halted: isDown, renewed: previous.size && !previous.has(appearance) }, title, note);
-    return named(element, ids, host.parts.length > 1 || look !== "agent" ? `${localize(name)} (${localize(host.name)})` : localize(name));
+    return named(labelled(element, name[0]), ids, host.parts.length > 1 || look !== "agent" ? `${localize(name)} (${localize(host.name)})` : localize(name));
   };
   const renderWire = (host, side) => {
     const element = box(`wire ${side} ${host[side] ?? "none"}`, {}, host[side] === "cut" ? "✕" : "");
@@ -42,7 +48,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     const note = host.note[0] ? createElement("p", { className: isLabel ? "quiet" : "alarming" }, localize(host.note)) : null;
     const title = createElement("p", { className: "title" }, createElement("b", {}, localize(host.name)), createElement("span", {}, status));
     const element = box("host", { down: host.isDown, apart: host.isCutOff, label: isLabel }, title, note, ...host.parts.map((part) => renderPart(part, host, previous)));
-    named(clickable(element, host.target), host.ids, localize(host.name));
+    named(clickable(labelled(element, host.name[0]), host.target), host.ids, localize(host.name));
     return box("slot", {}, renderWire(host, "above"), element, renderWire(host, "below"));
   };
   const place = (element, gridRow, gridColumn) => {
@@ -67,7 +73,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
       if (row[0].zone && !isEntrance) return zones.map(({ name }, column) => cell(row.filter(({ zone }) => zone === name), column + 1));
       const element = cell(row, "1 / -1");
       element.classList.toggle("entrance", Boolean(isEntrance));
-      if (isEntrance) element.prepend(named(box("host label client", {}, createElement("b", {}, client)), [client], client));
+      if (isEntrance) element.prepend(named(labelled(box("host label client", {}, createElement("b", {}, client)), client), [client], client));
       return [element];
     });
     const grid = box("rows", {}, ...columns.flat(), ...cells);
@@ -126,7 +132,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
       badges.push(createShape("g", { class: "badge", transform: at }, createShape("circle", { r: 0.68 * em }), createShape("text", {}, number)));
       target.classList.add(isRefused ? "refuses" : "reached");
     });
-    grid.append(createShape("svg", { "aria-hidden": "true" }, ...lines, ...arrows, ...badges));
+    grid.append(createShape("svg", { "aria-hidden": "true" }, ...lines, labelled(createShape("g", { class: "hops" }, ...arrows, ...badges), "request")));
   };
 
   // `buttons` has the button for each target. Returns the hops of the request that are drawn, with the names of their ends.
@@ -136,12 +142,13 @@ const createCluster = (stage, { gettext, isChinese }) => {
     const grid = renderHosts(scene, previous);
     const hosts = scene.rows.flat();
     const logs = hosts.some(({ log }) => log.length) ? renderLogGrid(hosts.map(({ name, log }) => ({ name: localize(name), boxes: log })), gettext("log index")) : null;
-    const facts = scene.facts.map(({ text, isAlarming }) => createElement("li", { className: isAlarming ? "alarming" : "" }, localize(text)));
+    const facts = scene.facts.map(({ text, isAlarming, name }) => labelled(createElement("li", { className: isAlarming ? "alarming" : "" }, localize(text)), name));
     if (hosts.some(({ parts }) => parts.some(({ standsOut }) => standsOut))) facts.push(createElement("li", { className: "quiet" }, `★ ${localize(scene.star)}`));
     stage.replaceChildren(...[grid, logs, createElement("ul", { className: "status" }, ...facts)].filter(Boolean));
     // The text is as large as the window allows. It does not grow again during a run, which would move the hosts.
-    const layout = [hosts.length, scene.zones.length, innerWidth, innerHeight].join();
-    for (const size of SIZES.filter((other) => other <= (sizes.get(layout) ?? other))) {
+    const isPresented = document.documentElement.matches(".presented");
+    const layout = [hosts.length, scene.zones.length, innerWidth, innerHeight, isPresented].join();
+    for (const size of (isPresented ? PRESENTED_SIZES : SIZES).filter((other) => other <= (sizes.get(layout) ?? other))) {
       sizes.set(layout, size);
       stage.style.setProperty("--size", `${size}rem`);
       if (stage.scrollHeight <= stage.clientHeight && stage.scrollWidth <= stage.clientWidth) break;
@@ -154,6 +161,8 @@ const createCluster = (stage, { gettext, isChinese }) => {
       if (!stops.has(target)) drawnAs.set(target, source);
       else if (stops.has(source)) hops.push({ ...hop, ends: [source, target], names: [source, target].map((id) => stops.get(id).name) });
     }
+    const numbers = [...new Set(hops.map(({ number }) => number))];
+    hops.forEach((hop) => { hop.number = numbers.indexOf(hop.number) + 1; }); // a passed stop leaves no gap
     drawLines(grid, hops);
     return hops;
   };

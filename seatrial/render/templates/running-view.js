@@ -67,11 +67,12 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
   const nodes = names.map((name) => {
     const timer = createShape("circle", { class: "timer", r: RADIUS + 7, pathLength: 1, transform: "rotate(-90)" });
     const texts = [{ y: -31, class: "server-name" }, { y: -4 }, { y: 18 }, { y: 39, class: "tally" }].map((attributes) => createShape("text", attributes));
-    const shape = createControl({ server: name }, { transform: `translate(${position(name)})`, "data-server": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts);
+    const shape = createControl({ server: name }, { transform: `translate(${position(name)})`, "data-server": name, "data-name": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts);
     return { name, shape, timer, texts, prompt: createElement("button"), isolate: createElement("button") };
   });
   const packets = new Map();
   query("#cluster").replaceChildren(...[...links, ...nodes].map(({ shape }) => shape));
+  query("#cluster").viewBox.baseVal.height = names.length === 3 ? 460 : 550; // a triangle leaves the bottom empty
   query("#logs").style.setProperty("--rows", names.length + 1);
   query("#server-buttons").replaceChildren(...(onMove ? nodes.flatMap(({ prompt, isolate }) => [prompt, isolate]) : []));
 

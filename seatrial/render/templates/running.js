@@ -29,6 +29,7 @@
   let seed = 1;
   let subject; // of the inspector
   let steps = [];
+  let pauseTime = Infinity; // a screen of a lecture plays until then
   let isPaused = packed.isPaused || reducedMotion.matches || (window.parent !== window && !given); // a frame may be out of view
 
   const notify = (text) => query("#notice").replaceChildren(capitalize(text));
@@ -42,6 +43,7 @@
     if (run) stretch = await post("frames", { time: start });
   };
   const seek = async (target) => {
+    pauseTime = Infinity;
     await load(target);
     time = Math.min(target, stretch.end);
   };
@@ -73,6 +75,7 @@
     commands -= 1;
   };
   const sendMove = async (move) => {
+    pauseTime = Infinity;
     const { refusal } = await post("move", { move });
     if (refusal) notify(localize(refusal));
     else furthest = time;
@@ -98,6 +101,13 @@
     furthest = opened.script ? opened.script.steps * opened.script.stepTime : isLive ? 0 : stretch.end;
     view = createRunningView(opened, formatter, { onMove: isLive ? makeMove : null, onInspect: inspect, isInspecting });
     query("main").hidden = false;
+    pauseTime = Infinity;
+    const playFrom = window.frameElement?.playFrom; // set by lecture.js
+    if (playFrom !== undefined && opened.script && stretch.frames[0].time === 0) {
+      pauseTime = time;
+      time = playFrom * opened.script.stepTime;
+      isPaused = false;
+    }
   };
   const stepFragment = (address) => address.match(/\/step=(\d+)/)?.[1].replace(/^/, "#step-") ?? "";
   const openCluster = (address) => {
@@ -260,9 +270,9 @@
     requestAnimationFrame(tick);
     if (isPaused || commands || !stretch) return;
     const violating = stretch.frames.find((later) => later.step === null && countViolations(later) > countViolations(frame));
-    time = Math.min(violating?.time ?? stretch.end, time + Math.round(elapsed * PACE * query("#speed").value));
+    time = Math.min(violating?.time ?? stretch.end, pauseTime, time + Math.round(elapsed * PACE * query("#speed").value));
     draw();
-    if (frame === violating || isAtEnd()) pauseAt(() => time);
+    if (frame === violating || isAtEnd() || time === pauseTime) pauseAt(() => time);
     if (run && !isRefilling && !stretch.isLast && stretch.end - time < REFILL) {
       isRefilling = true;
       enqueue(() => load(time)).then(() => { isRefilling = false; });

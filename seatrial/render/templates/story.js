@@ -253,6 +253,7 @@
   query("#save-trace").addEventListener("click", handler(saveTrace));
   query("#save-test").addEventListener("click", handler(async () => download("test_story.py", testSource(isLive ? await post(current, "opening") : packed))));
   query("#single")?.addEventListener("click", handler(() => { query("#single").ariaPressed = String(!isSingle()); }));
+  query("header").hidden = window.parent !== window; // a lecture has its own
   new MutationObserver(handler(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
   addEventListener("resize", () => current && drawStage());
   addEventListener("hashchange", loadFromUrl);

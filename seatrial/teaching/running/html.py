@@ -31,6 +31,7 @@ ASSETS = (
     "running-inspector.js",
     "running.js",
     "running.css",
+    "presented.css",
 )
 
 HOME = "seatrial"

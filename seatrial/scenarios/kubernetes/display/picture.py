@@ -293,7 +293,7 @@ class ClusterPicture:
             if (self.silent or not node.is_ready) and node.name not in hosts
         ]
         if pods or nodes:
-            yield Fact(say("API: {}", joined("; ", (*pods, *nodes))))
+            yield Fact(say("API: {}", joined("; ", (*pods, *nodes))), name="pending")
         if any(True for _ in committed(self.store).values(Endpoints)):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
         if not self._is_whole and not self.workers:
@@ -341,6 +341,8 @@ def _etcd(etcd: EtcdView) -> Fact:
         count = clauses(count, say("learner {}", learner.name))
     health = count if up == len(etcd.connected) else etcd.health
     if not etcd.has_quorum:
-        return Fact(say("etcd has no quorum: {}", health), is_alarming=True, is_lost_quorum=True)
+        return Fact(
+            say("etcd has no quorum: {}", health), is_alarming=True, is_lost_quorum=True, name="quorum"
+        )
     leader = say("leader {}", etcd.leader.name) if etcd.leader else say("no leader")
-    return Fact(say("etcd: {}", clauses(health, leader)))
+    return Fact(say("etcd: {}", clauses(health, leader)), name="quorum")
