@@ -10,7 +10,7 @@ from seatrial.core.scenario import Scenario
 
 
 def _raft() -> Iterator[Scenario]:
-    """Yield the common scenarios before the others are imported."""
+    """Yield the Raft scenarios, the basic ones first. Finding one of those imports none of the others."""
     from seatrial.scenarios.raft.scenarios import RAFT_SCENARIOS  # noqa: PLC0415
 
     yield from RAFT_SCENARIOS
@@ -51,7 +51,7 @@ SCENARIOS_OF: Mapping[str, Callable[[], Iterable[Scenario]]] = {
 
 
 def __getattr__(name: str) -> Any:
-    """Return `SCENARIOS`, `PHRASES`, `LEMMAS`, `INDUCTIONS`, `TABLES` or `SURVEYS`."""
+    """Load `SCENARIOS`, `PHRASES`, `LEMMAS`, `INDUCTIONS`, `TABLES` or `SURVEYS` when it is accessed."""
     if name == "SCENARIOS":
         return tuple(scenario for load in SCENARIOS_OF.values() for scenario in load())
     if name == "PHRASES":

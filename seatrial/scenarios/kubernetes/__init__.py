@@ -1,6 +1,7 @@
 """The scenarios of the Kubernetes models.
 
-`whole_cluster` has every component at once, and `whole` has its parameters, faults and verbs. It has too many
-states to exhaust, so each of the `scenarios` asks one question of the smallest cluster that can answer it.
-Each combines a `Spec` from `clusters` with default bounds, properties and mutation tests.
+`whole_cluster` models every component at once, and the package `whole` has its parameters, faults and verbs.
+That model has too many states for an exhaustive search. Each scenario in `scenarios` therefore asks one
+question of the smallest cluster that can answer it. It combines a `Spec` from `clusters` with default bounds,
+properties and mutation tests.
 """

@@ -15,7 +15,7 @@ from seatrial.support.text import Identifier, say
 
 @frozen(repr=False)
 class ClusterScenario(Scenario):
-    """A Kubernetes scenario. `spec` returns its cluster for some parameter values."""
+    """A Kubernetes scenario. Its `spec` maps parameter values to the specification of the cluster."""
 
     spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
     further_searches: Callable[[Scenario], tuple[FurtherSearch, ...]] = field(

@@ -33,15 +33,17 @@ A, B, C = (Create(Thing(name)) for name in "abc")
 
 
 def address(node: NodeName, number: int = 1) -> Address:
+    """Return the pod address with this number in a node's range, such as ``w1/1``."""
     return Address(f"{node}/{number}")
 
 
 def lease(node: NodeName) -> Lease:
+    """Return the Lease object that a node's kubelet renews as its heartbeat."""
     return Lease(node, kubelet_on(node))
 
 
 def budgets(values: Values) -> Budgets:
-    """Return the budgets set by a scenario's parameters."""
+    """Return the limits on writes and faults, from those of the parameters that the scenario has."""
     names = ("revisions", "deaths", "returns", "crashes", "failures", "cuts", "give-ups")
     return Budgets(**{name.replace("-", "_"): values[name] for name in names if name in values})
 
@@ -172,7 +174,10 @@ def stateful(values: Values) -> Spec:
 
 
 def unreachable_node_builder(role: Role, pod: str) -> Callable[[Values], Spec]:
-    """Return a builder for two nodes, of which the one running `pod` becomes unreachable or fails."""
+    """Return a function that specifies two workers, of which the first can be cut off or fail.
+
+    The first worker runs `pod`. `role` is the controller that owns that pod.
+    """
 
     def build(values: Values) -> Spec:
         return Spec(
@@ -194,7 +199,7 @@ unreachable_stateful_set, unreachable_replica_set = (
 
 
 def surplus(values: Values) -> Spec:
-    """A ReplicaSet with one desired replica has two pods, one running and one pending."""
+    """Specify a ReplicaSet that wants one replica but has two pods, one running and one pending."""
     return Spec(
         components=(Role.SCHEDULER, Role.REPLICA_SET),
         workers=(Worker(W1, capacity=2, runs=(("p1", 2),)),),

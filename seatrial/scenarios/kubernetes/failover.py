@@ -58,7 +58,10 @@ def leader_dies_before_binding(before: Store, after: Store) -> PropertyResult:
 
 
 def _spec(values: Mapping[str, Any]) -> Spec:
-    """The second host that may die is not the standby's, so its death costs only the quorum."""
+    """Specify three stacked hosts. `LEADER` runs the active scheduler, and `STANDBY` the other one.
+
+    `LEADER` may die. With ``deaths=2``, so may cp3. That costs etcd its quorum, but spares the standby.
+    """
     stored = (Node(W1), Leadership(LEASE_OF[Role.SCHEDULER], component_on(LEADER, Role.SCHEDULER)))
     return Spec(
         topology=stacked(3),

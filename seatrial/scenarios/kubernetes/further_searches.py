@@ -1,4 +1,4 @@
-"""The searches that ``check`` runs after that with a Kubernetes scenario's default bounds."""
+"""The further searches that ``check`` adds to the default search of a Kubernetes scenario."""
 
 from collections.abc import Mapping
 

@@ -20,7 +20,11 @@ from seatrial.support.text import say
 
 
 def disks_and_apiserver(local: Any) -> Any:
-    """Project a local state onto Raft server state and acknowledged writes."""
+    """Reduce a process's local state to the fields that this module's properties read.
+
+    A Raft server keeps its durable and volatile state, and the API server its acknowledged writes. The result
+    is None for any other process.
+    """
     if isinstance(local, Server):
         return Server(local.id, local.durable, local.volatile)
     return RaftApiserver(acknowledged=local.acknowledged) if isinstance(local, RaftApiserver) else None

@@ -110,12 +110,14 @@ MAXIMUMS = {
     "control-planes": 256,
     **dict.fromkeys(("revisions", "returns", "crashes", "requests"), MAX_SIZE),
 }
-"""Switches are 0 or 1. `clusters` has three names each for nodes and pods. The other limits reject sizes at
+"""The largest value of each parameter.
+
+Switches are 0 or 1. `clusters` has three names each for nodes and pods. The other limits reject sizes at
 which merely building the cluster's actions would be slow.
 """
 
 WIDE = {"revisions": 30, "requests": 4}
-"""The values of the size bounds that random runs also try."""
+"""The wide bounds: the larger values that random runs also try for these parameters."""
 
 FAULTS = frozenset({"deaths", "crashes", "failures", "cuts", "give-ups", "hangs"})
 
@@ -125,7 +127,10 @@ NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
 """The allowed elements of each set-valued parameter."""
 
 INCIDENTAL_KINDS = ("turn-away", "start", "end", "renew", "lose-contact")
-"""Action kinds that a cluster has even if its initial state gives no occasion for them."""
+"""The action kinds that a search is not required to take, unless the scenario gives its own ``never``.
+
+A cluster has these kinds even if its initial state gives no occasion for them.
+"""
 
 QUORUM_CHECKS = OptionalParameter(
     "quorum-checks",

@@ -24,7 +24,7 @@ TOPOLOGIES: tuple[Topology, ...] = (
 
 
 def failure_sets(topology: Topology) -> Iterator[frozenset[str]]:
-    """Yield every set of hosts, smaller ones first."""
+    """Yield every subset of the topology's hosts, smaller ones first."""
     for count in range(len(topology.hosts) + 1):
         yield from map(frozenset, combinations(topology.hosts, count))
 
@@ -47,7 +47,7 @@ def survived(topology: Topology) -> int:
 
 
 def availability(topology: Topology, up: Fraction) -> Fraction:
-    """Return the probability that the cluster is manageable, if each host is up with this probability."""
+    """Return the probability that a new pod can run, if each host is independently up with chance `up`."""
     hosts = len(topology.hosts)
     return sum(
         (
@@ -60,7 +60,7 @@ def availability(topology: Topology, up: Fraction) -> Fraction:
 
 
 def rows(up: Fraction) -> tuple[Mapping[str, str | int | Fraction], ...]:
-    """Return a row for each topology."""
+    """Return each topology's size, failure tolerance and availability. A host is up with chance `up`."""
     return tuple(
         {
             "kind": str(topology.kind),
@@ -77,7 +77,7 @@ def rows(up: Fraction) -> tuple[Mapping[str, str | int | Fraction], ...]:
 
 
 def conclusions() -> list[str]:
-    """Name the fewest hosts that survive each number of failures."""
+    """Return the sentences below the table, on the fewest hosts that survive each number of failures."""
     sentences: list[str] = []
     for failures in sorted({topology.tolerated for topology in TOPOLOGIES} - {0}):
         enough = [topology for topology in TOPOLOGIES if topology.tolerated >= failures]
@@ -118,7 +118,10 @@ def table(scenario: Scenario) -> Table:
 
 
 def _row(scenario: Scenario, topology: Topology) -> Row:
-    """Return a row whose searches cover every set of failed hosts, up to symmetry."""
+    """Return a topology's row of the tolerance table, with the lemma and the searches that confirm it.
+
+    The searches cover every set of failed hosts, up to symmetry.
+    """
     return Row(
         cells=(
             str(topology),

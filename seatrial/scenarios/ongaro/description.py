@@ -23,7 +23,11 @@ MESSAGE_STATUSES = {
 
 
 class OngaroVerbs(Verbs):
-    """In raft.tla, asking for votes, becoming the leader and committing are steps of their own."""
+    """The scripting verbs of the ``ongaro`` scenario.
+
+    In ``raft.tla``, asking for votes, becoming the leader and committing are separate actions, so `settle`
+    takes those too.
+    """
 
     def _routine(self) -> Iterable[Action]:
         return self.script.candidates("ask-vote", "become-leader", "send", "advance-commit")

@@ -6,7 +6,10 @@ from seatrial.support.text import say
 
 
 def size_lesson(members: int) -> list[str]:
-    """Say if a group tolerates no failure, and compare an even count with the odd one below it."""
+    """Return a report's sentences on a group that tolerates no failure, or has an even number of members.
+
+    The list is empty for an odd size of at least 3.
+    """
     sentences: list[str] = []
     if not tolerated(members):
         sentences.append(say("A group of {0} tolerates no failure, because its majority is {0}.", members))

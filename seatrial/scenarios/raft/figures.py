@@ -57,7 +57,10 @@ class Figure7Description(RaftDescription):
 
 class Figure8Description(RaftDescription):
     def figure_panels(self, run: Sequence[tuple[Any, ...]]) -> Mapping[int, tuple[str, str]]:
-        """Find the first state with the logs of each panel. A run that misses (c) is not the paper's."""
+        """Map each step at which a run first matches a panel of Figure 8 to that panel's letter and title.
+
+        The result is empty if the run never matches panel (c), because it is then not the paper's run.
+        """
         panels: dict[int, tuple[str, str]] = {}
         for step, local_states in enumerate(run):
             logs = [figure.boxes for figure in map(self.figure, local_states) if figure]
@@ -70,7 +73,7 @@ class Figure8Description(RaftDescription):
 
 
 def figure_builder(terms: tuple[ScriptedTerm, ...]) -> Build:
-    """Return a build function for a cluster that starts after the given terms."""
+    """Return a build function for a cluster whose initial logs result from these scripted terms."""
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         bounds = make_bounds(parameters)

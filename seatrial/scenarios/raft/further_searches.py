@@ -1,7 +1,8 @@
-"""The engine's further searches of the Raft scenarios. A finished term search may replace them.
+"""The further searches that the ordinary search engine runs for the Raft scenarios.
 
-The defaults allow only the messages of one election in flight, so no two candidates meet in a term. Each
-search here widens one direction and narrows others. Their order decides trace ids, so it must stay.
+A finished term-by-term search may replace them. The default bounds allow only the messages of one election in
+flight, so no two candidates meet in a term. Each search here raises some bounds and lowers others. Their
+order decides trace ids, so it must stay.
 """
 
 from collections.abc import Mapping
@@ -70,7 +71,10 @@ BY_SCENARIO: Mapping[str, tuple[FurtherSearch, ...]] = {
 
 
 def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
-    """Return the searches of a built-in scenario, or of one that a user has derived from ``raft``."""
+    """Return the further searches of a built-in scenario, or of one that a user has derived from ``raft``.
+
+    A derived scenario gets a contested election if it keeps the default size and starts before any election.
+    """
     if scenario.name in BY_SCENARIO:
         return BY_SCENARIO[scenario.name]
     defaults = scenario.complete({})

@@ -37,7 +37,10 @@ FIGURE_8: ParameterValues = {"terms": 4, "entries": 1, "requests": 2}
 FIVE_SERVERS: ParameterValues = {"servers": 5, "terms": 3, "entries": 2, "requests": 4, "in-flight": None}
 
 FEW_DISRUPTIONS = {"crash": 0.05, "time-out": 0.05}
-"""Action weights for random walks. A configuration change needs many steps under the same leader."""
+"""Action weights that make crashes and timeouts rare in random walks.
+
+A configuration change needs many steps under the same leader.
+"""
 
 
 RAFT_TESTS = (

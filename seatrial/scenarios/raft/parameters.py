@@ -33,7 +33,10 @@ STEP_PROPERTIES = (
 
 
 def _wide_in_flight(values: Mapping[str, Any]) -> int | None:
-    """Return no limit or, since a multiset network needs one, room for two messages on every link."""
+    """Return the wide bound of ``--in-flight``: None, which is no limit, if the network is a set.
+
+    A multiset network needs a limit, and gets room for two messages on every link.
+    """
     return None if values.get("copies", 1) == 1 else 2 * values.get("servers", 3) ** 2
 
 
@@ -83,7 +86,10 @@ FIXED_CHANGES = tuple(parameter for parameter in MEMBERSHIP_PARAMETERS if parame
 """Parameters for scenarios that fix the target configurations."""
 
 UNRESTRICTED = {"cold-start": 1, "early-timeouts": 1, "compactions": 1, "transfers": 1}
-"""The switches of a combined scenario that only keep a search small. Scripts and random runs set them."""
+"""Values that lift the restrictions with which a combined scenario keeps its exhaustive search small.
+
+Scripts and random runs use these values.
+"""
 
 Validator = Callable[[Mapping[str, Any]], str | None]
 
@@ -91,13 +97,18 @@ Build = Callable[[Mapping[str, Any], type | None], System]
 
 
 def make_membership_bounds(parameters: Mapping[str, Any], **fixed: Any) -> MembershipBounds:
-    """Like `make_bounds`, for a cluster with membership changes."""
+    """Convert parameter values, and the further fields in `fixed`, to the bounds of a changing cluster."""
     return MembershipBounds(**{name.replace("-", "_"): value for name, value in parameters.items()}, **fixed)
 
 
 @frozen(eq=False)
 class PlainBuilder:
-    """The build function of a group that has no setup and no further processes or actions."""
+    """A scenario's build function for a Raft group with no setup prefix, and no extra processes or actions.
+
+    Attributes:
+        correct: The protocol to use unless the call passes a mutant.
+        fixed: The fields of the bounds that are not parameters, such as the timing assumption.
+    """
 
     correct: type[Raft]
     fixed: Mapping[str, Any]
@@ -152,7 +163,10 @@ def validate_membership(parameters: Mapping[str, Any]) -> str | None:
 
 
 def in_flight_of_two_rounds(values: Mapping[str, Any]) -> int:
-    """Return the capacity needed to send RequestVote while unneeded pre-votes are still in flight."""
+    """Return the ``--in-flight`` that an election with PreVote needs.
+
+    A candidate must be able to send RequestVote to all peers while its surplus pre-votes are still in flight.
+    """
     servers: int = values["servers"]
     return max(1, servers - 1 + servers - majority(servers))
 
@@ -168,9 +182,10 @@ def validate_prevote(parameters: Mapping[str, Any]) -> str | None:
 
 
 def validate_setup(build: Build, base_validator: Validator, requests: int = 0) -> Validator:
-    """Extend a validator to check that the bounds allow the scenario's setup prefix.
+    """Return a validator that runs `base_validator`, and checks that the bounds allow the setup prefix.
 
-    `requests` is the number of client requests that the prefix makes.
+    The setup prefix is the scripted run, such as a first election, from whose end `build` starts the system.
+    `requests` is the number of client requests that it makes.
     """
 
     def validate(parameters: Mapping[str, Any]) -> str | None:
@@ -196,7 +211,7 @@ Default = int | Callable[[Mapping[str, Any]], int] | None
 
 
 def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...]:
-    """Mark elections as dependent on ``--cuts``, so that a search with no cuts does not expect any."""
+    """Return `parameters` with elections marked as needing a cut, so that ``--cuts 0`` expects none."""
     names = (
         "leader-replaced",
         "leader-deposed",
@@ -212,7 +227,10 @@ def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...
 
 
 def with_enables(parameters: tuple[Parameter, ...], **more: tuple[str, ...]) -> tuple[Parameter, ...]:
-    """Add, by parameter name, the witnesses and actions that cannot occur if that parameter is 0."""
+    """Return `parameters` with more names in their ``enables``, given by parameter name in `more`.
+
+    Those are the witnesses and action kinds that cannot occur if the parameter is 0.
+    """
     return tuple(evolve(item, enables=(*item.enables, *more.get(item.name, ()))) for item in parameters)
 
 

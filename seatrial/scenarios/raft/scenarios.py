@@ -95,7 +95,13 @@ def change_builder(
     prefix: Callable[[System, ServerId], System],
     targets: Callable[[tuple[ServerId, ...]], Iterable[frozenset[ServerId]]],
 ) -> Build:
-    """Return a build function for a cluster led by n1 that can change only to the given voter sets."""
+    """Return a build function for a cluster led by n1 that can change only to certain sets of voters.
+
+    Args:
+        correct: The protocol to use unless the build function is given a mutant.
+        prefix: Runs the setup, such as `with_leader`, given the system and its first server.
+        targets: Returns the allowed sets of voters, given all servers.
+    """
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = servers_of(bounds := make_membership_bounds(parameters))

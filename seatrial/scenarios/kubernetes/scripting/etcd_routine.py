@@ -8,10 +8,10 @@ from seatrial.properties.kubernetes.view import KubernetesView
 
 
 class EtcdRoutine(Verbs):
-    """Drives the abstract model of etcd."""
+    """Helpers with which the verbs make the abstract etcd model elect a leader and commit requests."""
 
     _viewed: tuple[tuple[Any, ...], KubernetesView] | None = None
-    """The local states that were last viewed, and their view."""
+    """A cache for `_view`: the latest local states for which a view was built, and that view."""
 
     @property
     def _view(self) -> KubernetesView:
@@ -27,7 +27,7 @@ class EtcdRoutine(Verbs):
         return self.script.candidates("deliver", "admit", "turn-away")
 
     def _take_all(self, *kinds: str) -> bool:
-        """Take each action of some kinds that is enabled when its turn comes. Return whether any was."""
+        """Try each action of these kinds once, in order. Return whether at least one was taken."""
         return sum(map(self.script.try_take, self.script.candidates(*kinds))) > 0
 
     def _commit(self, *, everywhere: bool = False) -> None:  # every member is brought up to date

@@ -1,8 +1,13 @@
 """The steps with which a healthy cluster passes time, for scripted runs.
 
-The model has no clock. The interval between two lists of a component stands for a timeout: a lease that is
-unchanged has expired. So a kubelet that can renew its lease does so before the node lifecycle controller
-lists again, and a standby lists only while the holder of its lease cannot reach etcd.
+The model lets any component act at any moment, but ``settle`` must pick one orderly run. It does so in
+rounds. In each round, every active *client* of the API (a scheduler, controller, kubelet or kube-proxy) lists
+the current objects and acts on them. A turn that changes nothing is undone, so that traces stay short.
+
+The model has no clock. The interval between two list requests of a component stands for a timeout: a lease
+that is unchanged has expired. A careless order would therefore invent failures. To avoid that, a kubelet that
+can renew its lease does so before the node lifecycle controller lists again, and a standby lists only while
+the holder of its lease cannot reach etcd.
 """
 
 from collections.abc import Hashable, Iterator
@@ -23,17 +28,23 @@ ON_WORKERS = ("end", "static-pod", "restart-container", "start", "lose-contact")
 """The kinds of the steps that a worker takes without the control plane."""
 
 LISTS_TO_LEAD = 3
-"""A standby sees a lease, finds it unchanged and takes it, and then sees that it leads."""
+"""The list requests that a standby needs to become the leader.
+
+It sees the lease, then finds it unchanged and takes it, and then sees that it leads.
+"""
 
 LISTS_TO_SUSPECT = 2
-"""The node lifecycle controller sees a lease, and then finds it unchanged or renewed."""
+"""The list requests that the node lifecycle controller needs to judge a node's heartbeat.
+
+It sees the node's lease, and then finds it unchanged or renewed.
+"""
 
 
 class Routine(EtcdRoutine):
-    """Lets components reconcile, and keeps only the steps that achieve something."""
+    """Helpers that let components reconcile in rounds, and undo the turns that change nothing."""
 
     def _round(self) -> None:
-        """Give every component that should act one turn."""
+        """Run the health checks, the workers' steps and the watches, and let each client reconcile once."""
         self._check_health()
         self._take_all(*ON_WORKERS)
         for action in self.script.candidates("watch"):
@@ -42,7 +53,7 @@ class Routine(EtcdRoutine):
             self._reconcile(client)
 
     def _check_health(self) -> None:
-        """Run the health checks, and let the leaders without a quorum give up."""
+        """Run the load balancer's health checks, and let etcd leaders without a quorum step down."""
         view = self._view
         failing = [
             host for host in view.control_planes if host.runs("apiserver") and host.name not in view.serving
@@ -59,13 +70,20 @@ class Routine(EtcdRoutine):
         self._take_all("quorum")
 
     def _progress(self) -> Hashable:
-        """Return the view, and what components wait to observe. Lease renewals are no progress."""
+        """Return a value that changes whenever the cluster makes progress. Lease renewals do not count.
+
+        It consists of the view, and of the changes that each scheduler or controller is waiting to observe.
+        """
         components = (local for local in self.script.state.locals if isinstance(local, Component))
         memories = (local.memory for local in components if local.role is not Role.NODE_LIFECYCLE)
         return self._view, tuple([memory and memory.remembered for memory in memories])
 
     def _clients(self) -> Iterator[str]:
-        """Yield the leading components or their successors, and then the kubelets and proxies."""
+        """Yield the ids of the processes that get a turn in a round, or nothing if no API server serves.
+
+        The leading schedulers and controllers come first. A standby is included for a lease whose holder
+        cannot work. The kubelets and kube-proxies follow.
+        """
         serving = {*map(host_of, self._serving_apiservers())}
         states = self.script.locals
         if not serving:
@@ -82,7 +100,11 @@ class Routine(EtcdRoutine):
         yield from (local.id for local in states if isinstance(local, Kubelet | Proxy))
 
     def _reconcile(self, client: str) -> None:
-        """Let a client list and act until it makes progress. Undo its steps if it makes none."""
+        """Give a client one turn: it lists the objects and acts, and etcd commits its requests.
+
+        A standby or the node lifecycle controller may list several times, to see a lease expire. If the turn
+        makes no progress, its steps are undone.
+        """
         length, before, local = self.script.length, self._progress(), self._local(client)
         is_monitor = isinstance(local, Component) and local.role is Role.NODE_LIFECYCLE
         lists = LISTS_TO_LEAD if isinstance(local, Component) and not local.leads else 1
@@ -101,7 +123,7 @@ class Routine(EtcdRoutine):
         self.script.rewind(length)
 
     def _list(self, client: str) -> bool:
-        """Give a client the current objects, and return whether it could get them."""
+        """Let a client list the current objects, and deliver the response. Return whether that worked."""
         lists = [action for action in self.script.candidates("list") if action.parts[0][0] == client]
         if not any(map(self.script.try_take, lists)):
             self._commit(everywhere=True)  # its API server's member may be behind
@@ -111,7 +133,7 @@ class Routine(EtcdRoutine):
         return True
 
     def _has_request(self, client: str) -> bool:
-        """Return whether a client has sent a request that is not about a lease."""
+        """Return whether a request of this client is in flight, other than the update of a lease."""
         payloads = (message.payload for message in self.script.in_flight if message.source == client)
         requests = (payload.request for payload in payloads if isinstance(payload, Ask))
         return any(not (isinstance(item, Update) and isinstance(item.value, Lease)) for item in requests)
@@ -125,12 +147,15 @@ class Routine(EtcdRoutine):
         ]
 
     def _renew(self, node: str, apiservers: set[ProcessId]) -> bool:
-        """Let a kubelet send a heartbeat to one of some API servers, and return whether it could."""
+        """Let a node's kubelet send a heartbeat to one of `apiservers`. Return whether it could."""
         renewals = self._at(kubelet_on(node), "renew")
         return any(apiservers & dict(act.parts).keys() and self.script.try_take(act) for act in renewals)
 
     def _renew_node_leases(self, monitor: str) -> None:
-        """Renew each lease that a node lifecycle controller has already seen, if its kubelet can."""
+        """Let each kubelet that can do so renew a lease that the controller `monitor` has already seen.
+
+        Otherwise that node lifecycle controller would find the lease unchanged, and taint a healthy node.
+        """
         seen = self._local(monitor).memory.remembered
         apiservers = self._serving_apiservers()
         for lease in self._node_leases():

@@ -47,7 +47,10 @@ class KubernetesVerbs(Routine):
         self._commit(everywhere=True)
 
     def _comes_to_rest(self, start: int) -> bool:
-        """Run rounds until a state repeats, and return whether the last round has changed nothing."""
+        """Run rounds until a state repeats. Return True for a fixed point, and False for a longer cycle.
+
+        `start` is the length of the run when settling began, from which the limit on steps is counted.
+        """
         seen = set[Hashable]()
         previous = None
         while (progress := self._progress()) not in seen:
@@ -98,7 +101,10 @@ class KubernetesVerbs(Routine):
         return _ResultLabel(self._submit(submissions, "send a request").value)
 
     def _submissions(self) -> Iterator[tuple[Action, Submit]]:
-        """Yield the ways to send each user's next request to the load balancer or a serving API server."""
+        """Yield each action that sends a user's next request, together with its `Submit` event.
+
+        Only requests to the load balancer or to a serving API server are included.
+        """
         entrances = {BALANCER, *map(apiserver_on, self._view.serving)}
         for action in self.script.candidates("submit"):
             user, event = action.parts[0]
@@ -107,6 +113,10 @@ class KubernetesVerbs(Routine):
                 yield action, event
 
     def _submit(self, submissions: Sequence[Action], what: str) -> Result:
+        """Send a request by the first enabled action of `submissions`, and return the API's answer.
+
+        Raises NotPossible, with `what` as the attempted operation, if the request gets no answer.
+        """
         user = submissions[0].parts[0][0]
         if (pending := self._local(user).waits) is not None:
             raise self.script.impossible(what, f"{user} still waits for: {pending}; call settle()")
@@ -149,6 +159,7 @@ class KubernetesVerbs(Routine):
             self._switch(name, "restart", "return", Return)
 
     def _switch(self, name: str, verb: str, kind: str, event: type[Die | Return]) -> None:
+        """Crash or restart the host `name`, by taking its action of this `kind`."""
         actions = [(act, part.host) for act, part in self._events(kind) if isinstance(part, event)]
         if not (own := [action for action, host in actions if host == name]):
             raise self._not_modelled(verb, name, [host for _, host in actions])
@@ -227,7 +238,7 @@ class KubernetesVerbs(Routine):
         raise self.script.impossible("drop a message", reason)
 
     def _cuts(self) -> dict[str, list[Action]]:
-        """Return the actions that cut off each host."""
+        """Map the name of each host that can be cut off to the actions that do so."""
         cuts: dict[str, list[Action]] = {}
         for action, event in self._events("cut"):
             match event:
@@ -238,7 +249,7 @@ class KubernetesVerbs(Routine):
         return cuts
 
     def _host_of(self, process: str) -> str:
-        """Return the host of a process or a Raft server, or else its own name."""
+        """Return the host on which a process or a Raft server runs. Return `process` if it has none."""
         hosts = {server_of(index): member.id for index, member in enumerate(self._local(ETCD).members)}
         return hosts.get(process) or host_of(process) or process  # type: ignore[call-overload]  # ids are strings
 
@@ -268,7 +279,11 @@ class KubernetesVerbs(Routine):
 
 
 def _parts_of(name: str, known: Collection[str]) -> list[str]:
-    """Return the model's components for the name of a program, or else the name itself."""
+    """Translate a program's name into the model's component names. An unknown name is kept.
+
+    For example, ``kube-proxy`` gives ``["proxy"]``, and ``controller-manager`` gives each controller that is
+    in `known`.
+    """
     name = PROGRAM_ALIASES.get(str(name), name)
     if name == "controller-manager":
         return [controller for controller in CONTROLLERS if controller in known] or [name]
@@ -282,6 +297,6 @@ def _pod_of(event: Submit) -> str | None:
 
 
 def _kinds_of(message: Message) -> Iterator[str]:
-    """Yield the class of a message, and that of the request in it, such as ``Bind``."""
+    """Yield the class names of a message's payload and of any request in it, such as ``Ask``, ``Bind``."""
     yield type(message.payload).__name__
     yield type(getattr(message.payload, "request", message.payload)).__name__

@@ -1,4 +1,25 @@
-"""Let a whole cluster settle in stages, between which a search decides who leads and where a pod goes."""
+"""Let a whole cluster settle in stages, so that a search can branch on the decisions in between.
+
+A story's ``settle`` follows one run: it picks one new etcd leader, one successor for each lease and one node
+for each pod. The check of failures (``--events``) must try the alternatives too, but cannot afford every
+interleaving of messages. `StagedVerbs` therefore settles deterministically up to the next decision, and
+returns its alternatives. The search takes each of them in turn, with `StagedVerbs.proceed`.
+
+A *choice* is a tuple whose first item names the decision. After a failure, they come in this order:
+
+- ``("elect", host)``: this etcd member wins the election.
+- ``("hold", host)``: this host takes the virtual IP.
+- ``("readyz", is_passed)``: the degraded API servers pass their health checks, or fail them.
+- ``("lease", role, host)``: the scheduler or controller manager on this host takes the lease.
+- ``("reconcile",)``: the controllers and kubelets begin their work.
+- ``("place", scheduler, node)``: the next pod is bound to this node.
+
+A decision that does not arise is skipped. For example, after the loss of cp1, which led etcd,
+``proceed(None)`` may return ``[("elect", "cp2"), ("elect", "cp3")]``.
+
+Two more choices vary a cluster that has already settled: ``("move", host)`` moves the virtual IP, and
+``("lead", host)`` moves etcd's leadership.
+"""
 
 from collections.abc import Hashable, Sequence
 from typing import Any
@@ -17,30 +38,38 @@ from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 STAGES = frozenset(
     {"elect", "hold", "readyz", "lease", Role.SCHEDULER, Role.REPLICA_SET, "reconcile", "place", "move"}
 )
-"""The parts of a choice that say what is being decided. The others name hosts."""
+"""The items of a choice that name the decision. Its other items, such as hosts, name the alternative."""
 
 RECONCILE = (("reconcile",),)
-"""Not a choice, but a point at which states can be merged before the costly part."""
+"""A decision with only one alternative. It lets the search merge equal states before the costly rounds."""
 
 
 class _PlacementDue(Exception):  # noqa: N818  # not an error
-    """Interrupts the routine, with the alternatives for the next pod."""
+    """Interrupts settling when a pod could go to several nodes. Its arguments are the ``place`` choices."""
 
 
 class StagedVerbs(WholeClusterVerbs):
-    """Each stage does a part of `settle`."""
+    """The verbs of a whole cluster, with a form of `settle` that stops at each decision for a search."""
 
     _stops_for_placements = False
 
     def begin(self) -> Sequence[Hashable]:
-        """Settle, and return the hosts that may hold a virtual IP. That matters only if links can be cut."""
+        """Let the initial cluster settle, and return a ``move`` choice for each host that serves the API.
+
+        There are no choices unless the endpoint is a virtual IP and links can be cut, because only then does
+        it matter which host holds the address.
+        """
         self.settle()
         if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
             return ()
         return [("move", host) for host in self._view.serving]
 
     def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: C901, PLR0911  # one return per case
-        """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
+        """Apply a choice, settle up to the next decision, and return the choices for that decision.
+
+        Pass None to begin settling after a failure or a repair. An empty result means that the cluster has
+        settled.
+        """
         match choice:
             case None:
                 return self._elections() or self._after_election()
@@ -72,6 +101,7 @@ class StagedVerbs(WholeClusterVerbs):
         return ()
 
     def _placements(self) -> Sequence[Hashable]:
+        """Let time pass until a pod could go to several nodes. Return those choices, or none if at rest."""
         self._stops_for_placements = True
         try:
             self._pass_time()
@@ -82,7 +112,7 @@ class StagedVerbs(WholeClusterVerbs):
         return ()
 
     def _move_virtual_ip(self, host: str) -> None:
-        """Let the holder miss a health check, which `host` then passes first."""
+        """Move the virtual IP to `host`: its holder misses a health check, and `host` passes one first."""
         for holder in set(self._pool) - {host}:
             self.cut(BALANCER, holder)
             self._check(holder, passed=False)
@@ -90,6 +120,7 @@ class StagedVerbs(WholeClusterVerbs):
             self._check(host, passed=True)
 
     def _elections(self) -> Sequence[Hashable]:
+        """Return an ``elect`` choice for each etcd member that could win, or none if etcd has a leader."""
         self._flush()
         self._take_all("quorum")
         if (leader := self._survey().leader) is not None:
@@ -111,7 +142,10 @@ class StagedVerbs(WholeClusterVerbs):
         return self._server(host).leads()
 
     def _holders(self) -> Sequence[Hashable]:
-        """Return the hosts that can take a virtual IP, if its holder fails a check."""
+        """Return a ``hold`` choice for each host that can take the virtual IP, or none if it is held.
+
+        First, etcd commits its pending requests, and a holder that is unhealthy loses the address.
+        """
         self._commit()
         self._steer()
         for host in self._pool:
@@ -125,6 +159,7 @@ class StagedVerbs(WholeClusterVerbs):
         return holders
 
     def _check(self, host: str, *, passed: bool) -> bool:
+        """Take a health check of `host` with the result `passed`. Return whether that was possible."""
         return self._try(Query(CheckHealth(host, passed, uses_readyz(self.script.parameters))))
 
     def _after_election(self) -> Sequence[Hashable]:
@@ -141,6 +176,7 @@ class StagedVerbs(WholeClusterVerbs):
         return self._leases(Role.SCHEDULER) or self._leases(Role.REPLICA_SET) or RECONCILE
 
     def _leases(self, role: Role) -> Sequence[Hashable]:
+        """Return a ``lease`` choice for each standby of this role that could take over from a lost leader."""
         hosts = sorted(map(host_of, self._serving_apiservers()))
         components = {host: self._local(component_on(host, role)) for host in hosts}
         if self._network.is_over_quota or any(component.leads for component in components.values()):

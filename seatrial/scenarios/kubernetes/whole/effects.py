@@ -1,6 +1,10 @@
-"""The cells of the table of failures: what each means for writes, new pods and workloads, at worst.
+"""Compute the cells of the table of failures: the worst effect on writes, new pods and each workload.
 
-A wait follows from the parts that were lost, whether or not they led anything in the run that was searched.
+A *course* is one way in which a failure can unfold. It has the cluster's `Health` before the failure, right
+after it and after settling. A row of the table summarizes several courses.
+
+The model has no clock, so durations come from `timers`. A wait is counted whenever a component that could
+have been a leader was lost, whether or not it led in the run that was searched.
 """
 
 from collections.abc import Sequence
@@ -21,7 +25,11 @@ Courses = Sequence[Course[Health]]
 
 
 def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[str, Effect]:
-    """Return the worst effects of some courses that a failure can take, by column."""
+    """Return one row of the table of failures: the worst effect among `courses`, for each column.
+
+    The keys are ``writes``, ``new_pods`` and the name of each workload. `toleration` is the number of seconds
+    for which pods stay on an unreachable node.
+    """
     writes = _longest([_write_failover(course, endpoint) for course in courses])
     loses_leader = any(course.during.candidates < course.before.candidates for course in courses)
     control = writes + timers.LEADER_FAILOVER if writes.high or loses_leader else timers.NO_WAIT
@@ -37,6 +45,7 @@ def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[st
 
 
 def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
+    """Return how long writes may pause while etcd and the API endpoint fail over."""
     before = course.before
     during = course.during
     wait = timers.NO_WAIT
@@ -67,7 +76,10 @@ def _writes(courses: Courses, wait: Duration) -> Effect:
 
 
 def _stops_api(course: Course[Health]) -> bool:
-    """A degraded API server that has failed its health check passes a later one now and then."""
+    """Return whether no request reaches a working API server once the cluster has settled.
+
+    The result is False while an API server is degraded, because it passes a health check now and then.
+    """
     return not course.after.has_api and not course.after.is_degraded
 
 
@@ -94,6 +106,7 @@ def _pause(heading: str, wait: Duration) -> Effect:
 
 
 def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
+    """Return the cell of the workload at `index`. `wait` is the time needed to replace lost pods."""
     workload = courses[0].before.workloads[index]
     replicas = workload.replicas
     heading = say(
@@ -125,6 +138,7 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
 
 
 def _span(wait: Duration) -> str:
+    """Format a duration, as in "up to 11 s", "29 to 70 s" or "5 to 7 min"."""
     if not wait.low:
         return say("up to {} s", wait.high)
     if wait.high <= MAX_SECONDS_SHOWN or wait.low < 60:

@@ -50,12 +50,19 @@ PROGRAM_TEXTS: dict[str, tuple[Callable[[str], str], Callable[[str], str]]] = {
         lambda host: say("kube-proxy on {} starts again", host),
     ),
 }
-"""The sentences on a program's stop and start. Each has its own, so that a table's row names only hosts."""
+"""For each program, the functions that describe its stop and its start on a host.
+
+Each program has sentences of its own, so that the only names in a row of the table of failures are hosts.
+"""
 
 
 @frozen
 class Situation:
-    """The state in which a fault may strike. Its methods list the arguments of verbs, or judge some."""
+    """The state of a cluster, with the queries that decide which faults and repairs are possible in it.
+
+    Methods such as `hosts` and `zones` list the targets of a fault, each as a tuple of a verb's arguments.
+    Methods such as `may_isolate` take those arguments, and return whether the verb applies now.
+    """
 
     view: KubernetesView
     network: Network
@@ -78,11 +85,12 @@ class Situation:
         return list(combinations(self._zone_names(), 2))
 
     def minorities(self) -> list[Arguments]:
-        """Return the groups of two or more voters that are at most half of them."""
+        """Return each group of at least two etcd voters, and at most half of them, as a 1-tuple."""
         members = [member.name for member in self.view.etcd.voters]
         return [(side,) for size in range(2, len(members) // 2 + 1) for side in combinations(members, size)]
 
     def programs(self) -> list[Arguments]:
+        """Return a (host, program) pair for each program that is installed, whether or not it runs."""
         return [(host, name) for name in PROGRAM_TEXTS for host in self.host_names if self._has(host, name)]
 
     def _has(self, name: str, program: str) -> bool:
@@ -98,7 +106,7 @@ class Situation:
         return self.is_up(host) and not self.runs(host, program) and not self.lacks_runtime(host, program)
 
     def lacks_runtime(self, host: str, program: str) -> bool:
-        """Return whether a program is a static pod, and its host's container runtime has stopped."""
+        """Return whether a program cannot start, as it is a static pod whose host's runtime has stopped."""
         stopped = [component.name for component in self.view[host].components if not component.is_up]
         return program in STATIC_PODS and "runtime" in stopped
 
@@ -106,14 +114,18 @@ class Situation:
         return self.view.etcd.has_quorum and not self.network.has(EXPIRY)
 
     def in_zone(self, zone: str) -> list[str]:
-        """Return the hosts of a zone. They include a load balancer that can fail."""
+        """Return the names of the hosts in a zone, including a load balancer that runs on a host there."""
         return [host for host, own in self.network.zones if own == zone]
 
     def has_peers(self, host: str) -> bool:
         return self.view[host].member is not None and len(self.view.etcd.members) > 1
 
     def isolation(self, host: str) -> frozenset[Link]:
-        """Return the links from an etcd member to the others, or from any other host to all."""
+        """Return the links that must be cut to isolate a host.
+
+        A host with an etcd member loses its links to the other members, if there are any. Any other host
+        loses its links to all hosts.
+        """
         return links_between([host], self.store.hosts if self.has_peers(host) else self.host_names)
 
     def zone_isolation(self, zone: str) -> frozenset[Link]:
@@ -150,15 +162,17 @@ class Situation:
 
 @frozen(kw_only=True)
 class Verb:
-    """A story's verb that causes or repairs a fault. Each function takes the situation and its arguments.
+    """The description of a scripting verb that causes or repairs a fault.
+
+    The three callable attributes take a `Situation`, followed by the verb's arguments.
 
     Attributes:
-        name: The method of the cluster.
-        kind: The kind of the model's action that it takes.
-        budget: The parameter that limits those actions, if any.
-        applies: Whether the verb can be called.
-        describe: Its sentence in reports.
-        button: Its label in ``play``, unless the console has a control of its own.
+        name: The name of the verb's method, such as ``crash``.
+        kind: The kind of the model's action that the verb takes, such as ``die``.
+        budget: The parameter that limits the number of those actions, if any.
+        applies: Returns whether the verb can be called.
+        describe: Returns the verb's sentence in reports.
+        button: Returns the label of its button in ``play``. None if the console has a control of its own.
     """
 
     name: str
@@ -171,14 +185,15 @@ class Verb:
 
 @frozen(kw_only=True)
 class Fault:
-    """A fault that ``--events`` tries.
+    """A kind of fault that ``--events`` tries, such as the loss of a host, together with its repair.
 
     Attributes:
-        targets: Lists the arguments of its verbs.
-        repair: The verb that undoes it, unless that is `HEAL`.
+        targets: Lists the argument tuples for the two verbs, such as one for each host.
+        failure: The verb that causes the fault.
+        repair: The verb that undoes it, or None if `HEAL` does.
         category: ``host``, ``zone``, ``partition``, ``condition`` or ``program``.
-        is_counted: Whether it is one of the failures in "survives any 2 hosts", or the like.
-        shape: Returns the name of its box in the picture, if a click on that causes or repairs it.
+        is_counted: Whether it counts as a failure in statements such as "survives any 2 hosts".
+        shape: Maps a target to the name of its box in the picture, if a click there causes or repairs it.
     """
 
     targets: Callable[[Situation], Iterable[Arguments]]
@@ -191,7 +206,13 @@ class Fault:
 
 @frozen
 class RandomFault:
-    """A kind of action that only random runs take, with its budget and its phrase under "not checked"."""
+    """A fault that random runs inject but ``--events`` does not try.
+
+    Attributes:
+        kind: The kind of the model's action.
+        budget: The parameter that limits the number of those actions, if any.
+        omission: The phrase for the fault in a report's list of what was not checked.
+    """
 
     kind: str
     budget: str | None
@@ -231,6 +252,8 @@ def _restart(describe: Callable[..., str], button: Callable[..., str]) -> Verb:
 
 
 def _condition(kind: ConditionKind) -> Fault:
+    """Return the fault for a condition that stops no process and cuts no link, such as a stalled disk."""
+
     def targets(situation: Situation) -> list[Arguments]:
         return [(member.name,) for member in situation.view.etcd.members] if kind.is_per_member else [()]
 
@@ -372,7 +395,10 @@ FAULTS = (
         is_counted=False,
     ),
 )
-"""The order decides which of several outages is shown, and so its trace id. Add new faults at the end."""
+"""The faults that ``--events`` tries. Add new ones at the end.
+
+Their order decides which of several outages is shown, and therefore its trace id.
+"""
 
 HEAL = Verb(
     name="heal",
@@ -393,7 +419,10 @@ VERBS = (*(verb for fault in FAULTS for verb in (fault.failure, fault.repair) if
 
 
 def possible_verbs(situation: Situation) -> Iterator[tuple[Fault, Verb, Arguments]]:
-    """Yield the failures and repairs that can happen, except for `HEAL`. Those of one target are adjacent."""
+    """Yield (fault, verb, arguments) for each failure and repair that is possible now, except `HEAL`.
+
+    The verbs for one target, such as crashing and restarting cp1, are adjacent.
+    """
     for targets, group in groupby(FAULTS, key=lambda fault: fault.targets):
         faults = list(group)
         for arguments in targets(situation):
@@ -404,7 +433,10 @@ def possible_verbs(situation: Situation) -> Iterator[tuple[Fault, Verb, Argument
 
 
 def incidents_in(situation: Situation, has_actions: Callable[[str], bool]) -> Iterator[Incident]:
-    """Yield the incidents for whose kind the model has actions."""
+    """Yield an `Incident` for each failure and repair that a search can try next.
+
+    `has_actions` says whether the model has actions of a kind. Verbs whose kind it lacks are left out.
+    """
     for fault, verb, arguments in possible_verbs(situation):
         if has_actions(verb.kind):
             # "Survives any zone" must not rest on isolation alone.

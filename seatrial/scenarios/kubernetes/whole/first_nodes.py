@@ -1,4 +1,8 @@
-"""The nodes on which the replicas start: a parameter, and all values that the scheduler could give it."""
+"""The parameter ``--first-nodes``, which says on which node each replica starts.
+
+Whether a workload survives a failure depends on where its pods are, so `other_placements` lists the
+alternatives to the default placement for a search to try.
+"""
 
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterator, Sequence
@@ -16,12 +20,16 @@ from seatrial.scenarios.kubernetes.clusters import address
 from seatrial.scenarios.kubernetes.whole.layout import next_nodes
 
 BASE = 16
-"""More than the number of hosts that run pods."""
+"""The base in which a placement is encoded, with one digit for each replica. It exceeds any host's number."""
 
 
 @frozen
 class FirstNodes(OptionalParameter):
-    """The node of each replica, such as ``w1,w3``. Stored with one digit for each, or as 0 for in turn."""
+    """A parameter that lists the initial node of each replica, such as ``w1,w3``.
+
+    The value is stored as an integer with one hexadecimal digit for each replica, such as ``0x13``. The value
+    0 selects the default placement, in which the replicas fill the nodes in turn.
+    """
 
     @property
     def metavar(self) -> str:
@@ -78,7 +86,7 @@ def _initial_pods(layout: Layout) -> list[Pod]:
 
 
 def with_first_nodes(layout: Layout, values: Values) -> Layout:
-    """Move the replicas of a layout to the nodes that the parameter names, if it does."""
+    """Return `layout` with its replicas on the nodes in ``--first-nodes``, or unchanged if that is unset."""
     if not values[FIRST_NODES.name]:
         return layout
     load = Counter[str]()
@@ -103,15 +111,16 @@ def with_first_nodes(layout: Layout, values: Values) -> Layout:
 def other_placements(
     layout: Layout, values: Values, *, by_host: bool, by_name: Collection[type[Pod]]
 ) -> Iterator[int]:
-    """Yield the other values of the parameter that spread the pods evenly, in any order of creation.
+    """Yield a value of ``--first-nodes`` for each even placement of the replicas, other than the default.
 
-    With ``spread-zones``, each workload is even over the zones, and the pods are even within each zone.
+    The pods may be created in any order. Of placements that are symmetric, only one is yielded. With
+    ``spread-zones``, each workload is even over the zones, and the pods are even within each zone.
 
     Args:
         layout: The cluster with the default placement.
         values: Its parameters.
-        by_host: Whether to tell symmetric hosts and zones apart.
-        by_name: The classes whose pods are told apart.
+        by_host: Whether placements that differ only by swapping interchangeable hosts or zones are distinct.
+        by_name: The classes of the pods that are not interchangeable with the other pods of their workload.
     """
     hosts = _pod_hosts(values)
     pods = _initial_pods(layout)
@@ -152,7 +161,10 @@ def other_placements(
 def _even_choices(
     layout: Layout, values: Values, pod: Pod, nodes: Sequence[NodeName | None]
 ) -> list[NodeName]:
-    """Return the hosts for an initial pod that keep the load even. `nodes` has those of the pods so far."""
+    """Return the hosts that can take the initial pod `pod` while the load stays even.
+
+    `nodes` has the host of each initial pod, or None for a pod that is not placed yet.
+    """
     hosts = list(map(NodeName, _pod_hosts(values)))
     placed = [(other, node) for other, node in zip(_initial_pods(layout), nodes, strict=True) if node]
     candidates = next_nodes(values, hosts, layout.zones, placed, pod)
@@ -166,5 +178,8 @@ def _even_choices(
 
 
 def role_of(host: str, endpoint: Endpoint) -> str:
-    """Return a name that is equal for interchangeable hosts."""
+    """Return a label that interchangeable hosts share, such as ``w`` for ``w1`` and ``w2``.
+
+    With a fixed API endpoint, all clients use ``cp1``, so that host keeps its own name.
+    """
     return host if endpoint is Endpoint.FIXED and host == "cp1" else host.rstrip("0123456789")

@@ -1,4 +1,8 @@
-"""What a whole cluster should do once it has settled. The first two goals judge a client's last request."""
+"""The goals that a whole cluster must meet once it has settled.
+
+A goal only inspects a state. Before `writes_succeed` or `new_pod_runs` is evaluated, the caller must
+therefore send the write or create the pod. These two goals judge the outcome of that last request.
+"""
 
 from collections.abc import Collection
 
@@ -57,7 +61,7 @@ def _lacks_controllers(states: Locals) -> PropertyResult:
 
 
 controllers_run = evolve(new_pod_runs, check=_lacks_controllers)
-"""The part of that goal which a bare pod does not test."""
+"""A second check of ``new-pod-runs``: a controller manager works. A pod that a user creates needs none."""
 
 
 @always(Shape.ALL, object, cites="")
@@ -76,7 +80,7 @@ def _lacks_routes(states: Locals) -> PropertyResult:
 
 
 routes_restored = evolve(replicas_restored, check=_lacks_routes)
-"""The part of that goal which the API does not show."""
+"""A second check of ``replicas-restored``: no Ready node's stopped kube-proxy lacks a route to a replica."""
 
 
 @always(Shape.ALL, object, cites="")
@@ -88,9 +92,10 @@ def keeps_serving(states: Locals) -> PropertyResult:
 def missing_replicas(
     states: Locals, workloads: Collection[str], *, accepts_majority: bool = False
 ) -> PropertyResult:
-    """Describe the first of some workloads that does not have its replicas running on Ready nodes.
+    """Return a message if one of `workloads` lacks its number of running replicas on Ready nodes, or None.
 
-    If it `accepts_majority`, a workload that has a linked majority, and needs no more, may lack the rest.
+    With `accepts_majority`, a workload that needs only a quorum passes if a majority of its replicas is
+    connected.
     """
     replicas = restored_replicas(view_of(states))
     network = next(local for local in states if isinstance(local, Network))
@@ -108,7 +113,7 @@ def missing_replicas(
 
 
 def last_created(states: Locals, client: str) -> object:
-    """Return the object of a client's last request, if that was an acknowledged creation."""
+    """Return the object that a client's last request created, or None if it was no acknowledged creation."""
     user = next(local for local in states if isinstance(local, User) and local.id == client)
     match user.outcomes:
         case (*_, (Create(value=value), Result.ACKNOWLEDGED)):

@@ -20,7 +20,7 @@ from seatrial.support.text import Identifier, say
 
 @frozen
 class Replica:
-    """A running replica."""
+    """A running pod of a workload, given by the names of the workload and of the pod's host."""
 
     workload: str
     host: str
@@ -28,10 +28,14 @@ class Replica:
 
 @frozen
 class Workload:
-    """A Deployment or a StatefulSet, with the number of its replicas that serve.
+    """The health of a Deployment or a StatefulSet.
 
-    It `is_restored` if the API shows all of them running on Ready nodes. It is down while fewer than
-    `needed` serve.
+    Attributes:
+        name: The workload's name, such as ``web``.
+        replicas: The desired number of replicas.
+        serving: The number of replicas that run and receive users' traffic.
+        is_restored: Whether the desired number of replicas run on Ready nodes, according to the API too.
+        needed: The workload is down while fewer than this many replicas serve.
     """
 
     name: str
@@ -43,21 +47,23 @@ class Workload:
 
 @frozen
 class Health:
-    """What works in a state. It names no host, so it is equal for states that are merged.
+    """Counts of the parts of a cluster that work in one state.
+
+    It names no host, so it is equal for the states that a search merges by symmetry.
 
     Attributes:
-        members: The etcd members that are connected.
-        endpoints: The fewest members that a serving API server reaches.
-        apiservers: The API servers that serve.
-        backends: Those of them that are linked to the API endpoint.
-        nodes: The kubelets that reach one of those.
+        members: The number of connected etcd members.
+        endpoints: The smallest number of etcd members that a serving API server reaches.
+        apiservers: The number of API servers that serve.
+        backends: The number of serving API servers that are linked to the API endpoint.
+        nodes: The number of kubelets that reach a serving API server.
         is_full: Whether there are Ready nodes for pods, and none has room for another.
-        workloads: Those that should have replicas.
+        workloads: The health of each workload that should have at least one replica.
         has_api: Whether users reach an API server that serves.
-        is_over_quota: Whether etcd refuses writes.
-        is_degraded: Whether some API server works only for some requests.
-        candidates: The schedulers and controller managers beside an API server that serves.
-        stopped_proxies: The running hosts that take pods, and whose kube-proxy has stopped.
+        is_over_quota: Whether etcd refuses writes because it is full.
+        is_degraded: Whether an API server works for only some requests.
+        candidates: The number of schedulers and controller managers that run beside a serving API server.
+        stopped_proxies: The number of running hosts that take pods, and whose kube-proxy has stopped.
     """
 
     members: int
@@ -75,7 +81,7 @@ class Health:
 
     @property
     def interruption(self) -> str | None:
-        """Which workload does not serve, if any."""
+        """A message about the first workload that has too few serving replicas, or None if there is none."""
         for workload in self.workloads:
             name = Identifier(workload.name)
             if not workload.serving:
@@ -86,7 +92,7 @@ class Health:
 
 
 def health_of(states: Locals, view: KubernetesView) -> Health:
-    """Return the health of a state in which elections and health checks are over."""
+    """Count the working parts of a cluster. Its pending elections and health checks must have finished."""
     network = next(local for local in states if isinstance(local, Network))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
     clients = connected_clients(view, network)
@@ -145,7 +151,11 @@ def needed_replicas(scale: Scale) -> int:
 
 
 def count_serving(scale: Scale, sides: Sequence[Sequence[Replica]], network: Network) -> int:
-    """Count a workload's replicas on some sides of a partition. A majority must be linked to one of them."""
+    """Count the replicas of the workload `scale` in `sides`, the replicas on each side of a partition.
+
+    For a workload that needs a majority, return the most replicas that any one of them is linked to,
+    including itself, because a leader must reach its quorum.
+    """
     hosts = [replica.host for side in sides for replica in side if replica.workload == scale.name]
     if not scale.needs_majority_:
         return len(hosts)
@@ -167,7 +177,7 @@ def restored_replicas(view: KubernetesView) -> list[Replica]:
 
 
 def connected_clients(view: KubernetesView, network: Network) -> set[str]:
-    """Return the running kubelets and kube-proxies that reach an API server that serves."""
+    """Return the process ids of the running kubelets and kube-proxies that reach a serving API server."""
     control_hosts = [host.name for host in view.control_planes]
     serving = set(view.serving)
     running = [kubelet_on(host.name) for host in view.hosts if host.runs("kubelet") and host.runs("runtime")]
@@ -180,9 +190,13 @@ def connected_clients(view: KubernetesView, network: Network) -> set[str]:
 
 
 def main_sides(view: KubernetesView, network: Network) -> list[list[set[str]]]:
-    """Return the sides of a partition that users reach, for each case that the links leave open.
+    """Return the possible answers to the question of which sides of a network partition users reach.
 
-    Users reach the largest side that they are not cut off from, and both sides of a cut link between zones.
+    A *side* is a set of running hosts that are connected to each other. The model does not say where users
+    are, so each item of the result is one possibility: a list of the sides that they reach.
+
+    Users reach the largest side that they are not cut off from, so two sides of equal size give two
+    possibilities. If only the link between zones is cut, users reach both sides, which is one possibility.
     """
     sides: list[set[str]] = []
     for host in (host for host in view.hosts if host.is_up):
@@ -222,10 +236,11 @@ def _largest(sides: Sequence[set[str]]) -> list[set[str]]:
 def _serving_replicas(
     view: KubernetesView, side: Collection[str], clients: Collection[str]
 ) -> Sequence[Replica]:
-    """Return each replica that runs on one side, and that traffic is still sent to.
+    """Return the replicas that run on the hosts in `side`, and that traffic is still routed to.
 
-    While a kube-proxy reaches the API, it drops the pods of a node that does not. Otherwise, routes stay.
-    At worst, traffic enters at a node whose kube-proxy has stopped, and which lacks the newer routes.
+    `clients` has the kubelets and kube-proxies that reach the API. While a kube-proxy does, it drops the pods
+    of a node that does not. Otherwise, the old routes stay. The worst case is assumed: traffic enters at a
+    node whose kube-proxy has stopped, and which therefore lacks the newer routes.
     """
     hosts = [host for host in view.hosts if host.name in side and host.is_up]
     informed = [host for host in hosts if proxy_on(host.name) in clients]

@@ -45,7 +45,10 @@ LIMITS = (
 
 
 def layout_of(values: Values) -> Layout:
-    """Return a cluster whose workloads are running, while a user creates and reads objects."""
+    """Return the hosts, zones, initial objects and limits of the whole cluster with these parameters.
+
+    Initially, the workloads' pods are already running, and a user has objects to create and read.
+    """
     topology = _topology(values, values["spare-hosts"])
     spares = frozenset(topology.hosts) - {*_topology(values, 0).hosts}
     workers = [NodeName(f"w{number}") for number in range(1, values["workers"] + 1)]
@@ -129,6 +132,7 @@ def _topology(values: Values, spares: int) -> Topology:
 
 
 def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[str, str]:
+    """Map each host to its zone. The result is empty if the parameters ask for no zones."""
     groups = {"control-plane-zones": topology.control_hosts, "worker-zones": tuple(map(str, workers))}
     if "members" in values:
         groups["member-zones"] = topology.member_hosts
@@ -164,7 +168,10 @@ def next_nodes(
     placed: Sequence[tuple[Pod, NodeName]],
     pod: Pod,
 ) -> list[NodeName]:
-    """Return the hosts that can take an initial pod, given those of the pods that are `placed`."""
+    """Return the hosts that have room for the initial pod `pod`, and satisfy its spread constraints.
+
+    `placed` has the pods that already have a host, each with that host.
+    """
     used = [node for _, node in placed]
     feasible = [host for host in hosts if used.count(host) < values["capacity"]]
     siblings = [node for other, node in placed if type(other) is type(pod)]

@@ -40,16 +40,16 @@ MAX_SPARE_HOSTS = 6
 MAX_POD_NAMES = 1000
 
 SPARE_POD_NAMES = 4
-"""Names beyond those for one replacement of every pod. Each adds actions at every worker."""
+"""The extra pod names, beyond those needed to replace every pod once. Each adds actions at every worker."""
 
 ZONES = ("a", "b", "c", "d", "e", "f", "g")
-"""The names of zones that the user has only counted."""
+"""The default names of the zones, for a user who gives only their number."""
 
 MAX_ZONE_BYTES = 100
 """The longest name of a zone, in UTF-8. Ten such names stay below Python's limit on an integer's digits."""
 
 NAMES_PREFIX = b"zones:"
-"""Starts a `Placement` that is stored as text, which makes it larger than any that is stored as digits."""
+"""Marks a `Placement` that is encoded as text. It makes the integer larger than any encoding as digits."""
 
 LARGER_CLUSTERS = "for a larger cluster, run seatrial audit on a dump of it"
 
@@ -57,7 +57,7 @@ HEALTH_CHECKS = ("readyz", "tcp")
 ENDPOINTS = tuple(Endpoint)
 
 REVISION = 2
-"""The current model. A trace without a revision has the first."""
+"""The version of the whole-cluster model. A trace that records none was made with version 1."""
 
 FIRST_REVISION_PARAMETERS = frozenset(
     {"terms", "batches", "deaths", "returns", "cuts", "failures", "control-planes", "members", "user-pods"}
@@ -66,7 +66,7 @@ FIRST_REVISION_PARAMETERS = frozenset(
 
 @frozen
 class HealthCheck(OptionalParameter):
-    """One of some `names`, stored as its index."""
+    """A parameter for the kind of health check. Its value is one of `names`, and is stored as the index."""
 
     names: ClassVar[tuple[str, ...]] = HEALTH_CHECKS
 
@@ -94,7 +94,7 @@ class HealthCheck(OptionalParameter):
 
 @frozen
 class ApiEndpoint(HealthCheck):
-    """One of `ENDPOINTS`, stored as its index."""
+    """A parameter for how clients reach the API. Its value is one of `ENDPOINTS`, stored as the index."""
 
     names: ClassVar[tuple[str, ...]] = tuple(endpoint.value for endpoint in ENDPOINTS)
 
@@ -105,7 +105,7 @@ class ApiEndpoint(HealthCheck):
 
 @frozen
 class WorkerCount(OptionalParameter):
-    """The number of workers. The error for too many names the tool for large clusters."""
+    """A parameter for the number of workers. If that is too large, the error suggests ``seatrial audit``."""
 
     def validate(self, value: object, before: Values) -> int | None:
         if isinstance(value, int) and value > MAX_WORKERS:
@@ -115,7 +115,7 @@ class WorkerCount(OptionalParameter):
 
 @frozen
 class ZoneCount(OptionalParameter):
-    """The number of zones. The error for names says which options take them."""
+    """A parameter for the number of zones. Given names instead, its error lists the options for those."""
 
     def validate(self, value: object, before: Values) -> int | None:
         if isinstance(value, str):
@@ -127,11 +127,14 @@ class ZoneCount(OptionalParameter):
 
 @frozen
 class Placement(OptionalParameter):
-    """The zone of each host, such as ``a,a,b``. Stored as `placement_of` returns it, or as 0 for in turn.
+    """A parameter that lists the zone of each host of one kind, such as ``a,a,b``.
+
+    The value is stored as the integer that `placement_of` returns. With 0, the hosts fill the zones in turn.
 
     Args:
-        size: The parameter that counts the hosts, if any. Unless it is given, the zones imply it.
-        max_hosts: The most zones that can be listed.
+        size: The name of the parameter that counts those hosts, if any. If the user omits that parameter, the
+            length of the list sets it.
+        max_hosts: The greatest length of the list.
     """
 
     size: str = field(default="", kw_only=True)
@@ -163,7 +166,7 @@ class Placement(OptionalParameter):
         return placement_of(names)
 
     def _names(self, value: object, hosts: int | None = None) -> list[str]:
-        """Return the zones in a text, a list or a stored value. Raises WrongUsage if one is invalid."""
+        """Return the zone names in a string, a list or a stored integer. Raises WrongUsage if invalid."""
         if value in (0, None, "none"):  # the value may be a list
             return []
         if isinstance(value, str):
@@ -184,7 +187,10 @@ class Placement(OptionalParameter):
         return names
 
     def _read(self, text: str, hosts: int | None) -> list[str]:
-        """Read a text. If only its commas divide it into one zone per host, other separators are in names."""
+        """Parse a list of zones that the user typed, using the number of `hosts` to resolve ambiguity.
+
+        If splitting at commas alone gives one zone per host, any other separators belong to the names.
+        """
         at_commas = text.split(",")
         try:
             zones = read_zones(text)
@@ -197,7 +203,10 @@ class Placement(OptionalParameter):
         return at_commas if len(at_commas) == hosts != len(zones) else zones
 
     def warn_if_ambiguous(self, given: Values) -> None:
-        """Warn about valid text with several readings, unless the given number of hosts settles it."""
+        """Warn if this parameter's text in `given` was accepted, but could mean another list of zones.
+
+        Ambiguity about the length of the list needs no warning if the user also gave the number of hosts.
+        """
         text = given.get(self.name)
         if isinstance(text, str) and read_json_names(text) is None:
             try:
@@ -218,7 +227,7 @@ class Placement(OptionalParameter):
 
 
 def _expected_name(name: str) -> str | None:
-    """Return the rule that the name of a zone breaks, if any."""
+    """Return None for a valid zone name, or else a phrase for the error that says what was expected."""
     if not name:
         return "a name for every zone; one is empty"
     if name == "none":
@@ -231,9 +240,10 @@ def _expected_name(name: str) -> str | None:
 
 
 def placement_of(zones: Sequence[str]) -> int:
-    """Return the value of a `Placement`. Traces store only integers.
+    """Encode a list of zone names as the value of a `Placement`, because traces store only integers.
 
-    The zones a to g become the digits 1 to 7. With any other name, the integer holds the bytes of the list.
+    The zones a to g become the digits 1 to 7, so ``["a", "a", "b"]`` gives 112. With any other name, the
+    integer holds the bytes of the list.
     """
     if all(zone in ZONES for zone in zones):
         return int("".join(str(ZONES.index(zone) + 1) for zone in zones) or 0)
@@ -241,7 +251,7 @@ def placement_of(zones: Sequence[str]) -> int:
 
 
 def zones_in(placement: int) -> list[str]:
-    """Return the zones of a `Placement`, or nothing if the integer stands for none."""
+    """Decode the result of `placement_of` into zone names. Return an empty list for 0 or an invalid value."""
     data = placement.to_bytes((placement.bit_length() + 7) // 8) if placement > 0 else b""
     if data.startswith(NAMES_PREFIX):
         return data.removeprefix(NAMES_PREFIX).decode(errors="surrogateescape").split(",")
@@ -257,7 +267,11 @@ def uses_readyz(values: Mapping[str, Any]) -> bool:
 
 
 def zones_in_turn(values: Values) -> Sequence[str]:
-    """Return the zones that hosts without a `Placement` fill: a, b, …, unless the others have other names."""
+    """Return the zones over which hosts without a `Placement` are distributed, round-robin.
+
+    These are the first ``--zones`` of a, b, c and so on. If other hosts have been placed in zones outside
+    that range, the zones of those hosts are used instead.
+    """
     counted = ZONES[: values["zones"]]
     named = _named_zones(values)
     return counted if set(named) <= set(counted) else named
@@ -354,7 +368,10 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
 
 
 def _usual_health_check(values: Values) -> int:
-    """An agent of k3s checks only that its tunnel to a server is up."""
+    """Return the default of ``--health-check``: the index of ``readyz``, or of ``tcp`` for k3s's endpoint.
+
+    An agent of k3s checks only that its tunnel to a server is up.
+    """
     is_per_node = ENDPOINTS[values["api-endpoint"]] is Endpoint.PER_NODE
     return HEALTH_CHECKS.index("tcp" if is_per_node else "readyz")
 

@@ -1,9 +1,21 @@
-"""The keys by which a search over failures merges the states of a whole cluster.
+"""The keys by which a search over failures merges equivalent states of a whole cluster.
 
-All leave out revisions, the lengths of logs, and the names and addresses of a ReplicaSet's pods. The coarse
-one also leaves out the names of hosts and zones, and who leads. With the correct rules, etcd's leader decides
-nothing unless two members are cut off from each other but share a peer. The key then includes it, and the
-search tries every leader before such a cut. ``tests/search/test_sequences.py`` compares each with no merging.
+Two sequences of failures rarely end in equal states, because revisions, logs and pod names record the
+history. The search therefore compares keys, and continues from only one of the states that share a key. A key
+must keep all that can affect a goal later, or the search could miss an outage.
+
+- `detailed_key` leaves out revisions, the lengths of logs, and the names and addresses of a ReplicaSet's
+  pods.
+- `coarse_key` also leaves out the names of hosts and zones, and which hosts lead. For example, "cp2 is down"
+  and "cp3 is down" have the same key if those hosts are otherwise alike.
+- `final_key` is for states after which nothing more fails. It also leaves out which links are cut, and keeps
+  their effects.
+
+With the correct rules, it does not matter which etcd member leads, unless there is a *bridge*: two members
+that are cut off from each other but share a peer. The coarse key then includes the leader, and the search
+tries every leader before such a cut.
+
+``tests/search/test_sequences.py`` compares the results with those of a search that merges nothing.
 """
 
 from collections import defaultdict
@@ -44,7 +56,7 @@ DETAILED_FIELDS = COARSE_FIELDS | dict.fromkeys(("node", "host", "zone", "is_lea
 
 
 def has_bridge(members: Collection[str], links: Collection[Link]) -> bool:
-    """Return whether a member is linked to two others that are cut off from each other."""
+    """Return whether some member reaches two others that are cut off from each other. `links` are cut."""
     return bool(links) and any(
         frozenset((first, second)) in links
         and frozenset((first, bridge)) not in links
@@ -54,9 +66,10 @@ def has_bridge(members: Collection[str], links: Collection[Link]) -> bool:
 
 
 def has_coarse_key(states: Sequence[Any]) -> bool:
-    """Return whether a story has left nothing that tells hosts apart, and that `coarse_key` omits.
+    """Return whether `coarse_key` suffices for a search of one event from these states, where a story ended.
 
-    Those are cuts, pinned workers, what a restore or a forced deletion has changed, and members that lag.
+    It does not if the story has left a difference between hosts that the key omits: a cut link, a pinned
+    worker, the effects of a restore or a forced deletion, or a running member whose log differs.
     """
     network = next(local for local in states if isinstance(local, Network))
     store = next(local for local in states if isinstance(local, ReplicatedStore))
@@ -67,7 +80,10 @@ def has_coarse_key(states: Sequence[Any]) -> bool:
 
 
 def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
-    """Return the facts about the hosts and their links, in an order that does not depend on their names."""
+    """Return a key for merging states, which describes the hosts and cut links without naming any host.
+
+    States that differ only by a renaming of hosts or zones usually have the same key.
+    """
     facts = _facts(store, network, states)
     unbound = facts.pop("")
     zone_of = dict(network.zones)
@@ -82,11 +98,17 @@ def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) 
 def final_key(
     store: ReplicatedStore, network: Network, states: Sequence[Any], view: KubernetesView
 ) -> Hashable:
-    """Like `coarse_key` after the last incident and its election, when links matter only by their effects."""
+    """Return a key that merges more states than `coarse_key`, for use when no further event follows.
+
+    The election after the last event must be over. The key then records which parts each host can reach,
+    instead of the cut links. It falls back to `coarse_key` if users may reach several sides of a partition,
+    or if a workload needs a connected majority.
+    """
     sides = main_sides(view, network)
     needs_links = any(scale.needs_majority_ for scale in store.latest.values(Scale))
     if len(sides) > 1 or len(sides[0]) > 1 or needs_links:
         return coarse_key(store, network, states)
+    # No later event can combine with a cut, so its effects, which are added below, are enough.
     facts = _facts(store, evolve(network, links=frozenset()), states)
     unbound = facts.pop("")
     clients = connected_clients(view, network)
@@ -109,7 +131,10 @@ def _without_names(
     links: Iterable[Link],
     states: Sequence[Any],
 ) -> Hashable:
-    """Number the hosts by their facts. Return those by zone, with the cut links and the missing routes."""
+    """Return a key of the hosts' `facts`, the cut `links` and the missing routes, without host names.
+
+    The facts are grouped by zone and sorted. Links and routes refer to a host by its position in that order.
+    """
     ordered = _by_zone(facts, zone_of)
     numbers = {host: number for number, host in enumerate(chain(*ordered))}
     return (
@@ -120,7 +145,10 @@ def _without_names(
 
 
 def _missing_routes(states: Sequence[Any]) -> Iterator[tuple[str, str]]:
-    """Yield the hosts of a kube-proxy that has routes, and of a sandbox to which only others have one."""
+    """Yield (source, target) hosts where the source's kube-proxy lacks a route to a pod on the target.
+
+    Only routes that another kube-proxy has are counted. A kube-proxy without any routes is ignored.
+    """
     proxies = [local for local in states if isinstance(local, Proxy) and local.backends]
     for kubelet in (local for local in states if isinstance(local, Kubelet)):
         for sandbox in kubelet.sandboxes:
@@ -130,7 +158,7 @@ def _missing_routes(states: Sequence[Any]) -> Iterator[tuple[str, str]]:
 
 
 def _by_zone(facts: Mapping[str, tuple[str, ...]], zone_of: Mapping[str, str]) -> list[list[str]]:
-    """Return the hosts of each zone. Both are sorted by their facts."""
+    """Group the host names by zone. The hosts in a group, and the groups, are sorted by their `facts`."""
     zones: dict[str | None, list[str]] = {}
     for host in sorted(facts, key=facts.__getitem__):
         zones.setdefault(zone_of.get(host), []).append(host)
@@ -138,7 +166,10 @@ def _by_zone(facts: Mapping[str, tuple[str, ...]], zone_of: Mapping[str, str]) -
 
 
 def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> Hashable:
-    """Return the facts about each host by name, the leaders, the order of logs and terms, and the routes."""
+    """Return a key for merging states, which keeps the names of hosts and which of them lead.
+
+    It also has the faults, the routes, and the relative order of the etcd members' logs and terms.
+    """
     servers = [local for local in states if isinstance(local, Server)]
     return (
         frozenset(_facts(store, network, states).items()),
@@ -155,7 +186,10 @@ def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]
 
 
 def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> dict[str, tuple[str, ...]]:
-    """Describe each host without naming any. The pods without a node are under the empty name."""
+    """Map each host to sorted strings that describe its pods, processes and faults without naming a host.
+
+    The pods that have no node are under the key ``""``.
+    """
     data = store.latest
     facts: dict[str, list[str]] = defaultdict(list, {"": []})
     pods = {
@@ -228,7 +262,7 @@ def _nodes_of(addresses: Iterable[str]) -> tuple[str, ...]:
 
 
 def _log_ranks(servers: Sequence[Server]) -> tuple[int, ...]:
-    """Order the members by how up-to-date their logs are, which decides who can be elected."""
+    """Return each server's rank by how up-to-date its log is, from 0. That decides which can be elected."""
     logs = [server.durable.log for server in servers]
     return _ranks([(term_at(log, len(log)), len(log)) for log in logs])
 

@@ -49,7 +49,10 @@ POD_START_ALLOWANCE = 10
 
 
 def _takeover(name: str, lease_duration: int, retry_period: int) -> Duration:
-    """A standby may see the last renewal one retry late, and the expiry too."""
+    """Return how long a standby may need to take over a lease. `name` identifies the timer in reports.
+
+    The standby may see the last renewal one retry late, and the expiry too.
+    """
     longest_retry = retry_period * (1 + JITTER_FACTOR)
     return Duration(0, ceil(lease_duration + 2 * longest_retry), (name,))
 
@@ -57,7 +60,7 @@ def _takeover(name: str, lease_duration: int, retry_period: int) -> Duration:
 NO_WAIT = Duration(0, 0, ())
 
 ETCD_FAILOVER = Duration(0, ELECTION_ROUNDS * 2 * ELECTION_TIMEOUT + REQUEST_TIMEOUT, ("election",))
-"""An election, and the timeout of a request that was sent to the lost member."""
+"""The time until etcd serves again: an election, and the timeout of a request to the lost member."""
 
 HEALTH_CHECK = Duration(0, FAILED_CHECKS * (CHECK_INTERVAL + CHECK_TIMEOUT), ("health-check",))
 
@@ -69,17 +72,21 @@ ENDPOINT_FAILOVER = {
     Endpoint.PER_NODE: Duration(0, TUNNEL_TIMEOUT + AGENT_CHECK_INTERVAL, ("tunnel",)),
     Endpoint.KEEPALIVED: Duration(0, VRRP_TAKEOVER, ("vrrp",)) + HEALTH_CHECK,
 }
-"""Until no client is sent to a lost API server."""
+"""For each kind of API endpoint, the time until no client is sent to a lost API server."""
 
 LEADER_FAILOVER = _takeover("leader-lease", LEASE_DURATION, RETRY_PERIOD)
-"""Until another scheduler and another controller manager lead."""
+"""The time until another scheduler and another controller manager lead."""
 
 POD_START = Duration(0, POD_START_ALLOWANCE, ("pod-start",))
 
 NODE_DETECTION = Duration(
     OLD_GRACE_PERIOD - ceil(RENEWAL_INTERVAL), GRACE_PERIOD + 2 * MONITOR_PERIOD, ("node-grace-period",)
 )
-"""The grace period runs from the last renewal. Both that and the expiry may be seen a period late."""
+"""The time until the node lifecycle controller notices a lost node.
+
+The grace period runs from the last renewal of the node's lease. Both that renewal and the expiry may be seen
+one monitor period late.
+"""
 
 
 def replacement(toleration: int, lost_nodes: int) -> Duration:

@@ -1,4 +1,10 @@
-"""Read and write a list of zones as text. A zone can have almost any name, so no typing error is obvious."""
+"""Parse and format a list of zones, one for each host, as a user would type or paste it.
+
+A zone can have almost any name, so a misread list still looks valid. If ``cp1: a, cp2: a`` were read as two
+different zones, the check would promise a tolerance that the cluster lacks. The parser therefore removes only
+text that is certainly a title or a host's name, and raises an error if the rest has several readings. A JSON
+list is always taken literally.
+"""
 
 import json
 import re
@@ -19,11 +25,14 @@ _CONJUNCTION = re.compile(r"(?:^|\s)and\s|\w\w[和與及]\w\w")
 
 
 class DoubtfulNames(AmbiguousList):
-    """Commas divide the text plainly, but its items may not be the names of zones."""
+    """Raised for a plain comma-separated list whose items may not be zone names, as in ``a*2,b``."""
 
 
 def read_zones(text: str) -> list[str]:
-    """Return the zones in a text. Raises AmbiguousList if it could mean other zones, or more or fewer."""
+    """Parse a typed or pasted list of zone names, such as ``a,a,b``, a JSON list or a table of hosts.
+
+    Raises AmbiguousList if the text could mean another list, and WrongUsage if it is malformed.
+    """
     if (exact := lists.read_json_names(text)) is not None:
         return exact
     zones = _without_labels(text)
@@ -44,7 +53,7 @@ def read_zones(text: str) -> list[str]:
 
 
 def _without_labels(text: str) -> list[str]:
-    """Return the items of a text, without what is certainly a title or the name of a host."""
+    """Split a text into its items, and drop those that are certainly a column title or a host's name."""
     lines, has_header = lists.read_lines(text)
     lines = [line for line in lines if line.strip()]
     if len(lines) > 1:
@@ -67,7 +76,11 @@ def _columns(*cells: str) -> list[str]:
 
 
 def _beside_hosts(rows: list[list[str]], *, is_titled: bool) -> list[str]:
-    """Return the last column if the first certainly names hosts, by a title or a numbering; or nothing."""
+    """Return the zones in the last column of a table whose first column certainly lists hosts.
+
+    That is certain if the table has a title for its zones, or if the hosts are a numbered series. For any
+    other table, return an empty list. Raises WrongUsage if the hosts are numbered out of order.
+    """
     hosts = [row[0] for row in rows]
     zones = [row[-1] for row in rows]
     widths = {len(row) for row in rows}
@@ -94,7 +107,10 @@ def _is_series(names: list[str]) -> bool:
 
 
 def _doubt_about(zones: list[str]) -> str | None:
-    """Return why the items of a list may be more than the names of zones, and the remedy."""
+    """Return a message with a remedy if the items may not be plain zone names, or else None.
+
+    For example, an item may be a title, may include a host or a count, or may misspell another item.
+    """
     if len({normalize("NFKC", zone).casefold().rstrip(".。") for zone in zones}) < len(set(zones)):
         return "two zones differ only in case, width, spacing or a final period; spell them alike"
     if other := next((zone for zone in zones if _TITLE.fullmatch(zone) or re.fullmatch(r"[\W_]+", zone)), ""):
@@ -116,7 +132,10 @@ def _doubt_about(zones: list[str]) -> str | None:
 
 
 def doubt_about_number(text: str, zones: list[str]) -> str | None:
-    """Return why a text that is read as these zones may mean more or fewer hosts, and the remedy."""
+    """Return a warning if `text`, which was parsed as `zones`, may mean another number of hosts, or None.
+
+    For example, its first line may be a title, or one item may be several zones.
+    """
     first, *others = [set(map(category, zone)) for zone in zones]
     is_column = lists.unwrap("".join(lists.read_lines(text.strip())[0][:1])) == zones[0]
     if is_column and others and (first not in others or re.fullmatch(r"(?i)data.?cent(er|re)", zones[0])):
@@ -134,7 +153,7 @@ def _words(text: str) -> list[str]:
 
 
 def may_be_one_name(text: str) -> bool:
-    """Return whether a text is a plausible name, such as ``eu west`` or ``dc.1``, unlike ``dc1 dc2``."""
+    """Return whether a text may be a single zone's name, as ``eu west`` and ``dc.1`` may, not ``dc1 dc2``."""
     if re.fullmatch(r"[\w.:@#()-]+", text):
         return True
     unnumbered = re.sub(r"^(\D+ \D+) \d+$", r"\1", text)  # as in East US 2
@@ -143,7 +162,7 @@ def may_be_one_name(text: str) -> bool:
 
 
 def write_zones(zones: list[str]) -> str:
-    """Return a text that is read as these zones: separated by commas if possible, or else as JSON."""
+    """Format zones so that they parse back to the same list: with commas if possible, or else as JSON."""
     text = ",".join(zones)
     try:
         is_exact = read_zones(text) == zones

@@ -28,11 +28,14 @@ NEEDED_PARAMETERS = {
     Feature.SESSIONS: "retries",
     Feature.TRANSFER: "transfers",
 }
-"""The parameter without which a feature has nothing to do."""
+"""For each feature, the parameter that must be above 0 for the feature to be used."""
 
 
 def parameters_for(features: Features) -> tuple[Parameter, ...]:
-    """Return the parameters of some features. By default, one leader uses them all within its term."""
+    """Return the parameters of the scenario with these features.
+
+    With their defaults, the scenario has one term, whose leader is already elected.
+    """
     has_membership = bool(features & MEMBERSHIP)
     has_no_op = issubclass(rules_for(features), NoOp)
     # A change gives the leader entries to replicate, but a single change must follow a committed entry.
@@ -103,13 +106,13 @@ def idle_features(values: Mapping[str, Any]) -> Features:
 
 
 def _default_in_flight(features: Features, values: Mapping[str, Any]) -> int:
-    """Add room for a second candidate, if the first election can be contested."""
+    """Return the default of ``--in-flight``: `least_in_flight`, plus 1 if the first election has rivals."""
     is_contested = values["cold-start"] and values["challengers"] != 1
     return least_in_flight(features, values) + int(is_contested)
 
 
 def least_in_flight(features: Features, values: Mapping[str, Any]) -> int:
-    """Return the capacity that one election needs, or 1 if the bounds allow none."""
+    """Return the least ``--in-flight`` with which an election can finish, or 1 if the bounds allow none."""
     if not values["cold-start"] and not _has_later_terms(values):
         return 1
     # A leader with a lease does not answer a request for a pre-vote, which frees its place.
@@ -140,7 +143,7 @@ def validate(features: Features, values: Mapping[str, Any]) -> str | None:
 
 
 def _enough_entries(values: Mapping[str, Any]) -> int:
-    """Return a log length that the other bounds never exceed. A joint change takes two entries."""
+    """Return a log length that no run within the other bounds exceeds. A joint change takes two entries."""
     return int(
         sum(values.get(name, 0) for name in ("terms", "requests", "reads", "retries"))
         + 2 * values.get("changes", 0)

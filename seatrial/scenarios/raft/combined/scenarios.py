@@ -37,6 +37,7 @@ CENTRAL_WITNESSES = frozenset(
         "follower-serves-read",
     }
 )
+"""The built-in witnesses that a search must reach, if its bounds allow them. The others are optional."""
 
 RANDOM_RUNS = {
     **UNRESTRICTED,
@@ -57,17 +58,23 @@ BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-no
 """The action kinds that servers take by themselves, without a request or a timeout."""
 
 RECOVERY_STEPS = 5_000
-"""Far more than a correct cluster needs to recover. A recovery that can do nothing more ends sooner."""
+"""The limit on the steps of one recovery check, which is far more than a correct cluster needs.
+
+A recovery that can do nothing more ends sooner.
+"""
 
 FUZZ_RUNS = 20
-"""With its recoveries, a run takes about ten times as long as one of plain Raft."""
+"""The default number of runs of a `Fuzz` test.
+
+With its recovery checks, a run takes about ten times as long as one of plain Raft.
+"""
 
 RECOVERY_INTERVAL = 3
-"""The runs for each recovery check. With background work, a run is much shorter than a recovery."""
+"""One random run in this many is followed by a recovery check, which is much longer than a run."""
 
 
 class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescription):
-    """Shows the state and messages of every feature."""
+    """Formats the servers and messages of every Raft feature for traces and diagrams."""
 
 
 class _EtcdServerDescription(CombinedDescription):
@@ -94,7 +101,7 @@ def _build(features: Features, values: Mapping[str, Any], protocol: type | None 
 
 @frozen(repr=False)
 class _CombinedScenario(RaftScenario):
-    """A scenario for any features. Only the central witness of each must occur, if the bounds allow it."""
+    """A Raft scenario with any set of features. Of the built-in witnesses, it needs `CENTRAL_WITNESSES`."""
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         optional = {prop.name for prop in self.properties if prop.is_witness and prop.source is None}
@@ -115,7 +122,11 @@ class _CombinedScenario(RaftScenario):
         return recovery and evolve(recovery, interval=RECOVERY_INTERVAL)
 
     def with_append_time_changes(self) -> Scenario | None:
-        """Return this scenario with the changes of members that it had up to release 0.7, if they differ."""
+        """Return the variant of this scenario that replays runs of release 0.7, or None if none is needed.
+
+        Only scenarios with etcd's membership changes have one. In it, a change takes effect as soon as it is
+        appended to the log.
+        """
         from seatrial._compat._append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
 
         earlier: Scenario | None = with_append_time_changes(self)
@@ -134,7 +145,7 @@ class _CombinedScenario(RaftScenario):
 
 @cache
 def combined_scenario(name: str) -> Scenario:
-    """Return the scenario that a name selects. Raises WrongUsage if it is invalid."""
+    """Return the scenario for a name such as ``raft+joint+transfer``. Raises WrongUsage if it is invalid."""
     features = features_of(name)
     parameters = parameters_for(features)
     names = {parameter.name for parameter in parameters}

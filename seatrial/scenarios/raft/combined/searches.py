@@ -11,12 +11,12 @@ from seatrial.scenarios.raft.further_searches import CONTESTED
 from seatrial.support.text import say
 
 MAX_STATES = 1_000_000
-"""The sizes of these searches depend on the features, and the largest cannot be finished."""
+"""The limit on the states of each search. Their sizes depend on the features, and some cannot be finished."""
 
 IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
 
 WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeouts"})
-"""A user who sets one of these still gets the searches of the other features."""
+"""The parameters that a user can set without losing the further searches of the other features."""
 
 NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
 
@@ -31,7 +31,7 @@ SEARCHES = (
     ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
     ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
 )
-"""Each search, after the parameter that a scenario must have for it."""
+"""For each further search: the parameter that a scenario must have to get it, its purpose, and its bounds."""
 
 
 def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:

@@ -1,1 +1,1 @@
-"""The verbs of scripted Raft runs. `verbs` joins them."""
+"""The verbs of scripted Raft runs. The module `verbs` combines them into one class."""

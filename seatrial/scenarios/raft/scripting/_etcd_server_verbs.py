@@ -40,7 +40,11 @@ class EtcdServerVerbs(RaftVerbs):
         leader: str | None,
         *allowed: str,
     ) -> None:
-        """Raise NotPossible with etcd's error, unless the leader would propose the change."""
+        """Raise NotPossible with etcd's error, unless an etcd server would accept this change of members.
+
+        `refusal` is etcd's check of the change. `allowed` lists the statuses that the server `name` may have
+        beforehand, such as ``"a learner"``.
+        """
         current = self._before_change(leader, verb, name, *allowed)
         local = self._local(current.name)
         voters = [self._view[voter] for voter in current.voters]

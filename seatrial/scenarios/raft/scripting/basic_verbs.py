@@ -30,7 +30,10 @@ _SWITCHES = {"snapshots": "compactions", "transfer": "transfers"}
 
 
 class BasicVerbs(Verbs):
-    """Elections, requests and replication. `settle` does a leader's work, but lets no timeout fire."""
+    """The Raft verbs for elections, client requests, replication and links.
+
+    `settle` lets the leaders replicate their logs, but lets no election timeout fire.
+    """
 
     def time_out(self, name: str) -> None:
         """Make a server start an election. Its requests stay in flight."""
@@ -197,9 +200,10 @@ class BasicVerbs(Verbs):
         self.script.take_first(heartbeats, what)
 
     def _require(self, kind: str, feature: str, what: str) -> None:
-        """Raise WrongUsage unless the scenario has a kind of action.
+        """Raise WrongUsage unless the scenario has actions of this `kind`, which `feature` provides.
 
-        It is not NotPossible, so that a test which expects a refusal cannot pass for lack of the feature.
+        The error is not NotPossible, so that a test which expects a refusal cannot pass for lack of the
+        feature. `what` names the attempted operation in the message.
         """
         if not self.script.candidates(kind):
             switch = _SWITCHES.get(feature)
@@ -211,7 +215,11 @@ class BasicVerbs(Verbs):
             )
 
     def _ask(self, leader: str, actions: Iterable[Action], what: str, reason: str | None = None) -> None:
-        """Take the first enabled request to a leader. `reason` explains a refusal, unless a transfer does."""
+        """Take the first enabled one of `actions`, which are requests to `leader`, or raise NotPossible.
+
+        The error names the operation `what`. Its cause is a leadership transfer if one is in progress, or
+        else `reason`, or else the model's own explanation.
+        """
         actions = list(actions)
         if any(map(self.script.try_take, actions)):
             return
@@ -222,7 +230,10 @@ class BasicVerbs(Verbs):
         self.script.take_first(actions, what)
 
     def _requests(self, leader: str) -> Iterable[Action]:
-        """Return the requests to try. If they are numbered, only the next one can be enabled."""
+        """Return the actions that may send a new client request to `leader`.
+
+        If the scenario numbers its requests, only the next one can be enabled, so the others are left out.
+        """
         numbered = [
             action
             for local in self.script.state.locals
@@ -240,12 +251,13 @@ class BasicVerbs(Verbs):
         return names and self._known(names, verb, servers)
 
     def _running(self, name: str, what: str) -> None:
+        """Raise an error about the operation `what`, unless `name` is a server that is up."""
         self._known([name], what, self._view.members())
         if not self._view[name].is_up:
             raise self.script.impossible(f"{what} {name}", f"it is down; call restart({name!r}) first")
 
     def _leader(self, name: str | None, what: str) -> str:
-        """Return the name of a leader. Raises NotPossible if that server is none, or if there is none."""
+        """Return `name`, or by default the latest leader's name. Raises NotPossible unless it leads."""
         leader = self._view.leader
         if name is None and leader is None:
             raise self.script.impossible(f"{what} the leader", "there is none; call elect() first")
@@ -257,7 +269,10 @@ class BasicVerbs(Verbs):
         return server.name
 
     def _why_too_early(self, name: str, timeouts: Sequence[Action]) -> str | None:
-        """Return the reason, if the scenario assumes that a leader's heartbeats prevent a timeout."""
+        """Explain that a server cannot time out while it reaches a leader, or return None if that is not so.
+
+        Only scenarios with a timing assumption have that restriction.
+        """
         cause = "with early_timeouts=0" if "early-timeouts" in self.script.parameters else "in this scenario"
         for leader in self._view.leaders:
             is_guard = any((leader.name, DoesNotLead()) in action.parts for action in timeouts)

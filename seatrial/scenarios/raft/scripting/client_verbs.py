@@ -18,7 +18,7 @@ EXTRA_CLIENTS = "extra-clients"
 
 
 class Read:
-    """A read that a script has begun. Unlike a view, it follows the run."""
+    """A handle for a read that a script has sent. Its `result` appears once a server has answered."""
 
     def __init__(self, script: Script, client: str) -> None:
         self._script = script
@@ -26,7 +26,7 @@ class Read:
 
     @property
     def result(self) -> str | None:
-        """The value, ``""`` if nothing was written, or None until a server answers."""
+        """The value that was read, ``""`` if nothing had been written, or None until a server answers."""
         result: str | None = next(
             read.result for read in self._script.view.reads if read.client == self.client
         )
@@ -48,7 +48,7 @@ class Read:
 
 
 class ClientVerbs(BasicVerbs):
-    """Reads and retries. Every write sets the one key that is read."""
+    """The Raft verbs with which clients read and retry requests. All writes and reads use one key."""
 
     def read(self, name: str | None = None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``."""
@@ -104,7 +104,10 @@ class ClientVerbs(BasicVerbs):
         self._reply(self._numbered_replies())
 
     def _announce_commits(self) -> None:
-        """Send heartbeats to followers that lag: with a fixed workload, replication sends only entries."""
+        """Send a heartbeat to each reachable follower whose commit index is behind its leader's.
+
+        Only scenarios with a fixed workload need this, because their replication sends no empty messages.
+        """
         if EXTRA_CLIENTS not in self.script.parameters:
             return
         view = self._view
@@ -140,7 +143,10 @@ class ClientVerbs(BasicVerbs):
         return self.script.length > length
 
     def _numbered_replies(self) -> list[Action]:
-        """Return the replies that are due, except to c1, c2, …, which scripts `take` themselves."""
+        """Return the actions that answer the waiting clients which the verbs have created.
+
+        The scenario's own clients c1, c2 and so on are left out, because scripts answer them with `take`.
+        """
         if not self._operations():
             return []
         servers = [self._local(name) for name in self._view.members()]
@@ -170,7 +176,7 @@ class ClientVerbs(BasicVerbs):
         ]
 
     def _new_command(self, commands: Iterator[Command]) -> Command:
-        """Return the first command whose client is new, and make sure that the scenario offers it."""
+        """Return the first of `commands` from an unused client. Add that client to the model if necessary."""
         used = {operation.id[0] for operation in self._operations()}
         number, command = next(pair for pair in enumerate(commands, start=1) if pair[1].client not in used)
         if not self.script.with_event(Call(command)):

@@ -11,7 +11,10 @@ from seatrial.scenarios.raft.scripting.basic_verbs import BasicVerbs
 
 
 class MembershipVerbs(BasicVerbs):
-    """Each verb makes a leader, by default the latest, append a configuration. `settle` completes it."""
+    """The Raft verbs that change the members of a cluster.
+
+    Each makes a leader, by default the latest, append a configuration entry. `settle` completes the change.
+    """
 
     def add_learner(self, name: str, *, leader: str | None = None) -> None:
         """Add a server that receives the log but does not vote."""
@@ -84,7 +87,11 @@ class MembershipVerbs(BasicVerbs):
         return frozenset(map(ServerId, names))
 
     def _before_change(self, leader: str | None, verb: str, name: str, *allowed: str) -> ServerView:
-        """Return the leader. Raises NotPossible unless it gives a server one of the `allowed` statuses."""
+        """Return the leader's view, after checking the status of the server `name` in its configuration.
+
+        Raises NotPossible unless that status is in `allowed`. It is ``"a voter"``, ``"a learner"`` or ``"not
+        a member"``.
+        """
         self._require("change", "single-change", f"{verb} {name}")
         self._servers([name])
         current = self._view[self._leader(leader, "change the configuration at")]
@@ -102,7 +109,7 @@ class MembershipVerbs(BasicVerbs):
         return any(isinstance(entry.value, kind) for entry in entries)
 
     def _change_in_progress(self, leader: ServerView) -> str:
-        """Say that a leader has an unfinished change, and whether it can finish it."""
+        """Return the message that a change is unfinished, which also says if the leader lacks a quorum."""
         running = [server.name for server in self._view.servers if server.is_up]
         reached = [name for name in running if self._are_connected(leader.name, name)]
         if is_joint_quorum(frozenset(reached), frozenset(leader.voters), frozenset(leader.outgoing)):
@@ -110,7 +117,7 @@ class MembershipVerbs(BasicVerbs):
         return f"another change is in progress, and {leader.name} reaches no quorum to commit it"
 
     def _why_refused(self, leader: str, target: Configuration) -> str:
-        """Return the reason that the correct protocol has, if it refuses a change."""
+        """Return the explanation to show if `leader` refuses to change to `target`, by the correct rules."""
         view = self._view[leader]
         log = self._local(leader).durable.log
         if view.outgoing or self._has_uncommitted(leader, Configuration):

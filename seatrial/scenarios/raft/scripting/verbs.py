@@ -16,7 +16,7 @@ __all__ = ["MAX_ELECTIONS", "VOTING", "RaftVerbs"]
 
 
 class RaftVerbs(ClientVerbs, MembershipVerbs):
-    """The verbs of the Raft scenarios. One whose feature is off raises WrongUsage."""
+    """All verbs of the Raft scenarios. A verb raises WrongUsage if the scenario lacks its feature."""
 
     parameters: ClassVar[Mapping[str, int]] = UNRESTRICTED
 

@@ -1,1 +1,1 @@
-"""Raft with clients. Each scenario starts with a leader, so that its states are spent on the clients."""
+"""Raft with clients. Each scenario starts with a leader, so that no states go to the first election."""

@@ -65,7 +65,7 @@ _RETRIES = Parameter(
 
 
 def _writer_and_readers(parameters: Mapping[str, Any]) -> Iterator[Command]:
-    """c1 sets x to one value after another, and each other client reads x once."""
+    """Yield the commands of a workload in which c1 writes successive values to x, and others read it once."""
     for serial in range(1, parameters["writes"] + 1):
         yield Command("c1", serial, PUT, "x", ascii_lowercase[serial - 1])
     for number in range(parameters["reads"]):
@@ -73,7 +73,10 @@ def _writer_and_readers(parameters: Mapping[str, Any]) -> Iterator[Command]:
 
 
 def _appends_and_gets(parameters: Mapping[str, Any]) -> Iterator[Command]:
-    """Each operation reads any key, or appends a letter of its own to it. That is not idempotent."""
+    """Yield the possible commands for each operation of each client: an append and a get for every key.
+
+    Each operation appends a different letter. An append is not idempotent, so applying it twice shows.
+    """
     operations = product(range(1, parameters["clients"] + 1), range(1, parameters["operations"] + 1))
     for (client, serial), letter in zip(operations, ascii_lowercase, strict=False):
         for key in _KEYS[: parameters["keys"]]:
@@ -145,7 +148,7 @@ _READ_PARAMETERS = (
 _LEADER_READS = (*PROPERTIES, linearizable, write_observed, deposed_leader_drops_read)
 _NO_RETRIES = {"retries": 0}
 _FAST_REPLIES = {"reply": 10, "deliver": 3}
-"""Weights under which one operation tends to end before the next begins."""
+"""Action weights for random walks, under which one operation tends to end before the next begins."""
 
 READS = _scenario(
     "raft-reads",

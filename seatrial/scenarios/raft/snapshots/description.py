@@ -15,7 +15,10 @@ from seatrial.support.text import Text, clauses, say
 
 
 class SnapshotDescription(RaftDescription):
-    """Shows the snapshot apart from the log. In a figure, compacted entries keep their columns."""
+    """Formats Raft servers with their snapshot apart from the log, for traces and diagrams.
+
+    In a figure, the compacted entries keep their columns.
+    """
 
     def summary(self, local: Any) -> str | None:
         if not _has_snapshot(local):
@@ -90,7 +93,7 @@ def _without_prefix(server: SnapshotServer) -> SnapshotServer:
 
 
 def _format_snapshot(server: SnapshotServer) -> Text:
-    """Format a snapshot's entries, and its recorded configuration if they imply another."""
+    """Format a snapshot's entries. Add its recorded configuration if that differs from the one in them."""
     data, recorded = data_of(server), server.snapshot.configuration
     if latest_configuration(data)[0] == recorded:
         return format_log(data)

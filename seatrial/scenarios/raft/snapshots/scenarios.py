@@ -49,9 +49,9 @@ NEEDS_SNAPSHOTS = (
 
 
 def with_dependencies(parameters: tuple[Parameter, ...], *after_crash: str) -> tuple[Parameter, ...]:
-    """Declare the witnesses and actions that cannot occur if a parameter is 0.
+    """Return `parameters`, marked with the snapshot witnesses and actions that cannot occur if they are 0.
 
-    `after_crash` names the witnesses that need a crash only in this scenario.
+    `after_crash` names further witnesses that need a crash in this scenario.
     """
     more = dict.fromkeys(("entries", "requests", "changes"), NEEDS_SNAPSHOTS)
     more["crashes"] = (properties.restart_from_snapshot.name, *after_crash)

@@ -1,4 +1,8 @@
-"""Check the assumptions of the soundness argument on the states and messages that a search meets."""
+"""Check the assumptions of the soundness argument on the states and messages that a search meets.
+
+The correct protocol satisfies them, but a mutant may not. The labels A1 to A10 refer to the table in
+docs/development/term-search.md.
+"""
 
 from collections.abc import Iterator
 from functools import cache
@@ -24,10 +28,10 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.support.text import say
 
 MAX_LOCAL_STATES = 20_000
-"""The most states in one node. A correct candidate among seven servers has about a thousand."""
+"""The limit on the local states in one node. A correct candidate among seven servers has about a thousand."""
 
 MAX_ROUNDS = 200
-"""The longest chain of silent steps. A correct server needs about one for each peer and each entry."""
+"""The limit on a chain of silent steps. A correct server needs about one for each peer and each entry."""
 
 SPONTANEOUS_KINDS = frozenset({"send", "heartbeat", "time-out", "lease", "quorum", "crash", "restart"})
 KNOWN_KINDS = SPONTANEOUS_KINDS | {"request", "deliver", "duplicate", "lose", "cut", "heal"}
@@ -40,12 +44,18 @@ UNBOUNDED = say("a server's state grows without a bound")
 
 @cache
 def refusals(term: int) -> tuple[Payload, ...]:
-    """Return the responses that the search treats as always in flight."""
+    """Return the negative responses to RequestVote and AppendEntries in this term.
+
+    The search treats them as always in flight, so that sending one does not make a new state.
+    """
     return RequestVoteResponse(term, vote_granted=False), AppendEntriesResponse(term, success=False)
 
 
 def pre_vote_responses(term: int) -> Iterator[PreVoteResponse]:
-    """A10: yield the responses that a server can count within its term. They are always in flight."""
+    """Yield the pre-vote responses that a server in `term` can receive without adopting a newer term (A10).
+
+    The search treats them as always in flight.
+    """
     for earlier in range(term + 1):
         yield PreVoteResponse(earlier, vote_granted=False)
     for asked in range(term + 2):
@@ -53,7 +63,7 @@ def pre_vote_responses(term: int) -> Iterator[PreVoteResponse]:
 
 
 def is_plain_group(system: System) -> bool:
-    """A1: the servers start afresh, and the search knows every kind of action."""
+    """Return whether a system starts with blank servers and no messages, and has only known actions (A1)."""
     servers = [local for local in system.initial_locals if isinstance(local, Server)]
     are_fresh = all(server in {Server(server.id), Server(server.id, volatile=None)} for server in servers)
     are_known = all(kind.name in KNOWN_KINDS for kind in system.kinds)
@@ -61,13 +71,17 @@ def is_plain_group(system: System) -> bool:
 
 
 def adopts_newer_terms(rules: Raft, terms: int) -> bool:
-    """A3: a server adopts exactly the newer terms."""
+    """Return whether the rules take exactly the higher terms for newer, for all terms up to `terms` (A3)."""
     pairs = product(range(terms + 1), repeat=2)
     return all(rules.is_newer_term(term, current) == (term > current) for term, current in pairs)
 
 
 def may_adopt_before(rules: Raft, payload: Payload) -> bool:
-    """A4: a message carries its own term, and is not ignored by a server that has just adopted that."""
+    """Return whether receiving a message can be split into adopting its term and then handling it (A4).
+
+    The rules must read the message's own term, and must not ignore the message in that term. A granted
+    pre-vote is the exception: its term must not be adopted at all (A10).
+    """
     if isinstance(payload, PreVoteResponse) and payload.vote_granted:  # A10
         return rules.message_term(payload) == 0
     for role, leader, term in product(Role, (None, *rules.servers), range(payload.term)):
@@ -77,7 +91,7 @@ def may_adopt_before(rules: Raft, payload: Payload) -> bool:
 
 
 def may_skip_term(rules: Raft, server: Server) -> bool:
-    """A4: adopting two terms in turn equals adopting only the second."""
+    """Return whether adopting the next two terms in turn equals adopting only the second of them (A4)."""
     term = server.durable.current_term
     in_turn = adopt_newer_term(rules, adopt_newer_term(rules, server, term + 1), term + 2)
     return in_turn == adopt_newer_term(rules, server, term + 2)
@@ -86,7 +100,11 @@ def may_skip_term(rules: Raft, server: Server) -> bool:
 def broken_by_step(
     rules: Raft, before: Server, event: Event, outcome: Outcome, entries: int
 ) -> Iterator[str]:
-    """Yield the assumptions that a step breaks. Without an `event`, it is an adoption or a commit."""
+    """Yield a message for each assumption of the search that a server's step from `before` breaks.
+
+    `event` is None for a step that adopts a term or advances the commit index. `entries` is the bound on the
+    length of a log.
+    """
     after: Server = outcome.local
     term = after.durable.current_term
     payload = event.message.payload if isinstance(event, Receive) else None
@@ -120,9 +138,11 @@ def broken_by_step(
 
 
 def has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
-    """A7: return whether a message of no newer term may do more than cause a refusal.
+    """Return whether a message may change a server, or cause a reply other than a refusal (A7).
 
-    Except for a vote request, the handler's first decision settles it. None of them reads the tallies.
+    The message must not have a newer term than the server. A request for a vote or a pre-vote is tried on the
+    handler. For other messages, the first rule that the handler asks gives the answer, and none of those
+    rules reads the vote tallies.
     """
     volatile = server.running()
     term = server.durable.current_term
@@ -152,7 +172,7 @@ def _request_has_effect(rules: Raft, server: Server, payload: Payload) -> bool:
 
 
 def _is_in_flight(response: object, request: Payload, term: int) -> bool:
-    """Return whether the search has a response anyway, which a server gives in some term."""
+    """Return whether the search already treats this response of a server in `term` as always in flight."""
     if isinstance(request, RequestPreVote) and isinstance(response, PreVoteResponse):  # A10
         return 0 <= response.term <= (request.term if response.vote_granted else term)
     return response in refusals(term)

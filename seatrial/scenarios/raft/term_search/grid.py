@@ -15,18 +15,21 @@ MAX_TERMS = 5
 MAX_ENTRIES = 3
 
 NEIGHBOURS = (2, 4, 5)
-"""The sizes that a check of three servers also tries: both even ones, and the next odd one."""
+"""The other group sizes that a check of three servers tries: the adjacent even ones, and the next odd one."""
 
 BUDGET = 2_500
 LARGE_BUDGET = 16_000
-"""The estimated states of the deepest search, by default and for a larger model. Each takes a millisecond."""
+"""The estimated states allowed for the deepest search: `BUDGET` by default, and this for a larger model.
+
+A state takes about a millisecond.
+"""
 
 SHARE = 0.4
-"""The part of the budget for each other search."""
+"""The fraction of the budget that each search other than the deepest gets."""
 
 
 class Cell(NamedTuple):
-    """The bounds of one search."""
+    """The bounds of one term-by-term search. If it `is_contested`, a term can have several candidates."""
 
     servers: int
     terms: int
@@ -38,7 +41,7 @@ class Cell(NamedTuple):
 
     @property
     def size(self) -> float:
-        """A rough number of states: the logs that the servers can have, and their progress within a term."""
+        """An estimate of the search's states, from the servers' possible logs and progress within a term."""
         entries = int(min(self.entries, self.requests))
         logs = comb(self.terms + entries, entries)
         states: int = comb(logs + self.servers - 1, self.servers)
@@ -46,12 +49,21 @@ class Cell(NamedTuple):
         return states * self.servers**2 / 2 if self.is_contested else states
 
     def contains(self, other: "Cell") -> bool:
+        """Return whether this search covers `other`: same servers and batching, and no lower bound."""
         is_alike = self.servers == other.servers and self.has_batches == other.has_batches
         return is_alike and all(map(ge, self, other))
 
 
 def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, budget: float) -> list[Cell]:
-    """Return the searches with up to so many terms and entries, cheapest first."""
+    """Return the bounds of the term-by-term searches to run, cheapest first.
+
+    Args:
+        servers: The size of the group.
+        neighbours: Other sizes, which get only the searches with competing candidates.
+        terms: The most terms that a search may have.
+        entries: The log length of the searches with long logs.
+        budget: The estimated states allowed for the deepest search.
+    """
     requests = inf if servers < 5 else entries  # without a limit, long logs then take four times as long
     cells = {
         _deepest(Cell(servers, terms, 2), budget),  # Figure 8, and most other bugs of several leaders
@@ -71,6 +83,6 @@ def grid(servers: int, neighbours: tuple[int, ...], terms: int, entries: int, bu
 
 
 def _deepest(shape: Cell, budget: float) -> Cell | None:
-    """Return the search of a shape with the most terms that a budget allows, if it allows any."""
+    """Return `shape` with its terms lowered until it fits `budget`, or None if even one term does not."""
     cells = (shape._replace(terms=terms) for terms in range(1, shape.terms + 1))
     return max(takewhile(lambda cell: cell.size <= budget, cells), default=None)

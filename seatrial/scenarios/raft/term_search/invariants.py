@@ -1,4 +1,16 @@
-"""Evaluate users' invariants of each server, and of logs, on the states of the search (stage 8)."""
+"""Evaluate users' invariants on the states of the term-by-term search.
+
+The search reorders the steps of different servers, and renames servers and client values. An arbitrary
+invariant could notice that, so only two forms are supported:
+
+- An invariant *of each server*, such as ``all(s.commit_index <= len(s.log) for s in cluster.servers)``, is
+  recognized by its syntax. It is evaluated on each local state alone.
+- An invariant *of logs* may compare servers, but reads only names, logs and commit indexes. It is recognized
+  by recording the fields that it reads.
+
+Both are tried under every renaming that could affect them. Any other invariant raises `NotCoveredError`. This
+is stage 8 of the argument in docs/development/term-search.md.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import permutations, product
@@ -18,7 +30,7 @@ from seatrial.scenarios.raft.term_search.watched import WatchedEntryView, Watche
 from seatrial.support.text import Identifier, joined, say
 
 MAX_EVALUATIONS = 20_000
-"""The most calls of one invariant. Logs of one entry among five servers need about a tenth."""
+"""The limit on the calls of one invariant. Logs of one entry among five servers need about a tenth of it."""
 
 LogState = tuple[Log, frozenset[int]]
 """A server's log, and the commit indexes that it may have."""
@@ -27,14 +39,17 @@ LogStateId = NewType("LogStateId", int)
 
 
 class NotCoveredError(Exception):
-    """The search cannot decide a property. The argument is the doubt."""
+    """Raised if the search cannot decide a property. Its argument is the explanation for the report."""
 
     def __init__(self, prop: Property, reason: str) -> None:
         super().__init__(say("it does not cover the property {}, because {}", Identifier(prop.name), reason))
 
 
 class Invariant:
-    """A function of the cluster, tried with every name and value that the search has renamed away."""
+    """Evaluates a user's invariant on the search's states, under every renaming of servers and values.
+
+    Raises NotCoveredError, at construction or later, if the invariant does not have a supported form.
+    """
 
     def __init__(self, prop: Property, steps: Steps) -> None:
         if not isinstance(prop.check, ViewFunction) or prop.check.view is not RaftView:
@@ -56,12 +71,13 @@ class Invariant:
         self._outcome = memoized(self._try_values)
 
     def may_fail(self, row: Sequence[Locals]) -> bool:
-        """Return whether it fails for some choice of a local state from each set."""
+        """Return whether the invariant fails for some choice of one local state from each server's set."""
         if self._is_local:
             return any(map(self._fails_in, row))
         return self._fails_with(tuple(sorted(map(self._log_state, row))))
 
     def _try_states(self, states: Locals) -> bool:
+        """Return whether an invariant of each server fails for one of these local states alone."""
         for local in states:
             server = self._steps.locals.of[local]
             volatile = server.volatile and Volatile(server.volatile.role, server.volatile.commit_index)
@@ -70,6 +86,7 @@ class Invariant:
         return False
 
     def _try_names(self, server: Server) -> bool:
+        """Return whether the invariant fails for this server alone, under any names for it and its vote."""
         servers = self._steps.servers
         used = [name for name in servers if name in {server.id, server.durable.voted_for}]
         renamings = (
@@ -85,6 +102,7 @@ class Invariant:
         return self._log_states[servers[0].durable.log, frozenset(indexes)]
 
     def _try_logs(self, row: tuple[LogStateId, ...]) -> bool:
+        """Return whether the invariant fails for these logs, in any order and with any of their commits."""
         for order in dict.fromkeys(permutations(row)):
             states = [self._log_states.of[number] for number in order]
             choices = [
@@ -107,12 +125,13 @@ class Invariant:
                     self._steps.exploration.add_doubt(error.args[0])
                 if fails:
                     return True
+                # The other commit indexes would give the same result.
                 if "commit_index" not in read:
                     break
         return False
 
     def _try_values(self, servers: tuple[Server, ...]) -> tuple[bool, set[str]]:
-        """Return whether it fails for some client values, and the fields that it has read."""
+        """Return whether the invariant fails under some renaming of client values, and the fields it read."""
         read: set[str] = set()
         for renamed in self._with_any_values(servers):
             self._evaluations += 1
@@ -134,6 +153,7 @@ class Invariant:
                 raise NotCoveredError(self.prop, say("it reads a leader's next_index or match_index"))
             if fails:
                 return True, read
+            # The other renamings would give the same result.
             if "value" not in read:
                 break
         return False, read

@@ -1,4 +1,14 @@
-"""A node is all that one server may be and know, between two changes of its visible part."""
+"""Compute the nodes of the term-by-term search, and the moves between them.
+
+A *node* stands for everything that one server can do without changing its `Visible` part. It has a set of
+local states, the messages that were sent to the server, and its *facts* (see `steps`).
+
+`Nodes.close` adds the results of all silent steps to a node, until it stops growing. `Nodes.moves` then gives
+the visible steps, each of which leads to another node. Within a term, messages are only ever added, so the
+order of the silent steps does not matter.
+
+Nodes are interned as integers, and every operation is memoized, because many rows share the same node.
+"""
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from itertools import count
@@ -26,14 +36,17 @@ from seatrial.scenarios.raft.term_search.steps import NOTHING, Step, Steps
 from seatrial.scenarios.raft.term_search.symmetry import Renaming, renaming
 
 Order = tuple[int, ...]
-"""A permutation: for each position, the earlier position of its server."""
+"""A permutation of the servers. Item ``i`` is the old position of the server that moves to position ``i``."""
 
 Mail = tuple[tuple[int, Events], ...]
-"""Messages, by the position of their receiver."""
+"""Messages to deliver, as pairs of a receiver's position and its `Receive` events."""
 
 
 class Visible(NamedTuple):
-    """The part of a local state whose changes the search interleaves. Any other step is *silent*."""
+    """The part of a server's state whose changes the search interleaves. A step that keeps it is *silent*.
+
+    `elections` counts the elections that the server has won in its current term.
+    """
 
     term: int
     log: Log
@@ -42,7 +55,11 @@ class Visible(NamedTuple):
 
 
 def visible_part(server: Server, *, is_contested: bool) -> Visible:
-    """With one candidate in a term, votes do not exclude each other, so they need not be visible."""
+    """Return a server's term, log, number of elections won in that term, and vote.
+
+    The vote is None unless `is_contested`. With one candidate in a term, votes do not exclude each other, so
+    they need not be visible.
+    """
     durable = server.durable
     term = durable.current_term
     vote = durable.voted_for if is_contested else None
@@ -50,7 +67,13 @@ def visible_part(server: Server, *, is_contested: bool) -> Visible:
 
 
 class Node(NamedTuple):
-    """Local states with one visible part, the messages that were sent to the server, and its facts."""
+    """One server's share of a state of the search, which stands for many local states.
+
+    Attributes:
+        states: The local states that the server may be in. All have the same `Visible` part.
+        inbox: The `Receive` events of the messages that were sent to it. Each stays deliverable.
+        facts: The `Progress` records that it has had as the leader, and its `Committed` records.
+    """
 
     states: Locals
     inbox: Events
@@ -58,7 +81,7 @@ class Node(NamedTuple):
 
 
 class Effect(NamedTuple):
-    """The union of some steps."""
+    """The combined results of several steps of one server. Each field is the union of those of the steps."""
 
     states: Locals = NOTHING
     sends: Events = NOTHING
@@ -67,7 +90,10 @@ class Effect(NamedTuple):
 
 
 class Move(NamedTuple):
-    """A change to another node."""
+    """A server's transition: its next node, the messages that it sends, and the properties that it shows.
+
+    `findings` has the names of the properties that may be violated, and of the witnesses that may be reached.
+    """
 
     node: NodeId
     mail: Mail
@@ -75,9 +101,12 @@ class Move(NamedTuple):
 
 
 class Image(NamedTuple):
-    """What some events do to a set of local states.
+    """The results of applying events to each of a set of local states, grouped by their visible part.
 
-    `visible` has an effect for each new visible part, and for whether a crash leads there.
+    Attributes:
+        silent: The combined results of the steps that keep the visible part.
+        visible: The results of the other steps, by the new visible part and whether the step is a crash.
+        pruned: The steps that exceed a bound.
     """
 
     silent: Effect
@@ -86,11 +115,15 @@ class Image(NamedTuple):
 
 
 class UnboundedError(Exception):
-    """Silent steps lead to ever more local states."""
+    """Raised if a node exceeds its limits on size, because silent steps keep producing new local states."""
 
 
 class Nodes:
-    """The operations on nodes, which take and return their numbers, and are memoized."""
+    """Creates the nodes of one search, and computes their successors.
+
+    The operations take and return the nodes' integer ids. Most public ones, such as `moves`, are memoized
+    forms of the private method with the same name.
+    """
 
     def __init__(self, steps: Steps, visible: Callable[[Server], Visible]) -> None:
         self._steps = steps
@@ -138,11 +171,16 @@ class Nodes:
     # Within a term
 
     def _post(self, node: NodeId, messages: Events) -> NodeId:
+        """Return the node that results from adding `messages` to this node's inbox."""
         states, inbox, facts = self._nodes.of[node]
         return self._nodes[Node(states, inbox | messages, facts)]
 
     def close(self, number: NodeId) -> Move:
-        """Take all silent steps, until they add nothing."""
+        """Extend a node with the results of all its silent steps, until it stops growing.
+
+        Return the move to the extended node, with all messages that those steps send. Raises UnboundedError
+        if the node does not stop growing.
+        """
         if number in self._closed:
             return self._closed[number]
         node = self._nodes.of[number]
@@ -167,7 +205,7 @@ class Nodes:
         return _effect([step for local in states for step in self._steps.commits(local, progress)])
 
     def _moves(self, number: NodeId) -> list[tuple[Move, bool]]:
-        """Return the visible steps that stay in the term, and whether each is a crash."""
+        """Return a node's moves that change its visible part within the term, and whether each is a crash."""
         node = self._nodes.of[number]
         term = self.example(number).durable.current_term
         effects: dict[tuple[PartId, bool], list[Effect]] = {}
@@ -178,7 +216,10 @@ class Nodes:
         return [(self._move(node, _union(group)), is_crash) for (_, is_crash), group in effects.items()]
 
     def _request(self, number: NodeId, index: int) -> list[Move]:
-        """Return the steps for a client's request. Even a silent one counts towards the budget."""
+        """Return the moves in which a node handles the client request numbered `index`.
+
+        A silent step is a move too, because it uses up one of the allowed requests.
+        """
         node = self._nodes.of[number]
         image = self._image(node.states, self._steps.requests[index], None)
         moves = [
@@ -188,7 +229,11 @@ class Nodes:
         return [*moves, Move(number, (), failures)] if failures else moves
 
     def _failures(self, node: Node, image: Image) -> frozenset[str]:
-        """A step that exceeds a bound still fails if its deferred commit raises an exception."""
+        """Return the findings from advancing the commit index after each pruned step of `image`.
+
+        The plain model commits within the step itself. If that raises an exception, the step is a failure
+        even though it exceeds a bound.
+        """
         findings = set[str]()
         for step in image.pruned:
             for commit in self._steps.commits(step.after, self._facts_of(node.facts | step.facts, Progress)):
@@ -196,7 +241,11 @@ class Nodes:
         return frozenset(findings)
 
     def _images(self, node: Node) -> list[Image]:
-        """Try each possible event. Grouping them by peer lets similar nodes share the results."""
+        """Apply every message in a node's inbox, and every spontaneous event, and return the results.
+
+        There is one image for each group of events that concern the same peer, so that similar nodes share
+        the memoized results.
+        """
         progress = self._by_peer(self._facts_of(node.facts, Progress))
         return [
             self._joint_image(node.states, events, progress.get(peer, NOTHING))
@@ -214,7 +263,7 @@ class Nodes:
         return {peer: frozenset(group) for peer, group in groups.items()}
 
     def _find_peer(self, item: int) -> str | None:
-        """Return the peer whose indexes a fact records, or an event needs."""
+        """Return the peer whose next and match indexes a fact records or an event needs, or else None."""
         match self._numbers.of[item]:
             case Progress(peer) | SendAppendEntries(peer) | SendHeartbeat(peer):
                 return peer
@@ -223,7 +272,7 @@ class Nodes:
         return None
 
     def _compute_joint_image(self, states: Locals, events: Events, progress: Facts) -> Image:
-        """Try some events, each with every `Progress` of the peer that they concern."""
+        """Return the combined results of each event in each state, with each `Progress` in `progress`."""
         images = [self._image(states, event, record) for event in events for record in progress or (None,)]
         visible: dict[tuple[PartId, bool], list[Effect]] = {}
         for image in images:
@@ -259,6 +308,7 @@ class Nodes:
         )
 
     def _address(self, sends: Events) -> Mail:
+        """Group sent messages by the position of their receiver."""
         by_position: dict[int, list[EventId]] = {}
         for event in sends:
             position = self._steps.servers.index(self._events.of[event].message.destination)
@@ -271,7 +321,10 @@ class Nodes:
     # Between terms
 
     def _begin_term(self, number: NodeId) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
-        """Return the ways to adopt the next term, and the ways to begin it as a candidate."""
+        """Return the moves with which a node enters the next term: by adopting it, and as a candidate.
+
+        The messages of the old term are dropped, except those of the types in `Steps.kept`.
+        """
         states, inbox, facts = self._nodes.of[number]
         servers = [self._locals.of[local] for local in states]
         if all(server.volatile is None for server in servers):  # it began crashed, and cannot restart
@@ -319,7 +372,10 @@ class Nodes:
         return sorted(self._numbers[self._events.of[event].message.payload] for event in inbox)
 
     def _rank(self, number: NodeId) -> tuple[Any, int | None]:
-        """Return a sort key without names, and the position of the server that has the node's vote."""
+        """Return a key for sorting servers, and the position of the server that this node has voted for.
+
+        The key does not depend on the servers' names. The position is None if there is no visible vote.
+        """
         node = self._nodes.of[number]
         server = self.example(number)
         part = self._parts.of[self._visible(min(node.states))]
@@ -330,7 +386,11 @@ class Nodes:
         return key, self._steps.servers.index(part.vote) if part.vote in self._steps.servers else None
 
     def _summary(self, number: NodeId) -> LocalId:
-        """Return a local state that violates an invariant if any of the node's does."""
+        """Return one local state that represents a whole node, for evaluating the built-in invariants.
+
+        It leads if any of the node's states does, and has all of the node's commits. More leaders and more
+        commits never remove a violation.
+        """
         node = self._nodes.of[number]
         server = self.example(number)
         commits = [self._numbers.of[fact] for fact in sorted(self._facts_of(node.facts, Committed))]

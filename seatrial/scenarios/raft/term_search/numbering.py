@@ -1,6 +1,6 @@
-"""The numbers that stand for values in the search. Each kind has a type, so that mypy tells them apart.
+"""The integer ids that stand for values in the search. Each kind has a type, so that mypy tells them apart.
 
-Numbers hash quickly, and a set of them has the same order in every process, so trace ids are stable.
+Integers hash quickly, and a set of them has the same order in every process, so trace ids are stable.
 """
 
 from collections.abc import Callable
@@ -23,7 +23,10 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 
 class Numbering(dict[V, N]):
-    """Numbers values as they are looked up. `of` has the value of each number."""
+    """Interns values: ``numbering[value]`` is the value's integer id, and ``numbering.of[id]`` the value.
+
+    A value gets the next id, from 0, when it is first looked up.
+    """
 
     def __init__(self) -> None:
         self.of: dict[N, V] = {}
@@ -36,5 +39,5 @@ class Numbering(dict[V, N]):
 
 
 def memoized(function: F) -> F:
-    """Like `functools.cache`, which hides the types of the arguments from mypy."""
+    """Apply `functools.cache`, but keep the function's signature visible to mypy."""
     return cast("F", cache(function))

@@ -19,10 +19,13 @@ from seatrial.support.text import say
 ENGINE = "term-by-term"
 
 MAIN_FROM = 5
-"""From this many servers on, the ordinary search does not finish with the default bounds."""
+"""The number of servers from which the term-by-term search replaces the ordinary one.
+
+With that many, the ordinary search does not finish with the default bounds.
+"""
 
 UNLIMITED = dict.fromkeys(("losses", "duplicates", "cuts", "in-flight", "copies"))
-"""These parameters only limit the runs that confirm a suspicion."""
+"""The parameters that do not bound this search. They limit only the runs that confirm a suspicion."""
 
 CONTESTED = Reduction(
     ENGINE,
@@ -46,11 +49,15 @@ DUPLICATES = 2
 """The duplicates that a run may use to confirm a suspicion."""
 
 LEASE_COST = 3
-"""With leases or pre-votes, a state takes so many times as long."""
+"""The factor by which leases or pre-votes increase the time for each state."""
 
 
 def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
-    """Return the main search, if there is one, and then the further ones."""
+    """Return the term-by-term searches that ``check`` runs for a scenario with these parameter values.
+
+    From `MAIN_FROM` servers on, the first one replaces the ordinary search. The others are further searches.
+    An unsupported scenario gets none, or one that only reports why it is unsupported.
+    """
     servers = values.get("servers", 0)
     defaults = scenario.with_defaults({})
     if not _is_covered(scenario):
@@ -112,7 +119,10 @@ def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> Further
 
 
 def _by_terms(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch:
-    """Convert a search of the engine. The user's bounds replace its own if they are larger."""
+    """Return an ordinary further search as a term-by-term one, with any number of messages in flight.
+
+    Where the user's bounds in `values` are larger, they replace those of the search.
+    """
     sizes = {"terms", "entries", "requests", "crashes", "duplicates"}.intersection(search.parameters)
     larger = {name for name in sizes if values[name] >= search.parameters[name]}
     parameters = {**search.parameters, **ANY_NETWORK}
@@ -120,7 +130,10 @@ def _by_terms(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch
 
 
 def _is_covered(scenario: Scenario) -> bool:
-    """A1: the system is a plain group, with timeouts at any time."""
+    """Return whether the term-by-term search supports a scenario (A1).
+
+    It must be a group of one of `COVERED_PROTOCOLS`, with no setup prefix and no timing assumption.
+    """
     build = scenario.build
     if not isinstance(build, PlainBuilder) or not build.fixed.keys() <= {"heartbeats"}:
         return False

@@ -1,4 +1,9 @@
-"""Prove from its syntax that an invariant judges each server by itself."""
+"""Prove from an invariant's syntax that it checks each server independently of the others.
+
+Such an invariant can be evaluated on one local state at a time, instead of on every combination. For example,
+``all(s.term >= 0 for s in cluster.servers)`` qualifies, but a loop that compares each server with the
+previous one does not. The analysis is conservative: any form that it does not recognize is rejected.
+"""
 
 import ast
 import inspect
@@ -8,15 +13,16 @@ from typing import Any
 
 _FORBIDDEN_NODES = (ast.Try, ast.TryStar, ast.With, ast.NamedExpr, ast.Global, ast.Nonlocal)
 _FORBIDDEN_NAMES = frozenset({"locals", "vars", "dir", "eval", "exec"})
-"""With any of these, one round of a loop could notice an earlier one."""
+"""With these names, or with `_FORBIDDEN_NODES`, one iteration of a loop could observe an earlier one."""
 
 
 def is_about_each_server(function: Callable[..., Any]) -> bool:
-    """Return whether a function holds for a cluster if it holds for each of its servers alone.
+    """Return whether an invariant's source shows that it checks each server independently.
 
-    Its body must be one ``for``, ``all()`` or ``not any()`` over the servers or leaders, and use the cluster
-    nowhere else. No other variable exists before that loop. So a round that reads one from an earlier round
-    fails when it runs alone.
+    Such an invariant holds for a cluster if it holds for each server alone. Its body must be one ``for``,
+    ``all()`` or ``not any()`` over the servers or leaders, and use the cluster nowhere else. No other
+    variable then exists before that loop. So an iteration that reads a variable from an earlier one fails
+    when it runs alone.
     """
     definition = _definition_of(function.__code__) if inspect.isfunction(function) else None
     if definition is None:
@@ -45,7 +51,7 @@ def is_about_each_server(function: Callable[..., Any]) -> bool:
 
 
 def _definition_of(code: CodeType) -> ast.FunctionDef | ast.Lambda | None:
-    """Return the syntax of some code, unless its file is missing or has been edited."""
+    """Return the syntax tree of a function's code, or None if its source is missing, ambiguous or edited."""
     try:
         module = ast.parse("".join(inspect.findsource(code)[0]))
         compiled = compile(module, code.co_filename, "exec", dont_inherit=True)
@@ -71,7 +77,10 @@ def _defines(node: ast.FunctionDef | ast.Lambda, code: CodeType) -> bool:
 
 
 def _is_rewritten(definition: ast.FunctionDef | ast.Lambda, code: CodeType) -> bool:
-    """Return whether code has the names of a definition with assertions, which pytest rewrites."""
+    """Return whether `code` appears to be `definition` with its assertions rewritten by pytest.
+
+    The bytecode then differs from that of the source, so only the names that both use are compared.
+    """
     if isinstance(definition, ast.Lambda) or not any(
         isinstance(node, ast.Assert) for node in ast.walk(definition)
     ):
@@ -93,13 +102,13 @@ def _codes_in(code: CodeType) -> Iterator[CodeType]:
 
 
 def _names_in(tree: ast.AST) -> list[str]:
-    """Return the variables and attributes that some syntax mentions."""
+    """Return the name of each variable and attribute in a syntax tree, once for each occurrence."""
     nodes = (node for node in ast.walk(tree) if isinstance(node, ast.Name | ast.Attribute))
     return [node.id if isinstance(node, ast.Name) else node.attr for node in nodes]
 
 
 def _is_constant(statement: ast.stmt) -> bool:
-    """Return whether a statement is a docstring, or returns a constant."""
+    """Return whether a statement is a docstring or a ``return`` of a constant."""
     return isinstance(statement, ast.Expr | ast.Return) and isinstance(statement.value, ast.Constant)
 
 
@@ -114,7 +123,7 @@ def _is_set_before_use(name: str, loop: ast.stmt) -> bool:
 
 
 def _binds_before_use(node: ast.AST) -> bool:
-    """Return False for a comprehension in which a clause mentions the variable of a later one."""
+    """Return True, unless `node` is a comprehension with a clause that reads a later clause's variable."""
     clauses = node.generators if isinstance(node, ast.GeneratorExp | ast.ListComp) else []
     mentioned = set[str]()
     for clause in clauses:
@@ -126,7 +135,10 @@ def _binds_before_use(node: ast.AST) -> bool:
 
 
 def _iterable_of(node: ast.AST | None, quantifier: str = "all") -> ast.expr | None:
-    """Return the collection for whose every item a statement demands something."""
+    """Return the expression that a universal check iterates over, or None if `node` is no such check.
+
+    The forms are a ``for`` loop, and ``all(...)`` or ``not any(...)``, which may be returned or asserted.
+    """
     match node:
         case ast.For(iter=iterable, orelse=[]):
             return iterable

@@ -1,7 +1,13 @@
-"""Follow a path of the term-by-term search on the plain model, within its fault budgets.
+"""Turn a path of the term-by-term search into a run of the plain model, within its fault budgets.
 
-A path has only the visible changes. Each attempt fills in silent steps at random. In the search, a message
-stays in flight, so an attempt keeps each one until it has an effect, and may have it sent again.
+A finding of the search may be spurious, so only a violation in a real run is reported. But a path records
+only the visible changes, such as "n1 becomes a candidate in term 1" and "n2 stores an entry". Each change
+becomes a `Waypoint`, and `guided_run` fills in silent steps at random until the next one can be reached. An
+attempt may fail, so the checker makes several.
+
+In the search, a message stays in flight forever. An attempt imitates that: it keeps a message until it has an
+effect, has it sent again, or turns an earlier delivery into a duplicate. Every step is taken by the plain
+model, so the result is always a valid run.
 """
 
 from collections.abc import Callable, Collection, Sequence
@@ -15,28 +21,40 @@ from seatrial.model.raft.state import Role, Server, ServerId
 from seatrial.scenarios.raft.term_search.nodes import Visible
 
 MAX_ROUNDS = 12
-"""The rounds of silent steps on the way to one waypoint. A leader needs up to three to go back one index."""
+"""The usual limit on the rounds of silent steps before a waypoint.
+
+A leader needs up to three rounds to go back one index in a follower's log.
+"""
 
 UNNEEDED_KINDS = frozenset({"lose", "cut", "heal", "duplicate"})
-"""A message is lost by never delivering it, and duplicated only once it is needed again."""
+"""The action kinds that an attempt does not pick from.
+
+It loses a message by never delivering it, and duplicates one only once that is needed again.
+"""
 
 DISRUPTIVE_KINDS = frozenset({"crash", "time-out", "quorum"})
-"""These may end a server's role in a silent step, so they are taken only on purpose."""
+"""The action kinds that can end a server's role in a silent step. They are taken only on purpose."""
 
 
 class Waypoint(NamedTuple):
-    """The next visible part of a server."""
+    """An intermediate target of a guided run: `server` must change its visible part to `part`."""
 
     server: ServerId
     part: Visible
     allows_steps_before: bool
-    """False for all but the first candidate of a term, since they must not learn of it."""
+    """Whether optional silent steps may come first.
+
+    It is False for all but the first candidate of a term, which must time out before they learn of that term.
+    """
 
 
 def guided_run(
     system: System, waypoints: Sequence[Waypoint], visible: Callable[[Server], Visible], random: RandomSource
 ) -> list[Action]:
-    """Return a run that passes as many of the waypoints as it can, in order."""
+    """Return the actions of a random run that reaches the waypoints in order, as far as it can.
+
+    After the last waypoint that it reaches, the run goes on for a while, to let a violation show.
+    """
     run = _Run(system, waypoints, visible, random)
     eagerness = random.choice((0, 0.5, 1))
     term = 0
@@ -52,6 +70,8 @@ def guided_run(
 
 
 class _Run:
+    """One attempt to follow a list of waypoints on the plain model. `actions` has the steps so far."""
+
     def __init__(
         self,
         system: System,
@@ -74,7 +94,7 @@ class _Run:
         self.actions: list[Action] = []
 
     def reach_next(self) -> bool:
-        """Take silent steps until a step to the next waypoint is possible, and take that."""
+        """Take steps until the next waypoint is reached. Return False if the attempts run out first."""
         server, part, _ = self._ahead[0]
         for attempt in range(3 * MAX_ROUNDS):
             own = sorted(self._candidates({server}), key=lambda action: action.kind == "crash")
@@ -89,6 +109,7 @@ class _Run:
                 continue
             if self._round() or self._duplicate({server}, part) or self._hurry() or self._prepare_election():
                 continue
+            # The run is stuck, so try a random way out.
             remedy = self._random.choice(("release", "release", "duplicate", "disrupt"))
             if remedy == "duplicate":
                 self._duplicate({server})
@@ -104,12 +125,16 @@ class _Run:
                 return
 
     def _disrupt(self, server: str, kinds: Collection[str]) -> bool:
-        """Take one silent step of some kinds, and return whether there was one."""
+        """Let a server take one silent action of these kinds, such as a crash. Return whether it could."""
         actions = (action for action in self._candidates({server}) if action.kind in kinds)
         return any(self._try(action, _is_unchanged) for action in actions)
 
     def finish(self) -> None:
-        """Deliver the delayed messages. The last step may also be one that the search could not follow."""
+        """Extend the run past its waypoints, to expose a violation that needs a few more steps.
+
+        Deliver the delayed messages, try a duplicate and a crash, and then try each enabled action once. The
+        violating step may be one that the search could not follow.
+        """
         self._ahead.clear()
         self.take_silent_steps()
         self._release(self._candidates())
@@ -122,7 +147,10 @@ class _Run:
             self._try(action, lambda *_: True)
 
     def _prepare_election(self) -> bool:
-        """With CheckQuorum or PreVote, let the leaders of older terms step down, or ask for pre-votes."""
+        """Take one step that clears the way for the next waypoint's term. Return whether there was one.
+
+        With CheckQuorum, a leader of an older term steps down. With PreVote, the server asks for pre-votes.
+        """
         server, part, _ = self._ahead[0]
         servers = (local for local in self._state.locals if isinstance(local, Server))
         behind = [local.id for local in servers if local.durable.current_term < part.term]
@@ -134,9 +162,10 @@ class _Run:
         return has_asked
 
     def _duplicate(self, receivers: Collection[str], goal: Visible | None = None) -> bool:
-        """Rewrite an earlier delivery so that its message stays, if it would change its receiver now.
+        """Turn an earlier delivery into a duplication, so that its message is in flight again.
 
-        With a `goal`, it must lead the receiver there. Return whether a delivery was rewritten.
+        The message is picked at random among those that would now change one of `receivers`. With a `goal`,
+        it must give the receiver that visible part. Return whether the run was rewritten.
         """
         duplicate = self._for_message.get("duplicate")
         if duplicate is None:
@@ -166,14 +195,14 @@ class _Run:
         return True
 
     def _hurry(self) -> bool:
-        """End about half of the random delays, and return whether there were any."""
+        """Release each randomly delayed message with probability one half. Return whether any was delayed."""
         delayed = [action for action, is_delayed in self._is_delayed.items() if is_delayed]
         for action in delayed:
             self._is_delayed[action] = self._random.choice((False, True))
         return bool(delayed)
 
     def _release(self, actions: Sequence[Action]) -> None:
-        """Stop delaying some deliveries, and allow steps to be repeated."""
+        """Exempt `actions` from all delays, and allow every silent step that was taken to be taken again."""
         self._released.update(actions)
         self._taken.clear()
 
@@ -199,6 +228,7 @@ class _Run:
         return [action for action in own if self._system.reaction(server.id, server, action.parts[-1][1])]
 
     def _try_silently(self, action: Action) -> bool:
+        """Take an action if it is silent, useful and not delayed. Return whether it was taken."""
         if action.kind in DISRUPTIVE_KINDS or action.kind == "request":
             return False
         before = self._local(action)
@@ -221,7 +251,11 @@ class _Run:
         return is_taken
 
     def _delays(self, action: Action, before: Server, after: object) -> bool:
-        """Delay some messages at random, and those that may cost a server an election."""
+        """Return whether to hold back a delivery that would change its receiver from `before` to `after`.
+
+        Some are held back at random. So are refused votes, and messages that make a server step down in a
+        term that it must win.
+        """
         if action.message is None or action in self._released or not isinstance(after, Server):
             return False
         parts = (waypoint.part for waypoint in self._ahead if waypoint.server == before.id)
@@ -232,7 +266,11 @@ class _Run:
         return is_unlucky or is_refused or (steps_down and will_lead)
 
     def _is_silent(self, before: Visible, after: Visible) -> bool:
-        """In the search, a server has already adopted the term that it learns of here."""
+        """Return whether a delivery that changes the visible part from `before` to `after` counts as silent.
+
+        Merely adopting a newer term does, because in the search the server has already adopted it. That is
+        not allowed while another candidate has yet to time out into the term.
+        """
         if after.term <= before.term:
             return after == before
         awaits_candidate = any(
@@ -241,7 +279,10 @@ class _Run:
         return not awaits_candidate and after == Visible(after.term, before.log, 0, None)
 
     def _try(self, action: Action, is_wanted: Callable[[Visible, Visible], bool]) -> bool:
-        """Take an action if its effect is wanted, or if it makes the server fail."""
+        """Take an action if `is_wanted` accepts its server's visible parts before and after it.
+
+        An action in which the server's code fails is always wanted. Return whether the action was taken.
+        """
         outcome = self._outcome(action)
         if outcome is None:
             return False
@@ -267,7 +308,10 @@ class _Run:
 
 
 def _stands(before: Server, after: Server) -> bool:
-    """Return whether pre-votes begin a term. Where votes are silent, that looks like adopting it."""
+    """Return whether a step makes a server a candidate in a new term, as the deciding pre-vote does.
+
+    If votes are not visible, such a step would otherwise be mistaken for adopting the term.
+    """
     return after.durable.current_term > before.durable.current_term and after.durable.voted_for == after.id
 
 

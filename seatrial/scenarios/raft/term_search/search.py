@@ -1,4 +1,13 @@
-"""The breadth-first search over rows of nodes, one term after the other."""
+"""The main loop of the term-by-term search: a breadth-first search within each term, one term at a time.
+
+A state is a *row*, which has one node for each server (see `nodes`). Within a term, a transition is one
+visible step of one server, followed by all silent steps of all servers. The servers are then sorted, so that
+symmetric rows are merged. When a term has no more new rows, the next one starts from each of them: some
+servers time out, and the others adopt their term.
+
+The invariant is that every state of a plain run, once that run is sorted by term, is contained in some row,
+up to a renaming.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial
@@ -28,7 +37,10 @@ Row = tuple[NodeId, ...]
 
 
 class State(NamedTuple):
-    """A row, the number of the next request, and the visible crashes so far."""
+    """A state of the search: a node for each server, the next request's index, and the crashes so far.
+
+    Only the crashes that change a server's visible part are counted.
+    """
 
     row: Row
     requests: int = 0
@@ -36,7 +48,15 @@ class State(NamedTuple):
 
 
 class Path(NamedTuple):
-    """A state, reached when some servers of the `parent` moved to the `targets`, and were then renamed."""
+    """A state of the search, with the link to its predecessor from which a run can be rebuilt.
+
+    Attributes:
+        state: The state that was reached.
+        parent: The path to the previous state, or None at the root.
+        targets: The nodes that servers moved to in this transition. When a term begins, only the candidates'.
+        orders: The permutations of the servers that were applied afterwards, in order.
+        depth: The number of transitions from the initial state.
+    """
 
     state: State
     parent: "Path | None" = None
@@ -46,11 +66,17 @@ class Path(NamedTuple):
 
 
 def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspicion | None]:
-    """Search with any number of candidates in a term or, unless `is_contested`, with one."""
+    """Run a term-by-term search, and yield a `Suspicion` or None after each transition.
+
+    Unless `is_contested`, each term has only one candidate. The search starts again if one of its shortcuts
+    proves wrong for the protocol: dropping the messages of older terms, or not counting requests across
+    terms. If it cannot decide the properties, it records the reason with ``exploration.add_doubt``.
+    """
     for prop in exploration.properties:
         if _is_witness(prop) and not prop.is_witness:  # it was selected, and cannot be ruled out
             exploration.add_doubt(say("it found no run that reaches {}", Identifier(prop.name)))
     values = exploration.values
+    # A larger bound exceeds what the logs of all terms can hold, so requests need not be counted.
     counts_requests = values["requests"] <= values["terms"] * values["entries"]
     kept: tuple[type, ...] = ()
     while True:
@@ -82,13 +108,14 @@ def _is_built_in(prop: Property) -> bool:
 
 
 class ExtraRequestError(Exception):
-    """Servers accept more requests in one term than a log holds."""
+    """Raised if a term can have more requests than a log has entries. The search must then count requests."""
 
 
 class Search:
-    """One search. `paths` has the states of the current term, in the order in which they were found.
+    """One pass of the term-by-term search. `paths` has the current term's states, in order of discovery.
 
-    Unless it `counts_requests`, each term has values of its own, so that overwritten entries leave no trace.
+    Without `counts_requests`, each term gets client values of its own. States then do not differ merely in
+    how many requests were spent on entries that have been overwritten.
     """
 
     def __init__(self, server_steps: Steps, *, is_contested: bool, counts_requests: bool) -> None:
@@ -114,6 +141,7 @@ class Search:
         self.paths: list[Path] = []
 
     def run(self) -> Iterator[Suspicion | None]:
+        """Explore each term in turn, and yield the result of `_visit` for each transition."""
         exploration = self._exploration
         exploration.states = 0
         exploration.transitions = 0
@@ -128,11 +156,14 @@ class Search:
             self._steps.check_pre_votes()
 
     def summaries(self, state: State) -> list[Server]:
-        """Return what the invariants see of a state."""
+        """Return one representative state for each server, on which the built-in invariants are evaluated."""
         return [self._steps.locals.of[self._nodes.summary(node)] for node in state.row]
 
     def _begin_term(self) -> Iterator[Suspicion | None]:
-        """From every state of the last term, let some servers time out, and the others adopt their term."""
+        """Start the next term from every state of the last one, and yield the result of each `_visit`.
+
+        Some servers time out and become candidates, and the others adopt the new term.
+        """
         first_request = self._last_request
         if not self._counts_requests:
             self._last_request += self._exploration.values["entries"]
@@ -180,7 +211,11 @@ class Search:
     def _visit(
         self, parent: Path, spent: State, moves: dict[int, Move], targets: Sequence[NodeId]
     ) -> Suspicion | None:
-        """Take some moves and then all silent steps, and add the resulting state if it is new."""
+        """Apply `moves`, by server position, and then all silent steps. Queue the result if it is new.
+
+        `spent` is the state before the moves, with their requests and crashes already counted. Return a
+        `Suspicion` if the state is new or a property may be violated, and otherwise None.
+        """
         self._exploration.transitions += 1
         nodes = list(spent.row)
         findings = set[str]()
@@ -211,6 +246,7 @@ class Search:
                 for invariant in self._added:
                     if invariant.may_fail([self._nodes.states(node) for node in row]):
                         findings.add(invariant.prop.name)
+        # A new state is reported even without findings, so that a fuzzer can steer towards it.
         return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings or is_new else None
 
     def _send(self, nodes: list[NodeId], move: Move) -> None:
@@ -218,6 +254,7 @@ class Search:
             nodes[position] = self._nodes.post(nodes[position], messages)
 
     def _closed(self, row: Row) -> list[NodeId]:
+        """Return the nodes after all silent steps, passing messages between them until none changes."""
         nodes = list(row)
         before = None
         while nodes != before:
@@ -229,7 +266,10 @@ class Search:
         return nodes
 
     def _canonical(self, nodes: Sequence[NodeId]) -> tuple[Row, Order]:
-        """Sort the servers. Any order is sound; a better one only merges more states."""
+        """Sort and rename the servers, for symmetry reduction. Return the new row and the permutation.
+
+        Any order is sound. A better one only merges more states.
+        """
         ranks = [self._nodes.rank(node) for node in nodes]
         keys = [(key,) if vote is None else (key, ranks[vote][0], vote) for key, vote in ranks]
         order = tuple(sorted(self._identity, key=keys.__getitem__))
@@ -251,6 +291,7 @@ class Search:
         return {prop.name for prop in self._of_summaries if prop.shape is shape and prop.check(*arguments)}
 
     def _attempt(self, path: Path, random: RandomSource) -> list[Action]:
+        """Return a random run of the plain model that tries to follow a path."""
         names = list(self._steps.servers)
         if self._added and random.random() < 0.5:  # such an invariant may be about one server's name
             running = [server.id for server in self._steps.initial if server.volatile]
@@ -258,7 +299,10 @@ class Search:
         return guided_run(self._exploration.system, list(self._waypoints(path, names)), self._visible, random)
 
     def _waypoints(self, last: Path, original: Sequence[ServerId]) -> Iterable[Waypoint]:
-        """Yield the visible changes along a path, with the `original` names of the servers at its start."""
+        """Yield a waypoint for each visible change on the path to `last`, with the renamings undone.
+
+        `original` gives the name that the server at each position has at the start of the path.
+        """
         paths = [last]
         while paths[-1].parent is not None:
             paths.append(paths[-1].parent)

@@ -1,7 +1,11 @@
-"""The steps of one server, computed by the model's own handlers and memoized by number.
+"""Compute the steps of one server with the model's own handlers, memoized by integer ids.
 
-A local state here lacks a leader's `Progress` and the history of `Committed` entries. Those are *facts*,
-which only accumulate, as messages do.
+A leader's next and match indexes would multiply its local states, since each peer's pair changes on its own.
+So a local state here lacks the `Progress` of each peer, and the history of `Committed` entries. Those records
+are *facts*: they are kept beside the local states, and accumulate as messages do.
+
+An event that concerns one peer is tried with each `Progress` that this peer has had. Only advancing the
+commit index needs all peers at once. It is therefore a separate step, which is tried with every combination.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Sequence
@@ -48,7 +52,7 @@ from seatrial.support.text import say
 NOTHING: frozenset[Any] = frozenset()
 
 LEADER_EVENTS = (SendAppendEntries, SendHeartbeat, QuorumTimeout)
-"""The handlers disable these for any other server."""
+"""The events that only a leader can take. The handlers disable them for any other server."""
 
 TALLY_RULES = frozenset(
     {
@@ -65,7 +69,15 @@ TALLY_RULES = frozenset(
 
 
 class Step(NamedTuple):
-    """The next local state, the `Receive` events of the messages sent, and the properties that it shows."""
+    """The result of one step of one server.
+
+    Attributes:
+        after: The next local state.
+        sends: The `Receive` events of the messages that the step sends.
+        facts: The `Progress` and `Committed` records that were split off from the next state.
+        findings: The names of the properties that the step violates, and of the witnesses that it reaches.
+        is_pruned: Whether the next state exceeds a bound.
+    """
 
     after: LocalId
     sends: Events = NOTHING
@@ -75,11 +87,14 @@ class Step(NamedTuple):
 
 
 class StaleMessageError(Exception):
-    """Messages of an older term have an effect. The argument is their type."""
+    """Raised if a message of an older term can affect a server, so that it must not be dropped.
+
+    The argument is the class of its payload. The search starts again, and keeps the messages of that class.
+    """
 
 
 class _DeferredCommit:
-    """Rules with which a leader's commit index stays, since `Steps.commits` advances it separately."""
+    """A proxy for Raft's rules that never advances a leader's commit index. `Steps.commits` does that."""
 
     def __init__(self, rules: Raft) -> None:
         self._rules = rules
@@ -97,7 +112,10 @@ class _DeferredCommit:
 
 
 class Steps:
-    """Computes steps, and records the assumptions that they break as doubts of the exploration."""
+    """Computes and caches the steps of single servers for the term-by-term search.
+
+    If a step breaks an assumption of the search, the reason is recorded with ``exploration.add_doubt``.
+    """
 
     def __init__(self, exploration: Exploration, kept: tuple[type, ...]) -> None:
         self.exploration = exploration
@@ -135,12 +153,16 @@ class Steps:
             exploration.add_doubt(assumptions.TERM_ORDER)
 
     def receptions(self, server: ServerId, payloads: Sequence[Payload]) -> list[EventId]:
-        """Return the events in which a server receives some payloads, from each of its peers."""
+        """Return an event for each pair of a peer and a payload, in which `server` receives that message."""
         peers = [peer for peer in self.servers if peer != server]
         return [self.events[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
 
     def _list_spontaneous(self, local: LocalId) -> Events:
-        """Return the events that depend on no other server, without those that certainly do nothing."""
+        """Return the events that a server can take without a message in its inbox.
+
+        These are its own actions, such as a timeout, a send or a crash, and the responses that the search
+        treats as always in flight. Events that certainly do nothing are left out.
+        """
         server = self.locals.of[local]
         volatile = server.volatile and Volatile(server.volatile.role, leader=server.volatile.leader)
         return self._own_events(Server(server.id, Durable(server.durable.current_term), volatile))
@@ -169,7 +191,10 @@ class Steps:
         return frozenset([*events, *self.receptions(server.id, payloads)])
 
     def _react(self, local: LocalId, event: EventId, progress: FactId | None) -> Step | None:
-        """Handle an event. A leader gets the indexes of the one peer that the event concerns."""
+        """Return the step in which a local state handles an event, or None if the event is disabled.
+
+        `progress` has a leader's next and match indexes for the one peer that the event concerns.
+        """
         before = self.locals.of[local]
         handled = self.events.of[event]
         if progress is not None and before.leads():
@@ -183,7 +208,11 @@ class Steps:
         return cast("Progress", self.facts.of[fact])
 
     def _about_to_decide(self, server: Server, message: Message) -> Server:
-        """Let one refusal or pre-vote end a round. Under the built-in rules, the others need no states."""
+        """Return `server` with its tally filled in, so that this refusal or pre-vote decides the round.
+
+        With the built-in rules, those tallies only decide when a round ends, so the search needs no state for
+        a partial count. For any other message, `server` is returned unchanged.
+        """
         volatile = server.volatile
         others = frozenset(self.servers) - {message.source}
         match message.payload, volatile:
@@ -197,7 +226,7 @@ class Steps:
         return server
 
     def _adopt(self, local: LocalId) -> Step | None:
-        """Adopt the next term, without a message."""
+        """Return the step in which a server adopts the next term without a message, or None if it is down."""
         before = self.locals.of[local]
         if before.volatile is None:
             return None
@@ -208,7 +237,10 @@ class Steps:
         return self._take(local, before, None, lambda: outcome)
 
     def _commits(self, local: LocalId, progress: Facts) -> list[Step]:
-        """Advance the commit index, with every combination of the indexes that a leader has had."""
+        """Return a step for each commit index that a leader can compute from the records in `progress`.
+
+        Every combination of one record for each peer is tried.
+        """
         server = self.locals.of[local]
         volatile = server.volatile
         if volatile is None or not (server.leads() or self._rules.accepts_requests(volatile.role)):
@@ -234,6 +266,10 @@ class Steps:
     def _take(
         self, local: LocalId, before: Server, event: Event, handle: Callable[[], Outcome | None]
     ) -> Step | None:
+        """Call `handle`, and return its outcome as a `Step`, or None if the event is disabled.
+
+        The step is checked against the bounds, the step properties and the assumptions of the search.
+        """
         try:
             outcome = handle()
         except Exception:  # noqa: BLE001  # whatever a model raises is a counterexample
@@ -257,7 +293,7 @@ class Steps:
         return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
 
     def _findings(self, before: Server, event: Event, after: Server) -> frozenset[str]:
-        """Return the properties that one server's step shows."""
+        """Return the names of the properties that one server's step violates or, for witnesses, reaches."""
         shown = [prop for prop in self._properties if prop.check(before, after)]
         if quorum_check_needs_majority.check(after):
             shown.append(quorum_check_needs_majority)
@@ -282,7 +318,7 @@ class Steps:
         return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
 
     def _split(self, server: Server) -> tuple[LocalId, Facts]:
-        """Return a state without its facts, and those."""
+        """Return the id of a state without its `Progress` and `Committed` records, and their ids."""
         facts: list[Progress | Committed] = list(server.history.committed)
         if facts or server.history.false_quorum_:
             server = replace(server, history=History(server.history.elected))
@@ -292,7 +328,7 @@ class Steps:
         return self.locals[server], frozenset([self.facts[fact] for fact in facts])
 
     def note_payloads(self, payloads: Iterable[Payload]) -> None:
-        """Record that some payloads can be in flight."""
+        """Record that these payloads can be in flight, and check assumption A4 on each new one."""
         for payload in payloads:
             if payload not in self._payloads:
                 self._payloads[payload] = None
@@ -300,7 +336,7 @@ class Steps:
                     self.exploration.add_doubt(assumptions.MISREAD)
 
     def _check_dropped_messages(self, local: LocalId) -> None:
-        """Raise StaleMessageError if a message that was dropped after its term would affect a state."""
+        """Raise StaleMessageError if a message dropped after its term would affect this state (A7)."""
         server = self.locals.of[local]
         volatile = server.volatile
         if volatile is None:
@@ -318,7 +354,10 @@ class Steps:
                 raise StaleMessageError(type(payload))
 
     def check_pre_votes(self) -> None:
-        """A10: try each request for a pre-vote on each state so far, since the two may be of any terms."""
+        """Check that no pre-vote request seen so far affects any state seen so far, or record a doubt (A10).
+
+        All pairs are tried, because a request and its receiver may be of any two terms.
+        """
         for server, request in product(self._receivers.values(), self._pre_votes):
             if (server, request) not in self._checked:
                 self._checked.add((server, request))

@@ -1,4 +1,11 @@
-"""Rename servers, and check that a mutant's rules do not depend on names or on client values (A2)."""
+"""Rename servers, and check that a mutant's rules do not depend on names or on client values (A2).
+
+The search merges states that differ only by a renaming. That is sound only if every rule is symmetric:
+renaming its arguments must merely rename its result. A rule such as "always vote for n1" is not.
+
+The tests check the built-in rules. A rule that a mutant overrides is checked during the search instead. Each
+new call is repeated on its *orbit*, which is the set of all renamings of that call.
+"""
 
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from enum import Enum
@@ -17,7 +24,7 @@ from seatrial.scenarios.raft.term_search.watched import WatchedEntry
 from seatrial.support.text import Identifier, say
 
 METHODS = (*rules_of(PreVote), "must_step_down")
-"""All that the handlers call."""
+"""The names of all methods of a protocol that the handlers call."""
 
 COVERED_PROTOCOLS = (Raft, NoOp, Etcd, CheckQuorum, PreVote, EtcdCheckQuorum, EtcdPreVote)
 
@@ -25,16 +32,17 @@ _COLLECTIONS = frozenset({tuple, frozenset})
 _ATOMS = (int, type(None), Enum)
 
 _RECIPIENT_RULES = frozenset({"vote_request_targets", "replication_targets", "initial_heartbeat_targets"})
-"""The order of their results does not matter."""
+"""The rules that return the recipients of messages. The order of their results does not matter."""
 
 
 Renaming = Callable[[Any], Any]
 
 
 def renaming(names: Mapping[Any, str], read: set[str] | None = None) -> Renaming:
-    """Return a function that replaces some names wherever they occur in a value.
+    """Return a function that copies a value with each string in `names` replaced, at any depth.
 
-    With a set `read`, the entries of the result record there whether their values are read.
+    If a set `read` is given, each log entry becomes a `WatchedEntry` instead, which adds to that set when its
+    value is read.
     """
 
     @cache
@@ -54,7 +62,10 @@ def renaming(names: Mapping[Any, str], read: set[str] | None = None) -> Renaming
 
 
 def changed_methods(rules: Raft) -> list[str]:
-    """Return the methods that are not those of the covered protocols, whose symmetry the tests check."""
+    """Return the names of the rules that a protocol overrides or patches, compared with the built-in ones.
+
+    The built-in ones are those of `COVERED_PROTOCOLS`, whose symmetry the tests check.
+    """
     modules = {protocol.__module__ for protocol in COVERED_PROTOCOLS}
     changed = []
     for name in filter(partial(hasattr, rules), METHODS):
@@ -69,7 +80,11 @@ def changed_methods(rules: Raft) -> list[str]:
 def checking_symmetry(
     exploration: Exploration, plain: Raft, servers: tuple[ServerId, ...], values: Sequence[Value]
 ) -> Raft:
-    """Return monitored rules that repeat each new call of a changed method under every renaming."""
+    """Return an instance of the protocol that checks its overridden rules for symmetry as they are called.
+
+    Each new call is repeated under the renamings of `servers` and `values`. If a result depends on a name or
+    a value, the reason is recorded with ``exploration.add_doubt``. `plain` is an instance without the checks.
+    """
     of_servers = list(_generators(servers))
     of_values = list(_generators(values))
     checked = {
@@ -87,7 +102,7 @@ def checking_symmetry(
 
 
 def _generators(names: Sequence[str]) -> Iterator[Renaming]:
-    """Yield a swap and a rotation. Every permutation is a product of these."""
+    """Yield two renamings, a swap and a rotation, of which every permutation of `names` is a product."""
     if len(names) > 1:
         first, second, *others = names
         yield renaming({first: second, second: first})
@@ -112,7 +127,7 @@ def _checked(exploration: Exploration, name: str, orbits: "_Orbits") -> Callable
 
 
 class _Orbits:
-    """The results of one rule, for some calls and all their renamings."""
+    """Checks that one rule is symmetric, by repeating its calls with servers and values renamed."""
 
     def __init__(
         self, rules: Raft, name: str, of_servers: Sequence[Renaming], of_values: Sequence[Renaming]
@@ -127,8 +142,12 @@ class _Orbits:
         self._result = cache(self._evaluate)
 
     def is_symmetric(self, call: Any) -> bool:
-        """Return whether renaming a call only renames its result. A known call is not checked again."""
+        """Return whether every renaming of a call's arguments merely renames the rule's result.
+
+        `call` is a pair of the positional arguments and the keyword items. Known calls are not checked again.
+        """
         orbit = [call]
+        # The loop appends to the list, until it has visited every renaming of the call.
         for member in orbit:
             if member in self._checked:
                 continue

@@ -25,7 +25,7 @@ class _Watched:
 
 @frozen(eq=False, repr=False)
 class WatchedEntry(_Watched, Entry):
-    """An entry for a rule."""
+    """A log entry that records in a set whether its value is read. It is passed to a protocol's rules."""
 
     _read: set[str]
 
@@ -38,7 +38,10 @@ class WatchedEntry(_Watched, Entry):
 
 @frozen(eq=False, repr=False)
 class WatchedEntryView(_Watched, EntryView):
-    """An entry for an invariant. Comparing two of them depends on no particular value."""
+    """A view of a log entry that records whether a user's invariant reads its value.
+
+    Comparing two such views is not a read, because the result does not depend on a renaming of the values.
+    """
 
     _read: set[str]
     _entry: Entry
@@ -51,7 +54,7 @@ class WatchedEntryView(_Watched, EntryView):
 
 @frozen(eq=False, repr=False)
 class WatchedServerView(_Watched, ServerView):
-    """A server for an invariant."""
+    """A view of a server that records which of its role, term, vote and indexes a user's invariant reads."""
 
     _fields = frozenset({"role", "term", "vote", "commit_index", "next_index", "match_index"})
     _read: set[str] = field(kw_only=True)
@@ -64,7 +67,7 @@ class WatchedServerView(_Watched, ServerView):
 
 @frozen(eq=False, repr=False)
 class WatchedRaftView(_Watched, RaftView):
-    """A cluster with fixed members for an invariant."""
+    """A view of a cluster with fixed members. It records whether a user's invariant reads the cut links."""
 
     _fields = frozenset({"cut_links", "one_way_cuts"})
     _read: set[str] = field(kw_only=True)

@@ -1,4 +1,9 @@
-"""Bring several troubles together at one worker. Random steps rarely keep one until the next begins."""
+"""Make several faults overlap at one worker.
+
+Some bugs need two faults at once, such as a failed container on a worker that is cut off. Random steps rarely
+keep one fault in effect until the next begins. Each *trouble* here is a short script that sets up one such
+fault and leaves it in effect, so that troubles can be combined.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 
@@ -17,10 +22,14 @@ NEW_PODS = 2
 
 
 class Coincidences(Races):
-    """Each trouble is caused as far as the cluster's faults and their budgets allow."""
+    """The scripts in `TROUBLES`. Each skips the faults that the cluster's state or budgets do not allow."""
 
     def coincide(self, troubles: Sequence[str]) -> Iterator[Property]:
-        """Cause some of `TROUBLES` at a worker that has a pod, and yield the goals that apply on the way."""
+        """Run the scripts named in `troubles` at a random reachable worker that has a pod.
+
+        Yield each goal at the moment when it must hold. Nothing happens if there is no such worker, or if the
+        cluster cannot be expected to accept writes.
+        """
         expected = Expectations(self.script.locals)
         busy = sorted(expected.reachable.intersection(pod.node for pod in expected.pods))
         if busy and expected.owes_writes:
@@ -29,7 +38,7 @@ class Coincidences(Races):
                 yield from TROUBLES[name](self, worker) or ()
 
     def fail_over(self, _worker: str) -> None:
-        """The controllers have changed their leader once, and the cluster is whole again."""
+        """Crash the host of the leading controller manager, let another take over, and restart the host."""
         for host in map(host_of, self._leaders(Role.NODE_LIFECYCLE)):
             may_return = self._network.returns < self.script.parameters["returns"]
             if may_return and self._cause(self._deaths_of(host)):
@@ -38,7 +47,10 @@ class Coincidences(Races):
                 self.pause()
 
     def lose_peer(self, worker: str) -> None:
-        """The worker's kube-proxy drops a lost node's endpoints, which nothing has replaced yet."""
+        """Crash another node that has pods, and let the worker's kube-proxy drop their endpoints.
+
+        The lost pods are not replaced yet.
+        """
         peers = {str(pod.node) for pod in Expectations(self.script.locals).pods if pod.node} - {worker}
         if peers and self._cause(self._deaths_of(min(peers))):
             self._prepare()
@@ -48,7 +60,10 @@ class Coincidences(Races):
             self._reconcile(proxy_on(worker))
 
     def evict(self, worker: str) -> None:
-        """The worker is Ready again before its kubelet has seen that its pods were evicted."""
+        """Cut the worker off until its pods are evicted, and then reconnect it.
+
+        Afterwards its Node is Ready again, but its kubelet has not yet seen the evictions.
+        """
         if self._cause(self._cuts_of(worker)):
             self.pause()
             self._cause(self.script.with_event(HealLinks()))
@@ -57,12 +72,16 @@ class Coincidences(Races):
                 self._reconcile(monitor)
 
     def fail(self, worker: str) -> None:
-        """A container fails, and is not restarted yet."""
+        """Make a container on the worker fail, without letting its kubelet restart it."""
         if self._network.failures < self.script.parameters["failures"]:
             self._cause(self._at(kubelet_on(worker), "fail"))
 
     def crowd(self, worker: str) -> Iterator[Property]:
-        """The scheduler binds pods faster than it sees the results. The kubelet has not started them yet."""
+        """Create a burst of pods, which the scheduler binds before it sees its own earlier bindings.
+
+        The scheduler prefers `worker`, whose kubelet then learns of the pods but does not start them yet.
+        Yield the goal `pods_fit` after the bindings, unless a node was already overbooked.
+        """
         did_fit = convergence.pods_fit(self.script.locals) is None
         self._recovery.begin(say("a user creates pods in a burst"))
         self._prepare_request()
@@ -78,9 +97,11 @@ class Coincidences(Races):
         self._list(kubelet_on(worker))
 
     def cut_off(self, worker: str) -> None:
+        """Cut the worker off from all other hosts."""
         self._cause(self._cuts_of(worker))
 
     def lose_leader(self, _worker: str) -> None:
+        """Crash the host of the leading controller manager, and leave it down."""
         for host in map(host_of, self._leaders(Role.NODE_LIFECYCLE)):
             self._cause(self._deaths_of(host))
 
@@ -100,4 +121,4 @@ TROUBLES: dict[str, Callable[[Coincidences, str], Iterable[Property] | None]] = 
         Coincidences.lose_leader,
     )
 }
-"""They happen in this order, in which none ends an earlier one."""
+"""The scripts that can be combined, by name. They run in this order, in which none undoes an earlier one."""

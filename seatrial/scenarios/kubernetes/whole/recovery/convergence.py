@@ -54,6 +54,7 @@ def pods_converge(states: Locals) -> PropertyResult:
 
 
 def _stuck_objects(expected: Expectations) -> Iterator[str]:
+    """Yield a message for each pod that should have been removed, bound or evicted, and a wrong pod count."""
     for pod in expected.pods:
         if pod.deleting:
             if pod.node is None or pod.node in expected.informed:
@@ -69,6 +70,7 @@ def _stuck_objects(expected: Expectations) -> Iterator[str]:
 
 
 def _wrong_sandboxes(expected: Expectations, node: str) -> Iterator[str]:
+    """Yield a message for each difference between the pods that a node runs and those that the API shows."""
     kubelet = expected.kubelets[node]
     sandboxes = {sandbox.uid: sandbox for sandbox in in_order(kubelet.sandboxes)}
     bound = {pod.uid: pod for pod in expected.pods if pod.node == node and not pod.deleting}

@@ -1,7 +1,10 @@
-"""What a settled cluster owes, given its hosts, programs and links.
+"""Decide which goals a settled cluster *owes*: those that a correct one would meet with the same faults.
 
-Nothing here calls a rule or asks who holds a lease, so a mutant cannot excuse its own failure. The
-load balancer's pool is read, but ``health-check-is-accurate`` and ``routes-converge`` check it.
+This is the test oracle of the recovery check. It reasons from the hosts, programs and links that work. For
+example, a new pod must run if writes work, a scheduler runs beside a working API server, and a node has room.
+
+Nothing here calls a rule or asks which component holds a lease, so a mutant cannot excuse its own failure.
+The load balancer's pool is read, but ``health-check-is-accurate`` and ``routes-converge`` check it.
 """
 
 from functools import cached_property
@@ -29,7 +32,10 @@ POD_CLASSES = {DEPLOYMENT: Pod, STATEFUL_SET: StatefulPod}
 
 
 class Expectations:
-    """The parts of a cluster that can work, and the pods that they should run."""
+    """The parts of a cluster that can work in one state, and the results that they must therefore achieve.
+
+    Each ``owes_…`` member says whether a correct cluster would achieve a result despite the current faults.
+    """
 
     def __init__(self, states: Locals) -> None:
         self.network = next(local for local in states if isinstance(local, Network))
@@ -47,7 +53,11 @@ class Expectations:
 
     @cached_property
     def members(self) -> set[str]:
-        """The etcd members that are linked to the leader, or else a majority that should have elected one."""
+        """The hosts of the etcd members that should be working together, or an empty set without a quorum.
+
+        These are the voters that the leader reaches. Without a leader, they are a fully connected majority,
+        which should have elected one.
+        """
         group = Group(self.store.hosts, self.store.founders)
         servers = (self.locals[group.server_on(host)] for host in group.hosts)
         survey = Survey(
@@ -73,12 +83,12 @@ class Expectations:
 
     @cached_property
     def candidates(self) -> list[str]:
-        """Those of the `apiservers` that pass a health check."""
+        """The hosts in `apiservers` that should pass the API endpoint's health check."""
         return [host for host in self.apiservers if self.network.can_serve_users(host)]
 
     @cached_property
     def backends(self) -> list[str]:
-        """Those of the `apiservers` that users should reach."""
+        """The hosts in `apiservers` that users should reach through the API endpoint."""
         return [host for host in self._reached_by(USER) if host in self.apiservers]
 
     def _reached_by(self, client: str) -> list[str]:
@@ -89,7 +99,7 @@ class Expectations:
 
     @cached_property
     def _through_endpoint(self) -> Network:
-        """The network, without a user's wish to bypass the endpoint."""
+        """A copy of the network in which the user has not chosen to bypass the API endpoint."""
         pins = frozenset(choice for choice in self.network.choices if choice[0] != USER)
         return replace(self.network, choices=pins)
 
@@ -111,7 +121,11 @@ class Expectations:
 
     @property
     def owes_writes(self) -> bool:
-        """A TCP health check leaves API servers without a quorum in the pool, and any write may meet one."""
+        """Whether every write through the API endpoint must succeed.
+
+        That needs a working backend, etcd within its quota, and no broken backend in the pool. A TCP health
+        check leaves API servers without a quorum in the pool, and any write may be sent to one.
+        """
         return bool(self.backends) and {*self.pool} <= {*self.backends} and not self.network.is_over_quota
 
     # Nodes
@@ -124,24 +138,35 @@ class Expectations:
 
     @cached_property
     def informed(self) -> set[str]:
-        """The `reachable` nodes, except those whose pods a restore has changed unnoticed."""
+        """The `reachable` nodes whose kubelets must agree with the API about their pods.
+
+        A kubelet that has missed a restore of etcd is excluded. The set is empty while etcd is over its
+        quota, because no kubelet can then report.
+        """
         can_report = set() if self.network.is_over_quota else self.reachable
         return {name for name in can_report if not _has_missed_restore(self.kubelets[name])}
 
     def pauses_evictions(self, node: str, ready: set[str]) -> bool:
-        """Return whether no node is `ready`, or a node's zone is unhealthy but not wholly lost."""
+        """Return whether Kubernetes suspends evictions from `node`, if exactly the nodes in `ready` work.
+
+        It does so if no node is ready, or if the node's zone is unhealthy: more than two of its nodes and at
+        least `UNHEALTHY_ZONE_PERCENT` percent are lost, but not all.
+        """
         zone = {name for name, other in self.nodes.items() if other.zone == self.nodes[node].zone}
         lost = len(zone - ready)
         is_unhealthy = 2 < lost < len(zone) and 100 * lost >= UNHEALTHY_ZONE_PERCENT * len(zone)
         return is_unhealthy or not ready
 
     def room_on(self, node: str) -> int:
-        """Return the number of further pods that fit. It is negative after two schedulers have raced."""
+        """Return how many more pods fit on a node. It is negative if racing schedulers have overbooked it."""
         return self.kubelets[node].capacity - sum(pod.node == node for pod in self.pods)
 
     @cached_property
     def feasible(self) -> list[str]:
-        """The nodes that a scheduler can choose. Without the controllers, taints stay as they are."""
+        """The nodes that have room for a pod, and should be untainted.
+
+        These are `reachable` nodes if a controller manager works. Otherwise, the taints stay as they are.
+        """
         ready = self.reachable if self.has_controllers else self.untainted
         return [name for name in sorted(ready) if self.room_on(name) > 0]
 
@@ -149,12 +174,16 @@ class Expectations:
 
     @property
     def owes_new_pod(self) -> bool:
+        """Whether a pod that a user creates now must be bound and started."""
         waiting = sum(pod.node is None for pod in self.pods)
         has_room = sum(map(self.room_on, self.feasible)) > waiting
         return self.owes_writes and self.has_scheduler and has_room and self.informed >= {*self.feasible}
 
     def owes_eviction(self, pod: Pod) -> bool:
-        """The model has no garbage collector for the pods of a deleted Node."""
+        """Return whether a pod is on an unreachable node from which the controllers must evict it.
+
+        The result is False if its Node was deleted, because the model has no garbage collector for such pods.
+        """
         if pod.node is None or pod.node not in self.nodes or pod.node in self.reachable:
             return False
         return self.has_controllers and not self.pauses_evictions(pod.node, self.reachable)

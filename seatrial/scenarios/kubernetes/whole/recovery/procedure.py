@@ -1,4 +1,9 @@
-"""Let a cluster settle with its faults, and again after each repair. Check the goals that it owes."""
+"""The recovery check: let a cluster settle with its faults and after each repair, and check its goals.
+
+The steps are generators. Each takes actions on the shared script, and yields a goal at the moment when that
+goal must hold. `_Recovery._judge` evaluates the goal on the current state before the generator continues.
+Test requests and races are undone afterwards, so that they do not affect the rest of the check.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
@@ -46,10 +51,13 @@ NEEDED_PARAMETERS = {
 }
 
 RECOVERY_STEPS = 200_000
-"""Far more than the largest cluster needs. One that never comes to rest runs out of rounds much sooner."""
+"""The limit on the steps of one recovery, which is far more than the largest cluster needs.
+
+A cluster that never comes to rest reaches the limit on rounds much sooner.
+"""
 
 INTERVAL = 5
-"""The runs for each recovery, which takes as long as several of them."""
+"""One random run in this many is followed by a recovery check, which takes as long as several runs."""
 
 OPERATIONS = ("submit", "scale", "delete", "force-delete", "pin", "change", "join", "backup", "restore")
 
@@ -88,6 +96,10 @@ class _Recovery(Coincidences):
         return self._judge(self._goals_of_troubles(troubles))
 
     def _judge(self, due_goals: Iterator[Property]) -> Stall | None:
+        """Evaluate each selected goal as it is yielded. Return the first failure, or None if all are met.
+
+        Running out of steps, and never coming to rest, are failures too.
+        """
         try:
             for goal in due_goals:
                 if goal.name in self._recovery.goals:
@@ -103,7 +115,10 @@ class _Recovery(Coincidences):
     # Goals
 
     def _due_goals(self) -> Iterator[Property]:
-        """Drive the recovery. Yield each goal that is owed, while the run is in the state that it judges."""
+        """Settle and repair until no fault is left, and yield each goal at the moment when it must hold.
+
+        The races are tried once, as soon as writes, a scheduler and the controllers should all work.
+        """
         race = self._recovery.random.choice((self.delay_leaders, self.scale_in_a_burst, self._lose_workers))
         has_raced = False
         while True:
@@ -125,7 +140,7 @@ class _Recovery(Coincidences):
     def _goals_of_races(
         self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations
     ) -> Iterator[Property]:
-        """Try the short races and a long one, and undo each."""
+        """Run the three short races and then `race`, and yield their goals. Undo each race afterwards."""
         settled = self.script.length
         self.read_from_new_leader(expected)
         self.script.rewind(settled)
@@ -147,6 +162,11 @@ class _Recovery(Coincidences):
                 pass
 
     def _goals_after_settling(self, *, tries_requests: bool = True) -> Iterator[Property]:
+        """Let the cluster settle, and yield each goal that a correct cluster would meet with these faults.
+
+        With `tries_requests`, a user also writes and creates a pod. If there is a backup, it is restored.
+        Each of these trials is undone after its goal has been checked.
+        """
         self._recovery.begin(SETTLES)
         self._prepare()
         did_fit = convergence.pods_fit(self.script.locals) is None
@@ -189,7 +209,10 @@ class _Recovery(Coincidences):
     # Repairs
 
     def _repair(self) -> bool:
-        """Repair one fault, and return whether there was one. The programs of a host start together."""
+        """Repair one random fault, and return whether there was one.
+
+        If that starts a stopped program, the other stopped programs on its host start too.
+        """
         repairs = self.script.candidates("return", "resume", "heal", "join", "repair")
         actions = list(filter(self._is_repair, repairs))
         self._recovery.random.shuffle(actions)
@@ -203,7 +226,11 @@ class _Recovery(Coincidences):
         return False
 
     def _is_repair(self, action: Action) -> bool:
-        """A spare host that was never used stays down, and `Reconnect` trades one cut for another."""
+        """Return whether an action undoes a fault.
+
+        Starting a spare host that was never used does not. Nor does `Reconnect`, which only replaces one cut
+        with another.
+        """
         _, event = action.parts[0]
         if isinstance(event, Return):
             return event.host not in spare_hosts(self.script.locals)

@@ -1,6 +1,7 @@
-"""Requests with bad timing, which a settled cluster must withstand. Random steps rarely line them up.
+"""Scripted race conditions that a settled cluster must withstand. Random steps rarely produce them.
 
-Messages are late, or workers fail while they are busy. Each race yields the goals that apply on its way.
+In a race, messages arrive late, or workers fail while they are busy. A race with goals of its own is a
+generator, which yields each goal at the moment when it must hold.
 """
 
 from collections.abc import Iterable, Iterator
@@ -27,10 +28,13 @@ TAKEOVER = say("the standbys take over")
 
 
 class Races(Settling):
-    """Each race needs a cluster that owes writes, and has a scheduler and controllers."""
+    """Scripts that provoke race conditions. Each assumes that writes, a scheduler and controllers work."""
 
     def read_from_new_leader(self, expected: Expectations) -> None:
-        """A new leader does not know yet that the last write has committed."""
+        """Write an object, force an etcd election, and read through each API server and member.
+
+        The new leader does not yet know that the write has committed, so a careless read would be stale.
+        """
         self._recovery.begin(say("a user writes, and reads while etcd changes its leader"))
         self._request(USER)
         self._try(
@@ -42,7 +46,10 @@ class Races(Settling):
             self._read(host, host, cached=False)
 
     def delay_heartbeats(self, expected: Expectations) -> Iterator[Property]:
-        """Most kubelets are late at once, which must not drain a zone."""
+        """Make the heartbeats of most nodes late at once, and yield the goal that evictions then pause.
+
+        Nothing happens if a node already has a NoExecute taint.
+        """
         if any(node.no_execute for node in expected.nodes.values()):
             return
         random = self._recovery.random
@@ -59,7 +66,10 @@ class Races(Settling):
         yield convergence.evictions_pause
 
     def delay_leaders(self, expected: Expectations) -> Iterator[Property]:
-        """The requests of the leading scheduler and controller arrive after their standbys have acted."""
+        """Hold back the leading scheduler's and controller's requests until their standbys have acted.
+
+        Yield `nodes_converge` after the takeover, and `leases_move_forward` after the requests have arrived.
+        """
         random = self._recovery.random
         self._recovery.begin(say("pods are wanted, but the leaders' requests are delayed"))
         self._request(KUBECTL.id)
@@ -82,7 +92,11 @@ class Races(Settling):
         yield convergence.leases_move_forward
 
     def scale_in_a_burst(self, expected: Expectations) -> Iterator[Property]:
-        """The scheduler binds pods faster than it sees the results. They are deleted before they start."""
+        """Scale the Deployment up in a burst, and down again before the new pods have started.
+
+        The scheduler binds the pods before it sees its own earlier bindings. Yield `pods_fit` after the
+        bindings and `pending_pods_go_first` after the deletions, where they apply.
+        """
         replicas = expected.replicas[DEPLOYMENT]
         count = min(MAX_BURST, sum(map(expected.room_on, expected.feasible)) + 1)
         did_fit = convergence.pods_fit(self.script.locals) is None
@@ -106,7 +120,7 @@ class Races(Settling):
             yield convergence.pending_pods_go_first
 
     def lose_busy_workers(self, expected: Expectations) -> None:
-        """Up to two workers with pods fail or are cut off, as far as the fault budgets allow."""
+        """Scale up, and then crash or cut off one or two workers with pods, if the fault budgets allow."""
         random = self._recovery.random
         self._recovery.begin(say("the operator scales up in a burst"))
         if self._resize(expected.replicas[DEPLOYMENT] + random.randint(1, MAX_BURST)):
@@ -118,7 +132,10 @@ class Races(Settling):
                 self._cause([random.choice(faults)])
 
     def delete_by_force(self, expected: Expectations) -> Iterator[Property]:
-        """The operator does not wait for a kubelet, even if the pod is already Terminating."""
+        """Delete a random pod by force, and yield the goal that it leaves the API at once.
+
+        Sometimes the pod is first deleted normally, so that it is already Terminating.
+        """
         if not expected.pods or not self.script.candidates("force-delete"):
             return
         pod = self._recovery.random.choice(expected.pods)
@@ -130,18 +147,20 @@ class Races(Settling):
                 yield convergence.forced_deletion_is_immediate
 
     def _deaths_of(self, host: str) -> list[Action]:
+        """Return the actions that crash only this host, or none if the budget for host failures is spent."""
         if self._network.deaths >= self.script.parameters["deaths"]:
             return []
         deaths = self.script.with_event(Die(host))
         return [death for death in deaths if death.unit is None]  # the loss of a whole zone has a unit
 
     def _cuts_of(self, host: str) -> list[Action]:
+        """Return the actions that cut this host off from all others, or none if the budget is spent."""
         if self._network.cuts >= self.script.parameters["cuts"]:
             return []
         return list(self.script.with_event(CutLinks(links_between([host], self._hosts))))
 
     def _cause(self, incidents: Iterable[Action]) -> bool:
-        """Take the first possible one of some faults or repairs, as a phase of the trace."""
+        """Take the first enabled action of `incidents`, with a caption. Return whether there was one."""
         for incident in incidents:
             self._recovery.begin(str(incident))
             if self.script.try_take(incident):
@@ -161,5 +180,6 @@ class Races(Settling):
         return has_operator
 
     def _components(self, expected: Expectations, role: Role, *, leads: bool) -> list[str]:
+        """Return the ids of the running leaders, or standbys, of a role beside a working API server."""
         components = (self._local(component_on(host, role)) for host in expected.apiservers)
         return [item.id for item in components if item.memory is not None and item.leads == leads]

@@ -1,4 +1,8 @@
-"""Give the goal of a trace another chance. The recorded steps lack those that only corrected rules take."""
+"""Decide whether a goal that failed in a recorded run still fails when that run is replayed.
+
+A trace has only the steps that were taken with the faulty rules. After a fix, the cluster may be able to take
+further steps that meet the goal. So the replay lets it settle again before the goal is evaluated.
+"""
 
 from seatrial.core.property import Property
 from seatrial.model.kubernetes.spec import KUBECTL, USER
@@ -22,14 +26,23 @@ AT_REST = (
     convergence.endpoints_converge.name,
     convergence.routes_converge.name,
 )
-"""The goals that are judged at rest, except in one race. The others forbid an event, which time may hide."""
+"""The goals that further settling can still meet, except during the takeover in `Races.delay_leaders`.
+
+The other goals forbid an event, whose evidence further settling could remove.
+"""
 
 
 class Retry(Races):
-    """Continues a recorded run. Its last caption tells a recovery's goal from that of ``check --events``."""
+    """Continues a replayed run, to find out whether the goal that it failed is met after all.
+
+    The caption of the run's last phase shows whether it came from a recovery or from ``check --events``.
+    """
 
     def meets(self, goal: Property) -> bool:
-        """Return whether the cluster comes to rest and meets a goal."""
+        """Let the cluster settle, repeat the request that `goal` needs, and return whether it is then met.
+
+        A built-in goal that forbids an event is never met in this way, because the event has happened.
+        """
         captions = self._recovery.captions
         phase = captions[-1][1] if captions else None
         if self._view.degraded and self._view.outage and phase not in {SETTLES, WRITES}:
@@ -64,7 +77,7 @@ class Retry(Races):
         return bool(routes) and not self._is_restless
 
     def _settle_before_request(self, user: str) -> None:
-        """Undo the request that a user has made since the last fault or repair, if any. Then settle."""
+        """Rewind to before the user's latest request, unless a fault or repair followed it. Then settle."""
         for index, action in reversed(list(enumerate(self.script.actions))):
             if action.kind in FAULT_KINDS or action.kind in REPAIR_KINDS:
                 break

@@ -1,4 +1,4 @@
-"""Let time pass in a recovery, even in a cluster that never comes to rest."""
+"""Let time pass during a recovery check, with a limit on rounds for a cluster that never comes to rest."""
 
 from collections.abc import Collection
 
@@ -11,7 +11,10 @@ from seatrial.support.text import say
 
 BASE_ROUNDS = 10
 ROUNDS_PER_POD = 6
-"""The rounds in which a cluster must settle. A pod is stopped, removed, created, bound, run and reported."""
+"""A cluster must settle within `BASE_ROUNDS`, plus this many rounds for each existing or desired pod.
+
+To be replaced, a pod is stopped, removed, created, bound, run and reported.
+"""
 
 SETTLES = say("the cluster settles")
 WRITES = say("a user writes")
@@ -22,7 +25,10 @@ class _OutOfRoundsError(Exception):
 
 
 class Settling(StagedVerbs):
-    """The verbs of a whole cluster, for one recovery."""
+    """The verbs of a whole cluster for one recovery check, in which `settle` has a limit on rounds.
+
+    Reaching that limit sets `_is_restless`. The messages in `_delayed` are not delivered.
+    """
 
     def __init__(self, attempt: Attempt) -> None:
         super().__init__(attempt.script)
@@ -32,7 +38,7 @@ class Settling(StagedVerbs):
         self._delayed: Collection[Message] = ()
 
     def pause(self) -> None:
-        """Settle, as a phase of the trace."""
+        """Let the cluster settle, and give those steps the caption "the cluster settles" in the trace."""
         self._recovery.begin(SETTLES)
         self.settle()
 
@@ -46,7 +52,10 @@ class Settling(StagedVerbs):
             self._is_restless = True
 
     def _comes_to_rest(self, start: int) -> bool:
-        """Go on after a repeated state, until the cluster is at rest or has no rounds left."""
+        """Run rounds until one changes nothing, even through cycles, and return True.
+
+        Raises _OutOfRoundsError if the limit on rounds is reached first.
+        """
         while not super()._comes_to_rest(start):
             pass
         return True
@@ -58,7 +67,7 @@ class Settling(StagedVerbs):
         super()._round()
 
     def _check_length(self, start: int) -> None:
-        """The script and the rounds limit a recovery."""
+        """Skip the usual limit on the steps of `settle`. A recovery has its own, on steps and on rounds."""
 
     def _deliveries(self) -> list[Action]:
         return [action for action in super()._deliveries() if action.message not in self._delayed]

@@ -21,7 +21,10 @@ from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 
 
 class RaftRoutine(KubernetesVerbs):
-    """Drives etcd on Raft, in place of the abstract one."""
+    """Helpers with which the verbs make an etcd of real Raft servers elect a leader and commit requests.
+
+    They override those for the abstract etcd model of the smaller clusters.
+    """
 
     @property
     def _store(self) -> ReplicatedStore:
@@ -55,6 +58,7 @@ class RaftRoutine(KubernetesVerbs):
         return server
 
     def _survey(self) -> Survey:
+        """Return the status of each running etcd member, from which the leader and its quorum follow."""
         group = self._group
         return _survey_of(group, self._network, *map(self.script.local, group.servers))
 
@@ -63,7 +67,10 @@ class RaftRoutine(KubernetesVerbs):
         return any(map(self.script.try_take, self.script.with_event(event)))
 
     def _allow(self, parameter: str, what: str, minimum: int = 1) -> None:
-        """Give the model the actions of a parameter that is too low by default."""
+        """Raise a parameter to `minimum` if it is lower, so that the model has the actions that it enables.
+
+        If the user has set the lower value, raise NotPossible with `what` as the attempted operation.
+        """
         if self.script.parameters[parameter] < minimum:
             self.script.grow(parameter, minimum, what)
 
@@ -74,9 +81,10 @@ class RaftRoutine(KubernetesVerbs):
             self._take_all("reset", "expire")
 
     def _commit(self, *, everywhere: bool = False) -> None:
-        """Let every request succeed or time out.
+        """Elect an etcd leader if necessary, and let every pending request commit or time out.
 
-        A follower learns of a commit with the next one, unless it holds a request, or with `everywhere`.
+        A follower normally learns of a commit only with the next one. It is told at once if a request is
+        waiting at it, or if `everywhere` is set.
         """
         self._flush()
         for _ in range(MAX_ELECTIONS):
@@ -93,7 +101,10 @@ class RaftRoutine(KubernetesVerbs):
         self._flush()
 
     def _elect(self) -> Status | None:
-        """Return the leader that has a quorum. If there is none, let the most up-to-date members campaign."""
+        """Return the etcd leader that has a quorum, after an election if necessary, or None if none wins.
+
+        The members with the most up-to-date logs campaign first. Leaders without a quorum step down.
+        """
         survey = self._survey()
         leader = survey.leader
         deposed = [status for status in survey.statuses if status.leads and status != leader]
@@ -131,7 +142,10 @@ class RaftRoutine(KubernetesVerbs):
             self._try(ApplyLog(host))
 
     def _send(self, leader: str, peer: str, informed: Collection[str]) -> bool:
-        """Send a peer AppendEntries if it lacks something, and return whether that changed anything."""
+        """Send AppendEntries to a peer that is behind the leader. Return whether that changed anything.
+
+        A peer that lacks only the commit index counts as behind if it is in `informed`.
+        """
         own = self._server(leader)
         other = self._server(peer)
         progress = own.progress_of(other.id)
@@ -145,7 +159,7 @@ class RaftRoutine(KubernetesVerbs):
         return any(self._attempt(action) for action in sends if own.id in dict(action.parts))
 
     def _steer(self) -> None:
-        """Let each API server turn to a member that serves, as retries eventually do."""
+        """Switch each API server to a working etcd member, if it reaches one, as retries eventually do."""
         serving = self._survey().serving
         for host in self._control_hosts:
             good = [member for member in endpoints_of(self._store, self._network, host) if member in serving]
@@ -153,6 +167,7 @@ class RaftRoutine(KubernetesVerbs):
                 self._try(Choose(apiserver_on(host), good[0]))
 
     def _endpoint(self, host: str) -> str | None:
+        """Return the host of the etcd member to which the API server on `host` sends its next request."""
         return chosen_endpoint(self._store, self._network, host)
 
 

@@ -46,7 +46,10 @@ Program = Literal[
 
 
 class FaultVerbs(WholeRoutine):
-    """A link joins two hosts, or a host and ``"balancer"``."""
+    """The verbs that cause and repair faults of hosts, programs, etcd, links and zones.
+
+    A link joins two hosts, or a host and ``"balancer"``.
+    """
 
     @property
     def _faults(self) -> Situation:
@@ -81,7 +84,7 @@ class FaultVerbs(WholeRoutine):
         self._boot(*names)
 
     def _is_left_out(self, host: str) -> bool:
-        """Return whether a host has had no member since the restore."""
+        """Return whether a restore of etcd left this host out, and it has had no member since."""
         return self._view[host].member is None and not self._server(host).durable.log
 
     def _boot(self, *names: str) -> None:
@@ -249,7 +252,10 @@ class FaultVerbs(WholeRoutine):
         self._set_cuts(self._network.links | links)
 
     def _set_cuts(self, wanted: frozenset[Link]) -> None:
-        """Cut exactly these links. The model has steps for the usual sets; any other takes several."""
+        """Cut and heal links until exactly those in `wanted` are cut.
+
+        The model has one action for each usual set of links. Any other set takes several actions.
+        """
         if not self._network.links & wanted:
             self._try(HealLinks())
         for link in sorted(self._network.links - wanted, key=sorted):

@@ -20,7 +20,11 @@ from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
 
 
 class RequestVerbs(WholeRoutine):
-    """`via` is a control-plane host, or None for the load balancer. Servers get requests in turn."""
+    """The verbs with which a user writes and reads objects.
+
+    Their argument `via` names a control-plane host, or is None for the load balancer. Successive requests go
+    to the available API servers and etcd members in turn.
+    """
 
     def write(self, via: str | None = None) -> WriteResult:
         """Create an object, and return the result.
@@ -85,6 +89,7 @@ class RequestVerbs(WholeRoutine):
         return outcomes_of(request, results)
 
     def _results(self, send: Callable[[str | None, str], str], via: str | None, hosts: list[str]) -> set[str]:
+        """Return the results of `send` over every route through `hosts`. Each request is undone."""
         start = self.script.length
         results = set()
         for host, member in self._routes(hosts):
@@ -94,7 +99,11 @@ class RequestVerbs(WholeRoutine):
         return results
 
     def _routes(self, hosts: list[str]) -> list[tuple[str, str | None]]:
-        """Return each API server with each of its members, so that both change from one pair to the next."""
+        """Return every pair of an API server in `hosts` and an etcd member that it can use, by host name.
+
+        The pairs are ordered so that successive ones differ in both, where possible. An API server that
+        reaches no member is paired with None.
+        """
         endpoints = {host: endpoints_of(self._store, self._network, host) for host in hosts}
         routes: list[tuple[str, str | None]] = []
         for turn in range(len(self._store.hosts)):
@@ -103,13 +112,17 @@ class RequestVerbs(WholeRoutine):
         return list(dict.fromkeys(routes))
 
     def _entrances(self, via: str | None) -> list[str]:
+        """Return the hosts that a request can reach: `via`, or else the pool after its health checks."""
         if via is not None:
             return [*self._known([via], "via", self._control_hosts)]
         self._prepare()
         return self._pool
 
     def _route_in_turn(self, via: str | None, turn: int) -> str | None:
-        """Choose the API server and its member for a request, and return the former."""
+        """Direct the next request over the route numbered `turn`, and return its API server's host.
+
+        The routes are used round-robin. The result is None if there is no route.
+        """
         routes = self._routes(self._entrances(via))
         if not routes:
             return None
@@ -118,6 +131,7 @@ class RequestVerbs(WholeRoutine):
         return host
 
     def _route(self, via: str | None, host: str, member: str | None) -> None:
+        """Direct the user's next request to the API server on `host`, and from there to this etcd member."""
         self._try(Choose(USER, via))
         if via is None and self._backend != host:
             self._try(Choose(BALANCER, host))

@@ -31,7 +31,7 @@ class WriteResult(_Result):
 
 
 class ReadResult(_Result):
-    """The result of a read."""
+    """The result of a read, such as ``"ok"``. A successful one also has the `objects` that it returned."""
 
     __slots__ = ()
     noun = "result of a read"
@@ -47,7 +47,7 @@ class ReadResult(_Result):
 
     @property
     def objects(self) -> tuple[str, ...]:
-        """The names of the objects that it returned."""
+        """The names of the objects that the read returned. Raises WrongUsage if the read failed."""
         if self._objects is None:
             raise WrongUsage(f"the read has no objects, because its result is {str(self)!r}")
         return self._objects
@@ -65,7 +65,10 @@ POSSIBLE_RESULTS = {
 
 
 class _Outcomes(frozenset[str]):
-    """The results that a `request` can have now."""
+    """The set of results that a kind of `request` can have in the current state.
+
+    Comparing it with a result that such a request never has raises WrongUsage, which exposes typos.
+    """
 
     request: str
 
@@ -105,7 +108,7 @@ class _Outcomes(frozenset[str]):
 
 
 def outcomes_of(request: str, results: Iterable[str]) -> frozenset[str]:
-    """Return a set of the results of a request."""
+    """Return `results` as a set that refuses comparison with values that a `request` can never return."""
     outcomes = _Outcomes(results)
     outcomes.request = request
     return outcomes

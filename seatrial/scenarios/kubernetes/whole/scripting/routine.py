@@ -25,7 +25,10 @@ CLIENTS = (Component, Kubelet, Proxy)
 
 
 class WholeRoutine(RaftRoutine):
-    """Adds health checks, exits, watches and timeouts to the routine of the smaller clusters."""
+    """The steps of `settle` in a whole cluster.
+
+    It adds health checks, exits, watches and timeouts to the `Routine` of the smaller clusters.
+    """
 
     def __init__(self, script: Script) -> None:
         super().__init__(script)
@@ -50,7 +53,7 @@ class WholeRoutine(RaftRoutine):
         self._pass_time()
 
     def _fail_health_checks(self) -> None:
-        """Send the next health check of each degraded API server to a member without a leader."""
+        """Make each degraded API server fail a health check, by sending that to a member without a leader."""
         serving = self._survey().serving
         for host in self._view.degraded:
             endpoints = endpoints_of(self._store, self._network, host)
@@ -95,7 +98,10 @@ class WholeRoutine(RaftRoutine):
             self._turn(client)
 
     def _turn(self, client: str) -> None:
-        """Let a client reconcile, unless it has done so in vain with the same objects, memory and faults."""
+        """Let a client reconcile, unless it cannot use the API or its turn is known to change nothing.
+
+        A turn that changes nothing is remembered by its `_situation`, and is not tried again.
+        """
         local = self._local(client)
         if not isinstance(local, Component) and client not in self._connected:
             return
@@ -116,7 +122,10 @@ class WholeRoutine(RaftRoutine):
         return self._has_listed
 
     def _situation(self, local: Component | Kubelet | Proxy) -> Hashable:
-        """Return all that decides a client's turn, or None for a component that does not hold its lease."""
+        """Return a cache key of all the state that decides what a client does in its turn.
+
+        The result is None for a scheduler or controller that does not hold its lease. Its turn is not cached.
+        """
         data = self._store.latest
         pods, nodes, endpoints, scales = _by_kind(_objects(data))
         if isinstance(local, Kubelet):
@@ -138,7 +147,7 @@ class WholeRoutine(RaftRoutine):
         return local.role, remembered, nodes, pods, endpoints, scales
 
     def _find_connected(self) -> frozenset[str]:
-        """Return the running kubelets and proxies that have a way to an API server that works."""
+        """Return the ids of the running kubelets and kube-proxies that reach a working API server."""
         serving = {host_of(apiserver) for apiserver in self._serving_apiservers()}
         control_hosts = self._control_hosts
         pool = self._pool
@@ -193,7 +202,11 @@ def _by_kind(objects: frozenset[Any]) -> tuple[frozenset[Any], ...]:
 
 
 def _achievements(local: Any) -> Hashable:
-    """Return what a client has achieved, or waits to observe."""
+    """Return the part of a client's state whose change counts as progress while the cluster settles.
+
+    That is a kubelet's sandboxes, or a kube-proxy's routes. For a scheduler or a controller, it is whether it
+    leads, and the changes that it is waiting to observe.
+    """
     if isinstance(local, Kubelet):
         return local.sandboxes, local.knows_pods
     if isinstance(local, Proxy):

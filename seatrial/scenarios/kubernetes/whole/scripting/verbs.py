@@ -1,4 +1,4 @@
-"""The verbs of a whole cluster, with those of its operator."""
+"""All the verbs of a whole cluster. This module adds those for workloads, etcd's members and backups."""
 
 from collections.abc import Callable
 from functools import partial
@@ -81,6 +81,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
                 self.delete(pod.name, force=True)
 
     def _order(self, request: Request, parameter: str = "operations") -> None:
+        """Send an operator's request, which `parameter` enables. Raises NotPossible unless it succeeds."""
         what = str(request)
         if not (isinstance(request, Delete) and self._network.is_over_quota and self._view.serving):
             self._require_api(what)
@@ -141,7 +142,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             super().start(host, program)
 
     def _provide_host(self, change: Change, host: str, zone: str | None, verb: str, what: str) -> None:
-        """Make sure that the host of a new member exists, if etcd would accept the member."""
+        """Check that etcd would accept a new member on `host`, and create that host if it is a new one."""
         hosts = self._store.hosts
         spares = self.script.parameters["spare-hosts"]
         following = hosts[0].removesuffix("1") + str(len(hosts) + 1)
@@ -153,7 +154,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             self._create_host(host, leader, zone, what)
 
     def _create_host(self, host: str, leader: str, zone: str | None, what: str) -> None:
-        """Give the model another spare host, on the leader's side of every cut."""
+        """Add the spare host `host` to the model. It is cut off from whatever `leader` is cut off from."""
         network = self._network
         spares = self.script.parameters["spare-hosts"]
         if network.zones or zone is not None:
@@ -172,7 +173,10 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         self._set_cuts(network.links | links_between([host], beyond))
 
     def _name_zones(self, what: str) -> None:
-        """List the zone of each host. Hosts that fill the zones in turn would move to a new one."""
+        """Record each existing host's zone in the parameters, so that adding a zone does not move any.
+
+        Without that, the hosts are distributed over the zones round-robin.
+        """
         zones = dict(self._network.zones)
         groups = {
             "control-plane-zones": self._control_hosts[: self.script.parameters["control-planes"]],
@@ -183,6 +187,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
             self.script.grow(parameter, placement_of([zones[host] for host in hosts]), what)
 
     def _zone_for(self, leader: str, wanted: str | None, what: str) -> str:
+        """Return the zone of a new host: `wanted` if it is valid, or the working zone with fewest members."""
         hosts = self._view.hosts
         working = {
             str(host.zone) for host in hosts if host.is_up and self._network.are_linked(leader, host.name)
@@ -200,7 +205,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
         return wanted
 
     def _require_change(self, change: Change, host: str, what: str) -> str:
-        """Return the leader, if it would accept a change."""
+        """Return the etcd leader's host. Raises NotPossible if etcd would refuse this change of members."""
         self._require_certificates(what)
         self._commit(everywhere=True)
         survey = self._survey()
