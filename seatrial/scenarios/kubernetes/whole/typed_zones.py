@@ -43,7 +43,7 @@ def read_zones(text: str) -> list[str]:
         raise AmbiguousList(f"it is unclear whether {zones[0]!r} is one zone or {len(words)}; use commas")
     if len(zones) == 1 and zones[0].isdecimal():
         raise AmbiguousList(f"it is unclear whether {zones[0]} is a name or a count; count with --zones")
-    if doubt := _doubt_about(zones):
+    if doubt := _describe_ambiguity(zones):
         if zones == [name.strip() for name in text.split(",")]:
             raise DoubtfulNames(doubt)
         raise WrongUsage(doubt) if "," in text else AmbiguousList(doubt)  # it may be the zone of one host
@@ -106,7 +106,7 @@ def _is_series(names: list[str]) -> bool:
     return len(set(map(_stem, names))) == 1 and all(_stem(name) != name.casefold() for name in names)
 
 
-def _doubt_about(zones: list[str]) -> str | None:
+def _describe_ambiguity(zones: list[str]) -> str | None:
     """Return a message with a remedy if the items may not be plain zone names, or else None.
 
     For example, an item may be a title, may include a host or a count, or may misspell another item.

@@ -55,7 +55,7 @@ def guided_run(
 
     After the last waypoint that it reaches, the run goes on for a while, to let a violation show.
     """
-    run = _Run(system, waypoints, visible, random)
+    run = _GuidedRun(system, waypoints, visible, random)
     eagerness = random.choice((0, 0.5, 1))
     term = 0
     for waypoint in waypoints:
@@ -69,7 +69,7 @@ def guided_run(
     return run.actions
 
 
-class _Run:
+class _GuidedRun:
     """One attempt to follow a list of waypoints on the plain model. `actions` has the steps so far."""
 
     def __init__(
@@ -107,7 +107,12 @@ class _Run:
 
             if any(self._try(action, catches_up) for action in own) or any(map(self._try_silently, own)):
                 continue
-            if self._round() or self._duplicate({server}, part) or self._hurry() or self._prepare_election():
+            if (
+                self._round()
+                or self._duplicate({server}, part)
+                or self._end_delays()
+                or self._prepare_election()
+            ):
                 continue
             # The run is stuck, so try a random way out.
             remedy = self._random.choice(("release", "release", "duplicate", "disrupt"))
@@ -194,7 +199,7 @@ class _Run:
         self.actions = actions
         return True
 
-    def _hurry(self) -> bool:
+    def _end_delays(self) -> bool:
         """Release each randomly delayed message with probability one half. Return whether any was delayed."""
         delayed = [action for action, is_delayed in self._is_delayed.items() if is_delayed]
         for action in delayed:
@@ -235,7 +240,7 @@ class _Run:
         outcome = self._outcome(action)
         if outcome is None or self._delays(action, before, outcome.local):
             return False
-        if isinstance(outcome.local, Server) and _stands(before, outcome.local):
+        if isinstance(outcome.local, Server) and _becomes_candidate(before, outcome.local):
             return False
         if outcome.local == before:
             is_news = any(message not in self._state.messages for message in outcome.sends)
@@ -307,7 +312,7 @@ class _Run:
         return server
 
 
-def _stands(before: Server, after: Server) -> bool:
+def _becomes_candidate(before: Server, after: Server) -> bool:
     """Return whether a step makes a server a candidate in a new term, as the deciding pre-vote does.
 
     If votes are not visible, such a step would otherwise be mistaken for adopting the term.

@@ -280,14 +280,14 @@ class Search:
     def _evaluate_all(self, summaries: tuple[LocalId, ...]) -> set[str]:
         servers = tuple(self._steps.locals.of[summary] for summary in summaries)
         pairs = (self._pair(*pair) for pair in product(summaries, repeat=2))
-        return self._shown(Shape.ALL, servers).union(*pairs)
+        return self._findings_of(Shape.ALL, servers).union(*pairs)
 
     def _evaluate_pair(self, first: LocalId, second: LocalId) -> set[str]:
         values = self._steps.locals.of
-        shown = self._shown(Shape.PAIR, values[first], values[second])
-        return shown | self._shown(Shape.ONE, values[first]) if first == second else shown
+        shown = self._findings_of(Shape.PAIR, values[first], values[second])
+        return shown | self._findings_of(Shape.ONE, values[first]) if first == second else shown
 
-    def _shown(self, shape: Shape, *arguments: object) -> set[str]:
+    def _findings_of(self, shape: Shape, *arguments: object) -> set[str]:
         return {prop.name for prop in self._of_summaries if prop.shape is shape and prop.check(*arguments)}
 
     def _attempt(self, path: Path, random: RandomSource) -> list[Action]:

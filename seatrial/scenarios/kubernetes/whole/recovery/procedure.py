@@ -108,7 +108,7 @@ class _Recovery(Coincidences):
                         return Stall(goal.name, message)
         except OutOfStepsError:
             return Stall("recovery", "the recovery has used all its steps", is_out_of_steps=True)
-        if self._is_restless:
+        if self._failed_to_settle:
             return Stall("recovery", "the cluster never comes to rest")
         return None
 
@@ -123,7 +123,7 @@ class _Recovery(Coincidences):
         has_raced = False
         while True:
             yield from self._goals_after_settling()
-            if self._is_restless:
+            if self._failed_to_settle:
                 return
             expected = Expectations(self.script.locals)
             if not has_raced and expected.owes_writes and expected.has_scheduler and expected.has_controllers:
@@ -180,7 +180,7 @@ class _Recovery(Coincidences):
             self._write(None, host)
             yield writes_succeed
             self.script.rewind(settled)
-        if tries_requests and expected.owes_new_pod and not self._is_restless:
+        if tries_requests and expected.owes_new_pod and not self._failed_to_settle:
             self._recovery.begin(say("a user creates a pod"))
             self._request(KUBECTL.id)
             self.settle()

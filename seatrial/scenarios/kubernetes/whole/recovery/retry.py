@@ -61,7 +61,7 @@ class Retry(Races):
 
     def _meets_at_rest(self, goal: Property) -> bool:
         self.settle()
-        return not self._is_restless and goal(self.script.locals) is None
+        return not self._failed_to_settle and goal(self.script.locals) is None
 
     def _writes_succeed(self, *, only_owed: bool) -> bool:
         self._settle_before_request(USER)
@@ -74,7 +74,7 @@ class Retry(Races):
             self._route(None, host, member)
             if self._write(None, host) != "acknowledged":
                 return False
-        return bool(routes) and not self._is_restless
+        return bool(routes) and not self._failed_to_settle
 
     def _settle_before_request(self, user: str) -> None:
         """Rewind to before the user's latest request, unless a fault or repair followed it. Then settle."""

@@ -27,14 +27,14 @@ class _OutOfRoundsError(Exception):
 class Settling(StagedVerbs):
     """The verbs of a whole cluster for one recovery check, in which `settle` has a limit on rounds.
 
-    Reaching that limit sets `_is_restless`. The messages in `_delayed` are not delivered.
+    Reaching that limit sets `_failed_to_settle`. The messages in `_delayed` are not delivered.
     """
 
     def __init__(self, attempt: Attempt) -> None:
         super().__init__(attempt.script)
         self._recovery = attempt
         self._rounds_left = 0
-        self._is_restless = False
+        self._failed_to_settle = False
         self._delayed: Collection[Message] = ()
 
     def pause(self) -> None:
@@ -49,7 +49,7 @@ class Settling(StagedVerbs):
         try:
             super().settle()
         except _OutOfRoundsError:  # a goal may say what is wrong
-            self._is_restless = True
+            self._failed_to_settle = True
 
     def _comes_to_rest(self, start: int) -> bool:
         """Run rounds until one changes nothing, even through cycles, and return True.

@@ -164,7 +164,7 @@ class WholeRoutine(RaftRoutine):
 
     def _progress(self) -> Hashable:
         clients = [local for local in self.script.locals if isinstance(local, CLIENTS)]
-        return _objects(self._store.latest), tuple(map(_achievements, clients))
+        return _objects(self._store.latest), tuple(map(_client_progress, clients))
 
     def _serving_apiservers(self) -> set[ProcessId]:
         serving = self._survey().serving
@@ -201,7 +201,7 @@ def _by_kind(objects: frozenset[Any]) -> tuple[frozenset[Any], ...]:
     return tuple(frozenset(item for item in objects if isinstance(item, kind)) for kind in kinds)
 
 
-def _achievements(local: Any) -> Hashable:
+def _client_progress(local: Any) -> Hashable:
     """Return the part of a client's state whose change counts as progress while the cluster settles.
 
     That is a kubelet's sandboxes, or a kube-proxy's routes. For a scheduler or a controller, it is whether it
