@@ -179,7 +179,7 @@ def test_last_screens_show_the_two_leaders_that_a_search_found(name, steps):
     trace = SCREENS[name].trace
     replayed = replay(TRACES / f"{trace}.json")
     assert ("n1 and n3 were both elected in term 1", steps[name]) == (replayed.finding, replayed.seen_after)
-    assert "n3" == stories(trace)[-1]["n1"].voted_for
+    assert "n3" == stories(trace)[-1]["n1"].vote
     assert (replayed.trace.id, "election-safety") in search_results()
 
 
