@@ -8,7 +8,7 @@ tries them in turn, and falls back even in the middle of a search:
 2. `portable` uses only Numba's public interface, so it is likely to survive a release that breaks the first.
 3. `interpreter` runs the source as ordinary Python, imitating machine arithmetic.
 
-The cache key covers the sources here and of the kernels, the versions of Python, NumPy and llvmlite, and the
-processor. Start at `dispatch`, which states what a kernel may do. docs/development/releasing.md says how to
-support a new Numba.
+The cache key covers the sources here and of the kernels, the versions of Python, NumPy, Numba and llvmlite,
+and the processor. Any edit to those sources, even to a comment, requires ``make kernels``. Start at
+`dispatch`, which states what a kernel may do. docs/development/releasing.md says how to support a new Numba.
 """

@@ -1,4 +1,9 @@
-"""The native calling convention: unpack the machine words that `Kernel` passes into typed arguments."""
+"""The native calling convention: unpack the machine words that `Kernel` passes into typed arguments.
+
+Every compiled kernel has the same C signature: it takes the address of an array of 64-bit words, and returns
+an integer. A number is one word. A NumPy array is passed as the address of its Python object, from which the
+entry point reads the data pointer and the shape. A named tuple contributes the words of its fields.
+"""
 
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
@@ -59,6 +64,7 @@ class _FieldTyping(AttributeTemplate):
 
 @lower_getattr_generic(TupleReference)
 def _field(context: Any, builder: Any, fields: TupleReference, words: Any, name: str) -> Any:
+    """Emit code that reads the field `name` of a named tuple, whose words start at the address `words`."""
     offset = sum(_size(kind) for kind in [*fields.kinds.values()][: [*fields.kinds].index(name)])
     value = _read(context, builder, words, offset, fields.kinds[name])
     # A declared width replaces the row length, field 2 of `RAW_ARRAY`, with a constant.

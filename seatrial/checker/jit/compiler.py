@@ -51,6 +51,8 @@ class _Library(CPUCodeLibrary):
 
 
 class _Codegen(JITCPUCodegen):
+    """A code generator that produces only IR: it adds nothing to Numba's own execution engine."""
+
     _library_class = _Library
 
     def _add_module(self, module: Any) -> None:
@@ -72,6 +74,8 @@ class _Pipeline(CompilerBase):
 
 
 class _Target(CPUTarget):
+    """Numba's CPU target, with `_Codegen` as its code generator."""
+
     @cached_property
     def typing_context(self) -> Any:
         return cpu_target.typing_context
@@ -140,7 +144,10 @@ def _translate(value: Any) -> Any:
 
 
 def _optimized_ir(library: Any, function: str, name: str, argument_types: list[Any]) -> binding.ModuleRef:
-    """Link the entry point `name` into a library, and optimize it for any processor of this platform."""
+    """Return a library's optimized LLVM module, with an entry point `name` that calls the symbol `function`.
+
+    The module assumes no particular processor, so it can be shipped for the whole platform.
+    """
     module = library._get_module_for_linking()  # noqa: SLF001  # Numba has no public accessor
     module.link_in(binding.parse_assembly(entry_point_ir(function, name, argument_types)))
     for symbol in module.functions:

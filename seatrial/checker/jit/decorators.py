@@ -17,7 +17,10 @@ class KernelSource:
 
 
 def inline(function: Callable[..., Any]) -> Any:
-    """Mark a helper that only kernels call. It is compiled into each of them."""
+    """Mark a helper that only kernels call, and return it unchanged.
+
+    The decorator is only a label: the native backend inlines every helper that is not a `cold_path`.
+    """
     return function
 
 
@@ -28,7 +31,10 @@ def cold_path(function: Callable[..., Any]) -> Any:
 
 
 def rebind(function: Callable[..., Any], translate: Callable[[Any], Any]) -> FunctionType:
-    """Copy a function, replacing each global that it uses with a backend's version of it."""
+    """Return a copy of a function in which each global that it uses is replaced by ``translate(value)``.
+
+    A backend uses this to substitute its own versions of the helpers and primitives that a kernel calls.
+    """
     used = {name: value for name, value in function.__globals__.items() if name in function.__code__.co_names}
     names = {
         name: translate(value.function if isinstance(value, KernelSource) else value)
@@ -41,7 +47,11 @@ def rebind(function: Callable[..., Any], translate: Callable[[Any], Any]) -> Fun
 
 
 def normalize(value: Any, convert_array: Callable[[Any], Any] = np.asarray) -> Any:
-    """Give an argument the type that it has in native code: every number is a float, uint64 or int."""
+    """Return a kernel argument with the types that it has in native code.
+
+    Floats and uint64 values stay as they are, and other numbers become ints. An array is passed through
+    `convert_array`, and a named tuple is converted field by field.
+    """
     if isinstance(value, np.ndarray):
         return convert_array(value)
     if isinstance(value, tuple):

@@ -27,7 +27,7 @@ LOG = getLogger("seatrial")
 VARIABLE = "SEATRIAL_KERNELS"
 
 BACKENDS = ("native", "numba", "python")
-"""Fastest first."""
+"""The names of the backends, fastest first."""
 
 FALLBACK = (
     "warning: cannot use the %s kernels (%s). Continuing with a slower backend; results are the same. "
@@ -49,7 +49,10 @@ def _import_backend(name: str) -> Callable[..., loader.Entry]:
 
 
 class Backends:
-    """The backends that have not failed in this process. One that the user selects has no fallback."""
+    """The backends that have not failed in this process, in the order in which they are tried.
+
+    If the user selects a backend with ``SEATRIAL_KERNELS``, it is the only one, so there is no fallback.
+    """
 
     def __init__(self) -> None:
         selected = os.environ.get(VARIABLE, "").strip().lower()
@@ -63,7 +66,11 @@ class Backends:
         self._warned = False
 
     def load(self, function: Callable[..., Any], kinds: tuple[str, ...], arguments: Any) -> loader.Entry:
-        """Load a kernel with the first backend that can."""
+        """Return a kernel as a callable, from the first backend that can load it.
+
+        A backend that fails is not tried again in this process. `kinds` are the type codes of the sample
+        `arguments`. Raises WrongUsage if the last backend fails.
+        """
         while True:
             name = self.remaining[0]
             try:
@@ -136,5 +143,5 @@ def is_cached(name: str) -> bool:
 
 
 def can_share_cache() -> bool:
-    """Return whether another process can compile kernels for this one."""
+    """Return whether a subprocess can compile kernels for this process, through a writable disk cache."""
     return backends().remaining[0] == "native" and loader.writable_directory() is not None

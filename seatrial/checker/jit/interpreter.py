@@ -16,7 +16,7 @@ from seatrial.checker.jit.loader import Entry
 
 
 def load(function: Callable[..., Any], _kinds: tuple[str, ...], _arguments: tuple[Any, ...]) -> Entry:
-    """Return a kernel that runs without being compiled."""
+    """Return a callable that runs a kernel's source as ordinary Python, with machine arithmetic."""
     interpreted = _adapt(function)
 
     def run(arguments: tuple[Any, ...], _words: list[Any]) -> int:
@@ -27,7 +27,10 @@ def load(function: Callable[..., Any], _kinds: tuple[str, ...], _arguments: tupl
 
 
 class _Array:
-    """An array that widens items on reading. Storing a number that does not fit raises OverflowError."""
+    """A wrapper of a NumPy array that returns items as Python numbers, except those of type uint64.
+
+    Storing a number that does not fit raises OverflowError.
+    """
 
     __slots__ = ("_array", "_has_rows", "_read", "shape")
 

@@ -45,7 +45,7 @@ def widened(kind: Any) -> Any:
 
 
 def make_array(builder: Any, address: Any, shape: Sequence[Any]) -> Any:
-    """Emit an array value from a data pointer and a shape."""
+    """Emit code that builds a `RawArray` value from a data pointer and a shape, and return that value."""
     fields = builder.bitcast(address, ADDRESS), *shape, WORD(1)
     return cgutils.make_anonymous_struct(builder, fields[:3], RAW_ARRAY)
 

@@ -59,7 +59,11 @@ notify_once = cache(LOG.warning)
 
 
 def load(function: Callable[..., Any], kinds: tuple[str, ...], arguments: tuple[Any, ...]) -> Entry:
-    """Load the machine code of a kernel for arguments of these kinds. It runs without the GIL."""
+    """Return a callable that runs a kernel as machine code, without holding the GIL.
+
+    `kinds` are the type codes of the arguments. The sample `arguments` are used only if the kernel has to be
+    compiled.
+    """
     name = f"{function.__name__}-{sha256(repr(kinds).encode()).hexdigest()[:16]}"
     engine = _load_object(_object_code(function, name, arguments))
     address = engine.get_function_address(name)
@@ -107,7 +111,7 @@ def _llvm() -> Any:
 
 
 def _emit_and_store(name: str, module: Any) -> bytes:
-    """Translate an LLVM module to object code for this processor, and cache that if possible."""
+    """Return the object code of an LLVM module for this processor, and cache it as `name` if possible."""
     binding = _llvm()
     host = binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     target = binding.Target.from_default_triple().create_target_machine(
@@ -122,7 +126,10 @@ def _emit_and_store(name: str, module: Any) -> bytes:
 
 
 def ir_key() -> list[str]:
-    """Return what IR depends on: the sources, LLVM, the platform, and the layout of an array object."""
+    """Return the lines of ``key.txt`` that shipped IR must have to be valid for this installation.
+
+    They identify the sources, LLVM's major version, the platform and the size of a Python object's header.
+    """
     binding = _llvm()
     return [
         f"sources {source_digest()}",
@@ -133,7 +140,7 @@ def ir_key() -> list[str]:
 
 
 def _generated() -> dict[str, Path]:
-    """Return the files of generated IR by kernel, or nothing if they do not suit this installation."""
+    """Return the shipped IR files by kernel name, or an empty dict if they do not match `ir_key`."""
     with suppress(OSError):
         if _cache_directories() and (GENERATED / "key.txt").read_text("utf-8").splitlines() == ir_key():
             return {path.stem: path for path in GENERATED.glob("*.ll")}
@@ -157,7 +164,11 @@ def source_digest() -> str:
 
 
 def _numba_version() -> list[str]:
-    """Return the names of Numba's metadata, with its version. `importlib.metadata` is slow to import."""
+    """Return the names of Numba's metadata directories, which contain its version, for the cache key.
+
+    The list is empty if Numba is not installed. `importlib.metadata` is not used because it is slow to
+    import.
+    """
     try:
         spec = find_spec("numba")
     except (ImportError, ValueError):
@@ -171,7 +182,7 @@ def _numba_version() -> list[str]:
 def _cache_directories() -> tuple[Path, ...]:
     """Return the cache directories for these sources, libraries and processor; none if LLVM is unusable."""
     try:
-        from llvmlite import __version__, binding  # noqa: PLC0415  # as above
+        from llvmlite import __version__, binding  # noqa: PLC0415  # other backends must work without it
 
         target = __version__, binding.get_host_cpu_name(), binding.get_host_cpu_features().flatten()
     except Exception:  # noqa: BLE001  # `load` meets the same error, and it is reported there

@@ -21,9 +21,11 @@ INITIAL_SAMPLES, SAMPLE_INTERVAL = 100, 1_000
 
 
 class RuleCoverage:
-    """Rule coverage for a protocol. Build the system with the instrumented subclass `protocol`.
+    """Records which rules of the protocol class `correct` are called.
 
-    Engines memoize some calls and repeat others, so `counts` counts distinct argument lists, not calls.
+    Build the system with the instrumented subclass `protocol`. By default, only the first use of each rule is
+    recorded. With `counts`, the distinct argument lists of each rule are counted. The number of calls would
+    mean nothing, because engines memoize some calls and repeat others.
     """
 
     def __init__(self, correct: type, *, counts: bool = False) -> None:
@@ -43,13 +45,20 @@ class RuleCoverage:
         return tuple(name for name, count in self.called().items() if not count)
 
     def mark_called_except(self, uncalled: Collection[str]) -> None:
-        """Add the rules that another process has called."""
+        """Mark every rule as called, except those named in `uncalled`.
+
+        This merges the coverage of another operating-system process, given its result of `never_called`.
+        """
         for name in self.never_called():
             if name not in uncalled:
                 self._calls[name].add(name)
 
     def record_lookup(self, name: str, rule: Callable[..., Any]) -> Callable[..., Any]:
-        """Record the lookup of a rule, and return the function to call."""
+        """Record that the rule `name` is about to be called, and return the function to call in its place.
+
+        With `counts`, that is a wrapper that records the arguments. Otherwise it is `rule` itself, and the
+        rule is not intercepted again.
+        """
         calls = self._calls[name]
         if not self.counts:
             calls.add(name)
@@ -64,7 +73,10 @@ class RuleCoverage:
 
 
 class _Lookup:
-    """A descriptor that intercepts an instance, class or static method."""
+    """A descriptor that reports each access to a rule to `RuleCoverage.record_lookup`.
+
+    It works for instance, class and static methods.
+    """
 
     def __init__(self, coverage: RuleCoverage, name: str) -> None:
         self._coverage, self._name = coverage, name
@@ -78,10 +90,10 @@ class _Lookup:
 def build_with_coverage(
     scenario: Scenario, parameters: Mapping[str, Any], protocol: type, *, counts: bool = False
 ) -> tuple[System, RuleCoverage]:
-    """Build a scenario's system with coverage of the rules of `protocol`.
+    """Return a scenario's system, and the `RuleCoverage` that records its calls to the rules of `protocol`.
 
-    The system raises WrongUsage if it reacts differently from the scenario's default system, since the search
-    would then check the wrong protocol.
+    A sample of the system's reactions is compared with the scenario's default system. A difference raises
+    WrongUsage, since the search would then check the wrong protocol.
     """
     coverage = RuleCoverage(protocol, counts=counts)
     (system, _), (correct, _) = (

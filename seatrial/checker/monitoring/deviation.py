@@ -23,9 +23,14 @@ MAX_LENGTH = 90
 
 @frozen
 class Deviation:
-    """A call in which the mutated and the correct rule returned different results, as text.
+    """A call in which a mutated rule and the correct rule gave different results, formatted for reports.
 
-    `process` is the caller, if known.
+    Attributes:
+        rule: The name of the rule.
+        arguments: The name and the formatted value of each argument.
+        mutated: The result of the mutated rule.
+        correct: The result of the correct rule.
+        process: The process that called the rule, or an empty string if it is unknown.
     """
 
     rule: str
@@ -82,7 +87,7 @@ def format_result(value: Any) -> str:
 
 
 def format_difference(left: object, right: object) -> tuple[str, str]:
-    """Format two results. For records of the same class, show only the fields that differ."""
+    """Return the texts of two results. For two attrs instances of one class, show only differing fields."""
     changed = changes("", left, right) if type(left) is type(right) and attrs.has(type(left)) else ()
     if not changed:
         return format_result(left), format_result(right)
@@ -111,7 +116,10 @@ def return_type(method: Any, owner: type) -> Any:
 
 
 def find_type_error(value: Any, expected: Any) -> str | None:
-    """Describe a type error in a value or one of its fields, or return None."""
+    """Return a description of how a value violates the annotation `expected`, or None if it does not.
+
+    The fields of an attrs instance are checked too, against their own annotations.
+    """
     if type(value) is expected and expected in {bool, int}:
         return None
     # Imported lazily, because it is slow to import.

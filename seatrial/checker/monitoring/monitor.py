@@ -74,9 +74,10 @@ class _Comparison:
 
 
 class RuleMonitor:
-    """Monitors a mutant's rules. Build the system with the instrumented subclass `protocol`.
+    """Records the calls in which a mutant's rules give other results than the correct rules.
 
-    A monitored rule raises WrongUsage if it returns the wrong type or is nondeterministic.
+    Build the system with the instrumented subclass `protocol`. A monitored rule raises WrongUsage if it
+    returns the wrong type or is nondeterministic.
     """
 
     def __init__(self, mutant: Mutant) -> None:
@@ -89,11 +90,11 @@ class RuleMonitor:
         self.protocol: type = type(mutated.__name__, (mutated,), {**methods, **metadata})
 
     def take_deviations(self) -> tuple[Deviation, ...]:
-        """Return the distinct deviations since the previous call."""
+        """Return the distinct deviations of all mutated rules since this method was last called."""
         return tuple(deviation for recorder in self._recorders for deviation in recorder.take_deviations())
 
     def rule_calls(self) -> RuleCalls:
-        """Count all distinct calls and deviations so far."""
+        """Return the numbers of distinct calls and of deviations so far, summed over the mutated rules."""
         parts = tuple(recorder.rule_calls() for recorder in self._recorders)
         if len(parts) == 1:
             return parts[0]
@@ -103,7 +104,10 @@ class RuleMonitor:
         return RuleCalls(example.rule, calls, deviations, example.first, parts=parts)
 
     def check_determinism(self) -> None:
-        """Repeat every recorded call. Raises WrongUsage if a result changes."""
+        """Repeat every recorded call, and raise WrongUsage if a result differs from the recorded one.
+
+        If a time or memory limit interrupts the check, it sets `stop` and returns normally.
+        """
         try:
             for recorder in self._recorders:
                 Budget().call(recorder.repeat_calls)
@@ -143,7 +147,10 @@ class _Recorder:
         self._return_type = return_type(self._correct_method, owner)
 
     def take_deviations(self) -> tuple[Deviation, ...]:
-        """Return the distinct deviations since the previous call."""
+        """Return this rule's distinct deviations since this method was last called.
+
+        A call in which the mutated rule raised an exception is returned every time.
+        """
         deviations = tuple(
             dict.fromkeys([*map(self._to_deviation, self._pending.values()), *self._raised.values()])
         )
@@ -151,7 +158,7 @@ class _Recorder:
         return deviations
 
     def rule_calls(self) -> RuleCalls:
-        """Count all distinct calls and deviations so far."""
+        """Return this rule's numbers of distinct calls and deviations so far, with the first deviation."""
         deviating = [comparison for comparison in self._comparisons.values() if comparison.deviates]
         examples = [*map(self._to_deviation, deviating[:1]), *self._raised.values()]
         calls, deviations = (len(group) + len(self._raised) for group in (self._comparisons, deviating))
@@ -170,6 +177,8 @@ class _Recorder:
             self._in_call = False
 
     def make_method(self) -> Callable[..., Any]:
+        """Return the method that replaces the rule in the instrumented subclass, and records its calls."""
+
         def monitored_rule(rules: Any, *args: Any, **kwargs: Any) -> Any:
             call = RuleCall(rules, args, kwargs)
             if self._in_call:  # recursive calls are not recorded
@@ -195,14 +204,21 @@ class _Recorder:
         return result
 
     def _check_meaning(self, call: RuleCall, result: Any) -> None:
-        """Fail the step if the protocol has a method ``__why_meaningless__``, and that gives a reason."""
+        """Raise MeaninglessAnswerError if the protocol rejects the result of the mutated rule.
+
+        A protocol does so by returning a reason from its optional method ``__why_meaningless__``.
+        """
         explain = getattr(call.rules, "__why_meaningless__", None)
         if explain and (reason := explain(self.rule, result, (*call.args, *call.kwargs.values()))):
             answer = f"{format_result(result)}{self._called_with(call)}"
             raise MeaninglessAnswerError(f"the mutated rule {self.rule} returned {answer}, but {reason}")
 
     def _compare(self, call: RuleCall) -> _Comparison:
-        """Call both versions of the rule. Raises WrongUsage if the mutated one is invalid."""
+        """Call the mutated and the correct rule, and return both results.
+
+        Raises WrongUsage if the mutated rule receives or returns an iterator, changes its arguments, or
+        returns the wrong type. An exception from the mutated rule is recorded as a deviation, and propagates.
+        """
         before = str(call)
         if any(isinstance(argument, Iterator) for argument in (*call.args, *call.kwargs.values())):
             raise WrongUsage(f"{self._name} was called with an iterator, {before}; {ITERATOR_REMEDY}")
@@ -252,6 +268,7 @@ class _Recorder:
     def _check_same_result(self, call: RuleCall, before: Any, now: Any) -> None:
         """Raise WrongUsage if equal calls returned different results."""
         equality: object = type(before).__eq__
+        # Two instances of a class without `__eq__` always differ, which is no sign of nondeterminism.
         if before != now and (type(before) is not type(now) or equality is not object.__eq__):
             first, second = format_difference(before, now)
             twice = f"{first} and then {second} for the same arguments"
@@ -287,9 +304,13 @@ def build_system(
     mutant: Mutant | None,
     correct: type | None = None,
 ) -> tuple[System, RuleMonitor | None]:
-    """Build a scenario's system with model-error checks, and a monitor if the mutant overrides a rule.
+    """Return a scenario's system, and a `RuleMonitor` if `mutant` overrides a rule, or else None.
 
-    Without a mutant, the system uses the protocol `correct`, or the scenario's default.
+    Without a mutant, the system uses the protocol class `correct`, or else the scenario's default. The system
+    is wrapped by `seatrial.core.guard.guarded`, which turns exceptions in the model into failure states.
+
+    Raises:
+        WrongUsage: If the scenario's build function fails, or does not return a `System`.
     """
     is_rule = mutant is not None and mutant.rule in rules_of(mutant.protocol)
     monitor = RuleMonitor(mutant) if mutant is not None and is_rule else None

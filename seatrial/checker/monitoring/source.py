@@ -40,7 +40,7 @@ def correct_and_mutated(mutant: Mutant) -> tuple[RuleSource, RuleSource]:
 
 
 def _combine(sources: Sequence[RuleSource]) -> RuleSource:
-    """Return one listing of several rules, with an empty line between them."""
+    """Return the sources of several rules as one `RuleSource`, with an empty line between their listings."""
     if len(sources) < 2:
         return sources[0] if sources else NO_SOURCE
     text = "\n\n".join("\n".join(source.lines) for source in sources)
@@ -64,7 +64,7 @@ def source_of(owner: type, rule: str) -> RuleSource:
 
 
 def _strip_source(text: str) -> tuple[str, ...]:
-    """Remove decorators, the docstring and linter comments."""
+    """Return the lines of a function's source without its decorators, docstring and linter comments."""
     lines = text.splitlines()
     try:
         (function,) = ast.parse(text).body

@@ -26,33 +26,42 @@ from seatrial.support.bindings import can_be_used_up, reachable
 from seatrial.support.text import Identifier, say
 
 Point = tuple[int, ...]
-"""A value for each variable."""
+"""The arguments of one call: an integer for each of the lemma's variables."""
 
 SAMPLES = 1000
-"""The number of samples of each kind: the smallest values, and random choices among the likely ones."""
+"""Roughly the number of samples from each source: a grid around zero, and random choices."""
 
 ROUNDING_SAMPLES = 5000
 """The number of neighbouring values on which a function that uses floats is tested as well."""
 
 MAX_SMALL = 200
+"""The largest absolute value in the grid around zero, and the limit of a random offset."""
 MAX_CONSTANT = 10**7
-"""The largest samples of each kind. A function may build a list of that length."""
+"""Larger constants of a function are not sampled, because it may build a list of that length."""
 
 
 class TooCostly(BaseException):
-    """A call needs too much time or memory. It is no Exception, so that the function does not catch it."""
+    """A call of a lemma's function needs too much time or memory.
+
+    It derives from BaseException, so that ``except Exception`` in that function does not catch it.
+    """
 
 
 def size_of(point: Point) -> tuple[int, ...]:
-    """Return the key by which one counterexample is smaller than another."""
+    """Return the sort key by which counterexamples are minimized.
+
+    It orders by the sum of the absolute values, then by each absolute value, and then positive before
+    negative.
+    """
     sizes = [abs(value) for value in point]
     return (sum(sizes), *sizes, *(int(value < 0) for value in point))
 
 
 class IntegerFunction:
-    """The function of a lemma that has parameters. Each call may take `seconds` of CPU time.
+    """Calls the Python function of a lemma that has integer parameters, with `seconds` of CPU time per call.
 
-    `raised` has the types of the exceptions in the latest call, including those that the function caught.
+    `raised` has the types of the exceptions in the latest call, including those that the function caught. The
+    constructor raises InvalidLemmaError if a parameter is not a single integer.
     """
 
     def __init__(self, lemma: Lemma, seconds: float) -> None:
@@ -73,7 +82,7 @@ class IntegerFunction:
                 )
 
     def arguments(self, values: Sequence[Any]) -> dict[str, Any]:
-        """Return the value of each parameter, including those that have a default."""
+        """Return all arguments by name: `values` for the lemma's variables, and defaults for the rest."""
         defaults = {name: parameter.default for name, parameter in self._signature.parameters.items()}
         return defaults | dict(zip(self.names, values, strict=True))
 
@@ -82,7 +91,11 @@ class IntegerFunction:
         return Identifier(", ".join(f"{name} = {value}" for name, value in pairs))
 
     def result(self, values: Sequence[Any]) -> Any:
-        """Call the function. A failed assertion means False."""
+        """Call the function with `values` for its variables, discard its output, and return its result.
+
+        A failed assertion gives False. A function that states its claim only with assertions gives True if
+        they pass. Raises TooCostly if the call needs too much time or memory.
+        """
         call = inspect.BoundArguments(self._signature, self.arguments(values))
         self.raised = set()
         try:
@@ -98,7 +111,10 @@ class IntegerFunction:
         return True if result is None and self._accepts_none else result
 
     def recorded_result(self, numbers: Sequence[Integer]) -> Any:
-        """Call the function on recording numbers. It and its helpers see a stand-in for `int`."""
+        """Like `result`, for symbolic `Integer` arguments, which record the path that the function takes.
+
+        During the call, the name ``int`` means `RecordingInt` in the user's modules that the function uses.
+        """
         with ExitStack() as stack:
             for function in self._objects:
                 if type(function) is FunctionType:
@@ -109,7 +125,10 @@ class IntegerFunction:
             return self.result(numbers)
 
     def holds(self, point: Point) -> bool:
-        """Return the result for plain integers. Raises InvalidLemmaError if that is not True or False."""
+        """Return whether the function is true for the plain integers in `point`.
+
+        Raises InvalidLemmaError if it raises an exception, or returns anything but True or False.
+        """
         name = self._lemma.name
         try:
             result = self.result(point)
@@ -128,7 +147,10 @@ class IntegerFunction:
         raise InvalidLemmaError(f"lemma {name} returned {result!r} for {self.describe(point)}; {remedy}")
 
     def samples(self) -> list[Point]:
-        """Return small values and some around the function's constants, the smallest first."""
+        """Return arguments on which to test the function, smallest first.
+
+        They are a grid around zero, and random combinations of small values and the function's constants ±1.
+        """
         count = len(self.names)
         radius = min(MAX_SMALL, int((SAMPLES ** (1 / count) - 1) / 2))
         points = set(product(range(-radius, radius + 1), repeat=count))
@@ -139,20 +161,28 @@ class IntegerFunction:
         return sorted(points, key=size_of)
 
     def rounding_samples(self, starts: Sequence[Point]) -> list[Point]:
-        """Return values beyond some `starts`, since floats are rarely rounded for the smallest of a path."""
+        """Return arguments on which rounding may change the function's result, smallest first.
+
+        `starts` are the arguments of paths that use floats. They are small, so their floats are rarely
+        rounded. The samples are their multiples, and their neighbours further from zero.
+        """
         count = len(self.names)
         side = int((ROUNDING_SAMPLES / len(starts)) ** (1 / count))
         points = {_beyond(start, steps) for start in starts for steps in product(range(side), repeat=count)}
         # A multiple of a start also meets a premise on divisibility.
         for start, factor in product(starts, range(2, max(2, SAMPLES // len(starts)))):
             points.add(tuple(factor * value for value in start))
-        random = Random(0)  # noqa: S311  # as above
+        random = Random(0)  # noqa: S311  # samples must be reproducible
         for start in random.choices(starts, k=SAMPLES):
             points.add(_beyond(start, random.choices(range(MAX_SMALL), k=count)))
         return sorted(points, key=size_of)
 
     def blind_spot(self) -> str | None:
-        """Return a reason for which the paths may not show all that the function depends on."""
+        """Return a reason why exploring the function's paths cannot prove the lemma, or None.
+
+        There is one if the function uses random numbers, an iterator that one call can exhaust, or ``type``,
+        ``id`` or ``is``. No path condition records a dependency on those.
+        """
         if any(isinstance(value, Random) for value in self._objects):
             return say("the function uses random numbers")
         if any(map(can_be_used_up, self._objects)):
@@ -166,12 +196,13 @@ class IntegerFunction:
 
 
 def _beyond(start: Point, steps: Sequence[int]) -> Point:
-    """Move each value some steps away from zero."""
+    """Return `start` with each value moved away from zero by the corresponding number in `steps`."""
     pairs = zip(start, steps, strict=True)
     return tuple(value - step if value < 0 else value + step for value, step in pairs)
 
 
 def _inspects_objects(code: CodeType) -> bool:
+    """Return whether code uses ``type``, ``id``, or ``is`` with an operand other than None, True or False."""
     return any(
         (step.kind is Op.IS and previous.symbol not in ("None", "True", "False"))
         or (step.kind is Op.GLOBAL and step.value in ("type", "id"))
@@ -181,9 +212,10 @@ def _inspects_objects(code: CodeType) -> bool:
 
 @contextmanager
 def _watched(seconds: float, raised: set[type]) -> Iterator[None]:
-    """Add the type of each exception to `raised`, and raise TooCostly in Python code that runs for too long.
+    """Trace a block: add the type of each exception to `raised`, and raise TooCostly after `seconds`.
 
-    Unlike a signal, this works in any thread.
+    The limit is on the thread's CPU time, and interrupts only Python code. Unlike a signal, a trace function
+    works in any thread.
     """
     deadline = thread_time() + seconds
     lines = 0

@@ -1,11 +1,16 @@
-"""Numbers that behave as Python's do, and record everything that a function learns about them.
+"""Symbolic numbers for concolic execution: they compute as Python's do, and record the path conditions.
 
-An `Integer` has a value and an SMT-LIB term. A comparison returns an ordinary bool, and adds its outcome to
-the `Path`. Any operation that has no term *fixes* its operands: the path then applies only to their present
-values. A deterministic function therefore does the same for all arguments that satisfy the path's conditions.
+A lemma's function is ordinary Python, so Z3 cannot read it. It is run on `Integer` arguments instead, each of
+which has both a concrete value and an SMT-LIB term. Arithmetic builds larger terms. A comparison returns an
+ordinary bool, and adds its outcome to the `Path` as a condition.
 
-`Integer` is no subclass of int, because C code would read the value of one without recording that. A
-float is a `Ratio`, which is not rounded; `_rounding` finds out where that makes no difference.
+For example, ``n // 2 < 3`` with n = 4 returns True, and records ``(< (div x0 2) 3)``. An operation that has
+no term, such as ``range(n)``, *fixes* its operand: it records ``(= x0 4)``, so that the path covers only that
+value.
+
+The invariant is that a deterministic function takes the same path for all arguments that satisfy the recorded
+conditions. `Integer` is therefore not a subclass of int, whose value C code could read without recording it.
+A float is represented by a `Ratio`, which is not rounded; `_rounding` decides where that makes no difference.
 """
 
 import math
@@ -21,12 +26,13 @@ from seatrial.support.text import say
 
 MAX_CONDITIONS = 300
 MAX_TERM_LENGTH = 10_000
-"""The limits beyond which a path stands only for the arguments that it ran on."""
+"""A path with more conditions, or with a longer term, is abandoned; see `Path.abandon`."""
 
 MAX_EXPONENT = 16
+"""The largest constant power that is expanded to a product."""
 
 MAX_DENOMINATOR = 1024
-"""Constants such as 0.5 and 0.75, which are multiples of its inverse, count as not rounded."""
+"""A float constant that is a multiple of 1/1024, such as 0.5 or 0.75, counts as exact."""
 
 MAX_DECIMAL = 10**6
 """A constant such as 66.7 or 2 / 3 stands for the fraction that was meant, up to this denominator."""
@@ -49,18 +55,18 @@ TOO_LONG = say("a loop or a recursion depends on a number")
 
 @define
 class Path:
-    """The conditions on the arguments under which one call takes its course.
+    """The path condition of one call: what other arguments must satisfy to take the same branches.
 
     Attributes:
         conditions: SMT-LIB formulas, as the keys of a dictionary, which keeps their order.
-        narrowed_by: The first reason for which a value was fixed.
-        has_fractions: Whether an exact fraction has stood in for a float.
-        may_approximate: Whether a rounded constant such as 0.1, or the result of `int`, may get a term.
-            Otherwise it fixes its operand.
-        is_approximate: Whether one of those two has got a term.
-        comparisons: The pairs of numbers that must compare in Python as their fractions do, for floats to
-            take this path too. A number that must not be rounded at all is paired with None.
-        is_recording: False after the call, and once the path has become too long.
+        narrowed_by: The first reason why the path was restricted to a number's concrete value, if any.
+        has_fractions: Whether an exact fraction was used in place of a float.
+        may_approximate: Whether an operation with a rounded constant such as 0.1, or a call of `int`, may
+            stay symbolic. Otherwise it fixes its operand.
+        is_approximate: Whether such an operation has stayed symbolic.
+        comparisons: The pairs of numbers that must compare as floats in the same way as they do as fractions,
+            for floats to take this path too. A number that must not be rounded at all is paired with None.
+        is_recording: False after the call, and once the path has been abandoned.
     """
 
     conditions: dict[str, None] = Factory(dict)
@@ -78,6 +84,7 @@ class Path:
                 self.abandon()
 
     def abandon(self) -> None:
+        """Stop recording because the path is too long. It then covers only the arguments of this call."""
         self.narrowed_by = self.narrowed_by or TOO_LONG
         self.is_recording = False
 
@@ -153,7 +160,10 @@ class _Number:
 
 
 class Integer(_Number):
-    """An int that depends on the arguments."""
+    """A symbolic int: the concrete value `present`, and the SMT-LIB `term` that computes it.
+
+    Operations on it record their conditions in `path`.
+    """
 
     __class__ = int  # type: ignore[assignment]  # for isinstance
 
@@ -170,9 +180,10 @@ class Integer(_Number):
 
 
 class Ratio(_Number):
-    """The exact value of a float, as two integers of which the second is positive.
+    """A symbolic float, represented without rounding as the fraction ``top / bottom``.
 
-    `origin` has the name of the operator and the two operands that gave it.
+    Each of the two is an int or an `Integer`, and `bottom` is positive. `origin` is the operation that
+    produced the number: the name of the operator, and its two operands.
     """
 
     __class__ = float  # type: ignore[assignment]  # for isinstance
@@ -189,25 +200,34 @@ class Ratio(_Number):
 
 
 def _path_of(*numbers: Any) -> Path:
-    """Return the path that is recording some numbers, or a new one if they are all constants."""
+    """Return the path to which the symbolic `numbers` belong, or a throwaway path if all are constants."""
     parts = [part for number in numbers if isinstance(number, _Number) for part in parts_of(number)]
     return next((part.path for part in parts if _is_live(part)), Path())
 
 
 def _rely_on(left: Any, right: Any) -> None:
-    """Add a pair to the `comparisons` of its path."""
+    """Record that the path is valid for floats only if rounding does not change how two numbers compare.
+
+    If `right` is None, record that `left` must not be rounded at all.
+    """
     _path_of(left, right).comparisons.append((left, right))
 
 
 def _approximates(*numbers: Any) -> bool:
-    """Mark the path of some numbers as approximate if it may be, and return whether it is."""
+    """Return whether an inexact operation on `numbers` may stay symbolic, and if so mark their path.
+
+    See `Path.may_approximate` and `Path.is_approximate`.
+    """
     path = _path_of(*numbers)
     path.is_approximate = path.may_approximate
     return path.is_approximate
 
 
 def _fixed(number: Any, reason: str) -> Any:
-    """Return the plain value of a number, and restrict its path to that value."""
+    """Return the concrete value of a number, and add the path condition that it has exactly this value.
+
+    `reason` tells the user which operation needed the value. A plain number is returned unchanged.
+    """
     if isinstance(number, Ratio):
         _rely_on(number, None)
         top, bottom = number.parts
@@ -237,7 +257,10 @@ def parts_of(number: Any) -> tuple[Any, Any]:
 
 
 def _has_parts(number: Any, other: Any) -> bool:
-    """Return whether a fraction may stand for a number, in an operation with another."""
+    """Return whether `number` can be treated as an exact fraction in an operation with `other`.
+
+    Accepting a rounded constant such as 0.1 marks the path of `other` as approximate.
+    """
     if type(number) is not float:
         return isinstance(number, int | Ratio)
     is_exact = math.isfinite(number) and number.as_integer_ratio()[1] <= MAX_DENOMINATOR
@@ -245,7 +268,11 @@ def _has_parts(number: Any, other: Any) -> bool:
 
 
 def _apply(name: str, left: Any, right: Any) -> Any:
-    """Return the result of the binary operator of a name, such as ``add``."""
+    """Apply the binary operator `name`, such as ``add`` or ``lt``, to numbers that may be symbolic.
+
+    A comparison returns a bool and records its outcome. Arithmetic returns a symbolic number. Any other
+    operation fixes both operands, and returns the plain result.
+    """
     function = getattr(operator, f"__{name}__")
     if type(right) is int and right > 0 and (result := _as_arithmetic(name, left, right)) is not None:
         return result
@@ -260,7 +287,10 @@ def _apply(name: str, left: Any, right: Any) -> Any:
 
 
 def _as_arithmetic(name: str, left: Any, constant: int) -> Any:
-    """Return the result of a power, a shift or a mask of the lowest bits, or None for other operations."""
+    """Compute ``left ** constant``, a shift, or a mask such as ``left & 7`` with symbolic arithmetic.
+
+    `name` is the operator's name. Return None if the operation has no such equivalent.
+    """
     if name == "pow" and constant <= MAX_EXPONENT:
         return math.prod([left] * constant)
     if name in SHIFTS and isinstance(left, int):
@@ -271,6 +301,7 @@ def _as_arithmetic(name: str, left: Any, constant: int) -> Any:
 
 
 def _apply_to_integers(name: str, left: Any, right: Any) -> Any:
+    """Apply the comparison or arithmetic operator `name` to two integers, of which any may be symbolic."""
     if name == "mod" and _is_live(right):  # Z3 does better with one nonlinear operation than with two
         return left - left // right * right
     # SMT-LIB agrees with Python only on positive divisors, so a zero one needs a path of its own too.
@@ -296,10 +327,12 @@ def _apply_to_integers(name: str, left: Any, right: Any) -> Any:
 
 
 def _is_live(number: Any) -> bool:
+    """Return whether a number is an `Integer` whose path is still being recorded."""
     return isinstance(number, Integer) and number.path.is_recording
 
 
 def _apply_to_fractions(name: str, left: Any, right: Any) -> Any:
+    """Apply the operator `name` to two numbers as exact fractions. Return a bool or a `Ratio`."""
     a, b = parts_of(left)
     c, d = parts_of(right)
     origin = name, left, right
@@ -320,6 +353,8 @@ def _apply_to_fractions(name: str, left: Any, right: Any) -> Any:
 
 
 class _IntType(type):
+    """The metaclass that makes `RecordingInt` act as ``int`` in calls and in ``isinstance``."""
+
     def __call__(cls, *args: Any, **kwargs: Any) -> Any:
         if len(args) == 1 and not kwargs and isinstance(args[0], _Number) and _approximates(*args):
             return math.trunc(*args)
@@ -330,12 +365,18 @@ class _IntType(type):
 
     @property
     def dtype(cls) -> Any:
-        """Keep the meaning of ``dtype=int``. An array of objects would neither truncate nor overflow."""
+        """NumPy's integer type, so that ``dtype=int`` keeps its meaning inside a lemma.
+
+        NumPy would otherwise create an array of objects, which neither truncates nor overflows.
+        """
         return import_module("numpy").dtype(int)
 
 
 class RecordingInt(int, metaclass=_IntType):
-    """Stands in for the name ``int`` in a lemma. The real one accepts only a plain result of `__int__`."""
+    """Replaces the name ``int`` while a lemma runs, so that ``int(x)`` can return a symbolic number.
+
+    The built-in requires `__int__` to return a plain int, which would fix the number's value.
+    """
 
 
 def _method(name: str, *, is_reflected: bool = False) -> Callable[[Any, Any], Any]:

@@ -1,12 +1,16 @@
-"""Decide a lemma that has parameters, by running every path of its function.
+"""Decide a lemma that has parameters by concolic execution, which runs every path of its function.
 
-Z3 chooses arguments that no path covers yet. The function runs on them twice: as plain integers, which decide
-whether it holds there, and as `_numbers`, which record the conditions of the path. The lemma is proved when
-Z3 shows that no arguments remain. After a counterexample, the search goes on among the smaller arguments.
+Testing cannot cover all integers, but a function usually has few paths. Z3 chooses arguments that no path
+covers yet, and the function runs on them twice. Plain integers decide whether it holds there. The symbolic
+integers of `_numbers` record the condition of the path. The lemma is proved when Z3 shows that no arguments
+remain. After a counterexample, the search continues among the smaller arguments.
 
-The paths take floats for exact fractions. A function with a rounded constant or with a call of `int` is
-therefore covered a second time, with paths on which rounding changes nothing. Any other arguments need a
-plain run of their own. A function that only divides is proved on the assumption that ``/`` is exact.
+For example, ``n < 1 or n // 2 < n`` first runs with n = 0, which covers all ``n < 1``. It then runs with n =
+1, which covers ``n >= 1 and n // 2 < n``. No integer is left, so two paths prove the lemma.
+
+Paths treat floats as exact fractions. A function with a rounded constant or with a call of `int` is therefore
+covered a second time, with paths on which rounding changes nothing. Any other arguments need a plain run of
+their own. A function that only divides is proved on the assumption that ``/`` is exact.
 """
 
 from contextlib import suppress
@@ -27,10 +31,10 @@ from seatrial.support.text import Identifier, say
 MAX_PATHS = 1000
 
 SHARE = 0.1
-"""The part of a lemma's time that one call may take. So may the samples, and an incremental query."""
+"""The fraction of a lemma's time limit for one call, for one set of samples, or for one incremental query."""
 
 LARGE = 10**9
-"""Arguments beyond this size get no runs of their own, since every float is rounded from some size on."""
+"""The check of rounding ends at arguments of about this size, since all large enough floats are rounded."""
 
 TOO_LARGE = say("Python rounds the floats of very large numbers")
 NEAR_TIE = say(
@@ -44,18 +48,21 @@ class _UndecidedError(Exception):
 
 
 class PathSearch:
-    """The search for the paths of one lemma, which `run` carries out.
+    """Explores the execution paths of a lemma's function, to prove it or to find a counterexample.
+
+    Call `run`, and then read the attributes. The lemma is proved if it has neither `counterexample` nor
+    `gap`.
 
     Attributes:
-        paths: The condition of each path on which the function is true.
-        counterexample: The smallest known arguments for which it is false on plain integers.
-        gap: The reason for which the paths prove nothing about some arguments, or None. It is `TOO_LARGE`
-            if they hold for exact fractions, and for floats up to `LARGE`.
+        paths: The condition of each path on which the function is true, as a Z3 formula.
+        counterexample: The smallest known arguments for which it is false on plain integers, or None.
+        gap: The reason why the paths prove nothing about some arguments, or None. It is `TOO_LARGE` if they
+            hold for exact fractions, and for floats up to `LARGE`.
         tested: The plain arguments for which the function was true.
         with_fractions: The arguments of each path that has used exact fractions for floats.
-        is_rounded: Whether the counterexample is one only because floats are rounded.
+        is_rounded: Whether the counterexample fails only because floats are rounded.
         is_approximate: Whether the function has a rounded constant such as 0.1, or a call of `int`.
-        checks_rounding: Whether the arguments are covered a second time.
+        checks_rounding: Whether the second pass has begun, which accepts only paths unaffected by rounding.
     """
 
     def __init__(self, lemma: Lemma, seconds: float, *, may_approximate: bool = True) -> None:
@@ -96,7 +103,11 @@ class PathSearch:
         return self
 
     def _cover_with_rounding(self) -> str | None:
-        """Cover the arguments again, like `_cover`. The gaps of the exact fractions then do not matter."""
+        """Repeat `_cover` from the start, accepting only paths on which rounding changes nothing.
+
+        Return the reason why some arguments remain, or None. If this pass succeeds, it clears any `gap` that
+        the first pass found in its paths.
+        """
         earlier_gap = self.gap
         self.gap = self._function.blind_spot()
         self._remaining.pop()
@@ -110,14 +121,22 @@ class PathSearch:
 
     @property
     def formula(self) -> Any:
-        """A claim that is valid if the paths cover everything, or false just on a path that fails."""
+        """The result as a Z3 formula, for export.
+
+        Without a counterexample, it is the disjunction of the `paths`, which is valid if they cover all
+        arguments. Otherwise it is the negated condition of a path on which the function is false.
+        """
         return z3.Or(self.paths) if self._failing is None else z3.Not(self._failing)
 
     def unreached_claim(self) -> str | None:
+        """Return the source text of the lemma's claim if no tested arguments reached it, or else None."""
         return unreached_claim(self._lemma.claim, map(self._function.arguments, sorted(self.tested)))
 
     def _test(self, samples: list[Point]) -> None:
-        """Check the function in a way that relies on neither Z3 nor the recording of paths."""
+        """Run the function on plain samples, until one is a counterexample or their share of the time is up.
+
+        This check relies on neither Z3 nor the recording of paths.
+        """
         deadline = thread_time() + self._share
         with suppress(TooCostly):
             for point in samples:
@@ -129,7 +148,7 @@ class PathSearch:
                     return
 
     def _cover(self) -> str | None:
-        """Run the remaining paths. Return the reason if some are left."""
+        """Explore paths until they cover all arguments. Return the reason for giving up, or None."""
         for _ in range(MAX_PATHS):
             try:
                 point = self._next_point()
@@ -148,6 +167,7 @@ class PathSearch:
         return self._narrowed_by or say("the function has more than {} paths", MAX_PATHS)
 
     def _visit(self, point: Point) -> None:
+        """Run the function on `point`, and record a counterexample or mark its path as covered."""
         if not self._function.holds(point):
             self._refute(point)
             return
@@ -171,9 +191,10 @@ class PathSearch:
         self._remaining.add(z3.Not(condition))
 
     def _record(self, point: Point) -> tuple[Any, Any]:
-        """Return the function's result on recording numbers, and the condition of its path.
+        """Run the function on symbolic numbers with the values in `point`. Return its result and its path.
 
-        The condition is None if rounding is being checked, and may change the path.
+        The result is None if the function raised an exception. The path is a Z3 condition, or None if
+        `checks_rounding` is set and rounding may change the path.
         """
         path = Path(may_approximate=self._may_approximate)
         numbers = [Integer(value, symbol, path) for value, symbol in zip(point, self._symbols, strict=True)]
@@ -196,7 +217,10 @@ class PathSearch:
         return result, z3.parse_smt2_string(script, decls=self._symbols, ctx=self._context)[0]
 
     def _refute(self, point: Point) -> None:
-        """Keep the smallest counterexample on the path of one, and search only below it from now on."""
+        """Record the counterexample `point`, or a smaller one on the same path if there is one.
+
+        The rest of the search is restricted to arguments that are smaller still, by `size_of`.
+        """
         self.counterexample = point
         self._failing = self._exactly(point)
         with suppress(TooCostly):
@@ -216,7 +240,10 @@ class PathSearch:
         self._remaining.add(is_smaller)
 
     def _next_point(self) -> Point | None:
-        """Return small arguments that no path covers. Large ones could take the function very long."""
+        """Return arguments that no path covers yet, or None if there are none.
+
+        Small arguments come first, because the function could run for very long on large ones.
+        """
         if (point := self._find(self._sizes[0] <= self._radius)) is not None:
             return point
         distant = self._find()
@@ -227,6 +254,7 @@ class PathSearch:
         return distant
 
     def _find(self, *bounds: Any) -> Point | None:
+        """Return uncovered arguments within `bounds`, or None. Raises _UndecidedError if Z3 gives up."""
         if monotonic() > self._deadline:
             raise _UndecidedError("timeout")
         status = solve(self._remaining, *bounds)

@@ -19,9 +19,10 @@ def sizes_of(variables: Sequence[Any]) -> list[Any]:
 
 
 def minimize(formula: Any, model: Any, sizes: Sequence[Any], deadline: float) -> tuple[Any, bool]:
-    """Shrink a model, and return whether it is known to be the smallest.
+    """Return the smallest model of `formula` found by `deadline`, and whether it is known to be minimal.
 
-    This bisects, because Z3's optimizer does not support quantifiers.
+    Starting from `model`, the nonnegative terms in `sizes` are minimized one after the other. This bisects,
+    because Z3's optimizer does not support quantifiers.
     """
     for size in sizes:
         lowest = 0
@@ -39,7 +40,10 @@ def minimize(formula: Any, model: Any, sizes: Sequence[Any], deadline: float) ->
 
 
 def solve_until(formula: Any, deadline: float) -> tuple[Any, Any]:
-    """Return Z3's result, with the model if sat or the reason if unknown."""
+    """Check a formula's satisfiability, giving up at the `time.monotonic` value `deadline`.
+
+    Return ``(z3.sat, model)``, ``(z3.unsat, None)`` or ``(z3.unknown, reason)``.
+    """
     solver = z3.Solver(ctx=formula.ctx)
     solver.set("random_seed", SEED)
     solver.set("timeout", solver_limit((deadline - monotonic()) * 1000))

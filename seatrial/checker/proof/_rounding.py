@@ -1,7 +1,12 @@
-"""Decide whether Python's floats compare as the exact fractions that stand for them.
+"""Decide whether Python's floats compare in the same way as the exact fractions that represent them.
 
-These functions compute with `_numbers`, so their reasons become conditions of the path. The answer then holds
-for all arguments on that path. They assume that no float overflows or underflows.
+A path is recorded with exact fractions, but the lemma is about floats. For n = 3, ``0.1 * n <= n / 10``
+is true of fractions, and false in Python. A comparison is safe if its two sides are further apart than a
+bound on their rounding errors, or if neither side is rounded at all.
+
+These functions compute with the symbolic numbers of `_numbers`, so each of their own comparisons becomes a
+condition of the path. Their answer therefore holds for all arguments on that path. They assume that no float
+overflows or underflows.
 """
 
 from itertools import starmap
@@ -21,7 +26,10 @@ class _CancellationError(Exception):
 
 
 def is_unaffected_by_rounding(path: Path) -> bool:
-    """Return True if floats take the same path as their fractions. Call this while it is still recording."""
+    """Return whether rounded floats are certain to take the same path as the exact fractions did.
+
+    Call this before recording ends, because it adds conditions to `path`.
+    """
     try:
         # A path that has become too long stands for a single call, which has run on real floats.
         return not path.is_recording or all(starmap(_compares_exactly, path.comparisons))
@@ -45,10 +53,11 @@ def _compares_exactly(left: Any, right: Any) -> bool:
 
 
 def _error(number: Any) -> tuple[Any, int]:
-    """Return a size and a count of roundings, whose product divided by `PRECISION` bounds a number's error.
+    """Return a magnitude and a number of roundings, which together bound a number's rounding error.
 
-    The size is the value that its expression would have without any minus sign. It is a numerator, for the
-    number's own denominator. An int or a constant counts as rounded once.
+    The magnitude is the value that the number's expression would have without any minus sign, as a numerator
+    over the number's own denominator. The error is at most
+    ``magnitude / denominator * roundings / PRECISION``. An int or a constant counts as rounded once.
     """
     name, *operands = number.origin if isinstance(number, Ratio) else (None,)
     if name not in {"add", "sub", "mul", "truediv"}:  # the result of `//` or `%` is required to be exact
@@ -66,7 +75,7 @@ def _error(number: Any) -> tuple[Any, int]:
 
 
 def _is_exact(number: Any) -> bool:
-    """Return True if a float holds a number, and each one that it was computed from, without rounding."""
+    """Return whether a number and all its intermediate results certainly fit in a float without rounding."""
     top, bottom = parts_of(number)
     _, *operands = number.origin if isinstance(number, Ratio) else (None,)
     is_short = top * MAX_DENOMINATOR % bottom == 0 and abs(top) <= MAX_EXACT * bottom

@@ -34,11 +34,15 @@ def only_asserts(function: Callable[..., Any]) -> bool:
 
 
 def unreached_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, Any]]) -> str | None:
-    """Return the source of a function's claim if it evaluates no claim for any of some arguments.
+    """Return the source text of a function's last claim if none of the `calls` evaluates any claim.
 
-    A claim is what the function returns or asserts, or the negated condition of a ``return False``. Constants
-    are no claims. Nor are premises: the operands before the last in ``a or b`` and in ``not (a and b)``, and
-    the filters in ``all(…)``. A copy of the function runs in which each claim reports itself.
+    This detects a vacuous lemma: in ``return n > 0 or n * n < 0``, only ``n * n < 0`` is the claim, and calls
+    with positive n never reach it. `calls` has the keyword arguments of each call. The result is None if a
+    claim is reached, or if the function cannot be analysed.
+
+    A claim is an expression that the function returns or asserts, or the condition of a ``return False``.
+    Constants are not claims. Nor are premises: the operands before the last in ``a or b`` and in
+    ``not (a and b)``, and the filters in ``all(…)``. The calls run on an instrumented copy of the function.
     """
     definition = _definition(function)
     if definition is None:
@@ -66,7 +70,7 @@ def unreached_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, A
 
 
 class _ClaimMarker:
-    """Rewrites each claim to ``_report_claim() or claim``."""
+    """Rewrites each claim in a syntax tree to ``_report_claim() or claim``. `claims` has their texts."""
 
     def __init__(self) -> None:
         self.claims: list[str] = []
@@ -122,7 +126,7 @@ def _definition(function: Callable[..., Any]) -> ast.FunctionDef | None:
 
 
 def _statements(node: ast.AST) -> Iterator[ast.AST]:
-    """Yield the parts of a function, apart from those of the functions in it."""
+    """Yield the statements and clauses nested in a syntax tree node, leaving out inner functions."""
     for child in ast.iter_child_nodes(node):
         if not isinstance(child, ast.FunctionDef | ast.expr):
             yield child

@@ -80,9 +80,10 @@ class Nonconformance:
 
 
 class Conformance:
-    """Checks a system's reactions against a proof, allowing about `seconds` per solver query.
+    """Checks that a system's reactions are allowed by the abstract steps of an inductive proof.
 
-    Conditions are first tried together, which is faster if they hold. `expects_deviation` skips that query.
+    Each solver query may take about `seconds`. The conditions of a step are first tried together, which is
+    faster if they hold. Set `expects_deviation` to skip that query.
     """
 
     @interruptible()
@@ -123,14 +124,20 @@ class Conformance:
 
     @interruptible()
     def check_initial_state(self, local: Local) -> str | None:
-        """Return a constraint of `local` that is not proved for the initial abstract state, if any."""
+        """Prove the constraints of a local state in the proof's initial state.
+
+        Return the label of the first that is not proved, or None if all are.
+        """
         return self._first_unproved(self._abstraction.constraints(self._state.initial_state(), local))
 
     @interruptible()
     def find_interference(self, subject: Local | Message, process: ProcessId | None = None) -> str | None:
-        """Return a constraint of `subject` that another process's step can invalidate, if any.
+        """Check that no abstract step can invalidate the constraints of a local state or a message.
 
-        By convention, a step's first parameter is the process that takes it.
+        The steps of `process`, which owns the local state, are exempt. By convention, a step's first
+        parameter is the process that takes it.
+
+        Return None on success, or else ``label (step name)`` for a constraint that may be invalidated.
         """
         state = self._state
         keys = self._keys_of(subject)
@@ -195,14 +202,17 @@ class Conformance:
             self._solver.pop()
 
     def _core(self, goal: Formula, premises: Collection[str]) -> frozenset[str] | None:
-        """Return those of the assumed premises that prove a goal, or None if it is not proved."""
+        """Prove `goal`, and return the keys of the `premises` that were needed, or None if it is not proved.
+
+        The premises must already be assumed, with `_assuming`.
+        """
         if (key := _key(goal)) in premises:
             return frozenset({key})
         self._used.clear()
         return frozenset(self._used) if self._is_proved([goal], ()) else None
 
     def _keys_of(self, subject: Local | Message) -> Mapping[str, str]:
-        """Return the key of each constraint of `subject`, by label."""
+        """Map the label of each constraint of a local state or a message to its canonical text."""
         if subject not in self._keys:
             constraints = self._abstraction.constraints(self._state, subject)
             keys = {label: _key(formula) for label, formula in constraints.items()}
@@ -211,7 +221,7 @@ class Conformance:
         return self._keys[subject]
 
     def _is_known(self, goal: Hashable, premises: Collection[str]) -> bool:
-        """Return whether the goal has been proved from a subset of the premises."""
+        """Return whether `goal` was proved earlier from a subset of `premises`, so that it needs no query."""
         return any(core.issubset(premises) for core in self._cores[goal])
 
     def _first_deviation(
@@ -221,7 +231,12 @@ class Conformance:
         premises: Collection[str],
         goals: Sequence[tuple[Local | Message, str, str]],
     ) -> Nonconformance | None:
-        """Prove the preconditions of the steps, and then each goal: a subject, a label and a key."""
+        """Return the first unproved condition of a reaction as a `Nonconformance`, or None if all are proved.
+
+        The preconditions of the abstract steps in `calls` are checked first, and then the `goals` in the
+        resulting state. A goal is a new local state or a sent message, with the label and the key of one of
+        its constraints.
+        """
         state = self._state
         is_enabled = self._is_known(calls, premises)
         self._used.clear()
@@ -297,7 +312,7 @@ def reactions(system: System) -> list[PartResult]:
 
 
 def search_reactions(system: System, witnesses: Sequence[Property]) -> tuple[list[PartResult], Result]:
-    """Like `reactions`, but also look for some witnesses and return the result of the search."""
+    """Return the same list as `reactions`, and the result of the search, which also looks for `witnesses`."""
     collected: dict[tuple[ProcessId, Local, Event], PartResult] = {}
     redundant = {process for group in system.symmetries for process in group[1:]}
 

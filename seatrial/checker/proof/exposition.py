@@ -18,9 +18,14 @@ INSTANCES = 3
 
 @frozen
 class Exposition:
-    """Lines of mathematical notation. Only a proved lemma has `instances`.
+    """A lemma written out for reports, as lines of mathematical notation.
 
-    A lemma that has parameters has its `source` instead, after that of its definitions.
+    Attributes:
+        definitions: The definitions that the statement uses.
+        statement: The lemma's formula.
+        instances: Small values that satisfy the premise. Only a proved lemma has any.
+        source: For a lemma that has parameters, the Python source of its definitions and of itself. The other
+            fields are then empty.
     """
 
     definitions: tuple[str, ...]
@@ -31,7 +36,7 @@ class Exposition:
 
 @interruptible()
 def exposition_of(proof: Proof) -> Exposition:
-    """Return the notation for a lemma that has been checked."""
+    """Return the definitions, the statement and small instances of a checked lemma, for its report."""
     if proof.lemma.variables:
         shown = (*proof.lemma.definitions.values(), proof.lemma.claim)
         return Exposition((), (), (), tuple(line for function in shown for line in source_lines(function)))
@@ -63,7 +68,10 @@ def _statement(claim: Any, notation: Notation) -> Iterator[str]:
 
 
 def _instances(claim: Any, notation: Notation) -> Iterator[str]:
-    """Yield small values that satisfy the premise, with the quantities that the conclusion compares."""
+    """Yield a line of ``name = value`` pairs for each of a few small solutions of the claim's premise.
+
+    A line also has the values of the terms that the conclusion compares.
+    """
     variables = free_variables(claim)
     premise, conclusion = (
         claim.children() if z3.is_implies(claim) else (z3.BoolVal(val=True, ctx=claim.ctx), claim)
@@ -88,7 +96,7 @@ def _instances(claim: Any, notation: Notation) -> Iterator[str]:
 
 
 def _quantities(formula: Any, known: set[str]) -> Iterator[Any]:
-    """Yield the compared terms that have variables, all of which are `known`."""
+    """Yield a formula's outermost arithmetic terms that have variables, all of them named in `known`."""
     if z3.is_arith(formula):
         names = set(map(str, free_variables(formula)))
         if names and names <= known:

@@ -32,10 +32,11 @@ HINTS_DIRECTORY = Path(__file__).with_name("hint_data")
 
 @frozen
 class Obligation:
-    """A `goal` to prove from `assumptions` and some `conjuncts` of the invariant.
+    """A proof obligation: a `goal` to prove from `assumptions` and some `conjuncts` of the invariant.
 
-    `after` is the name of a step, `FIRST`, `ALWAYS` or `MODEL`. The last kind has no formulas, but the
-    `reason` why it failed.
+    `after` is the name of the step after which the goal must hold, or `FIRST`, `ALWAYS` or `MODEL`. A `MODEL`
+    obligation reports a failed lemma or refinement check. It has no formulas, only the `reason` for the
+    failure.
     """
 
     after: str
@@ -101,7 +102,7 @@ def prove_induction(induction: Induction, seconds: float = 10.0, seed: int = 0) 
 
 
 def undischarged_assumptions(induction: Induction) -> Iterator[Unproved]:
-    """Prove the lemmas behind a proof's assumptions, and yield an obligation for each that fails."""
+    """Check the lemmas that justify a proof's assumptions. Yield an obligation and a result per failure."""
     for assumption, lemmas in induction.lemmas.items():
         for proof in map(prove, lemmas):
             if proof.outcome is not ProofOutcome.PROVED:

@@ -120,6 +120,7 @@ def prove(lemma: Lemma, seconds: float = SECONDS) -> Proof:
 
 
 def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proof:
+    """Decide a lemma that has parameters. Raises InvalidLemmaError if it passes only by late binding."""
     changed = origin.changed if origin and not origin.is_filled_later else []
     proof = _prove_paths(lemma, seconds)
     if proof.as_expected and changed:
@@ -131,6 +132,7 @@ def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proo
 
 
 def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
+    """Explore the paths of a lemma's function, and return the verdict with notes on what it covers."""
     start = monotonic()
     search = PathSearch(lemma, seconds).run()
     if search.is_approximate and search.gap and not search.counterexample:
@@ -169,7 +171,7 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
 
 
 def _proved_scope(lemma: Lemma, search: PathSearch) -> Text:
-    """Say for which values a lemma holds, given that its paths cover all of them."""
+    """Return a sentence that says for which arguments a completed path search has proved a lemma."""
     names = [Identifier(name) for name in lemma.variables]
     paths = len(search.paths)
     if search.gap:
@@ -205,7 +207,12 @@ def _late_binding_error(earlier: Proof) -> InvalidLemmaError:
 
 
 def _reject_late_binding(lemma: Lemma, origin: Origin, current: ClaimCall, seconds: float) -> None:
-    """Require the expected outcome also of what the function meant when it was defined."""
+    """Raise InvalidLemmaError if a lemma passes only because a variable changed after its definition.
+
+    Lemmas that a loop defines all see the last value of the loop variable, for example. So the lemma is
+    checked again with the values that `origin` recorded when it was decorated. `current` is the call with the
+    present values.
+    """
     changed = origin.changed
 
     def check(call: ClaimCall, *, may_differ: bool) -> None:
@@ -234,6 +241,7 @@ def _reject_late_binding(lemma: Lemma, origin: Origin, current: ClaimCall, secon
 
 
 def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
+    """Decide the formula that `call` returned, and check its premises and its Python function too."""
     start = monotonic()
 
     def finish(outcome: ProofOutcome, reason: str | None = None, **details: Any) -> Proof:
@@ -280,7 +288,7 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
 
 
 def formula_of(lemma: Lemma) -> Any:
-    """Return the lemma's formula in a fresh context, unaffected by earlier lemmas."""
+    """Call a lemma's function, and return its formula in a new Z3 context, unaffected by earlier lemmas."""
     return _formula(_call(lemma))
 
 
@@ -347,7 +355,11 @@ def _premises(claim: Any, *enclosing: Any, polarity: int = 1) -> Iterator[Any]:
 
 
 def small_models(formula: Any, variables: Sequence[Any], count: int, seconds: float = 10.0) -> Iterator[Any]:
-    """Yield up to `count` small models of a formula. Every integer grows if it can, or else their sum."""
+    """Yield up to `count` Z3 models of a formula, starting with the smallest, within `seconds`.
+
+    In each next model, all integer `variables` have larger absolute values if that is possible. Otherwise
+    only the sum of their absolute values is larger.
+    """
     deadline = monotonic() + seconds
     sizes = sizes_of(variables)
     for _ in range(count):

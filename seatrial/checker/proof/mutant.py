@@ -139,9 +139,10 @@ def analyze_run(induction: Induction, run: Replay) -> MutantAnalysis:
 
 
 def with_nonconformance(narrative: Narrative, replayed: Replay) -> Narrative:
-    """Annotate the first step of a narrative that the proof does not allow, if any.
+    """Return a mutant's narrative with a note on the first step that the protocol's proof does not allow.
 
-    Proofs with `refinements` are left to ``prove --trace``, since they can take seconds for one run.
+    The narrative is unchanged if there is no such step, no proof or no mutant. It is also unchanged for a
+    proof with `refinements`, which can take seconds for one run and is left to ``prove --trace``.
     """
     proof = next(
         (candidate for candidate in inductions() if candidate.scenario == replayed.trace.scenario), None

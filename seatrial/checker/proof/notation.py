@@ -68,7 +68,10 @@ class Definition:
 
 
 def evaluate_definitions(functions: Definitions, context: Any) -> Iterator[Definition]:
-    """Call each function on symbolic integers. One that returns a plain number abbreviates nothing."""
+    """Call each named function on symbolic integers, and yield its term as a `Definition` in a Z3 context.
+
+    A function that returns a plain number is skipped.
+    """
     for name, function in functions.items():
         parameters = [symbolic_int(parameter) for parameter in inspect.signature(function).parameters]
         body = function(*parameters)
@@ -81,9 +84,10 @@ def evaluate_definitions(functions: Definitions, context: Any) -> Iterator[Defin
 
 @define
 class Notation:
-    """Writes terms, and records the definitions that they use.
+    """Formats Z3 terms as mathematical text, abbreviating each subterm that matches one of `definitions`.
 
-    With `values`, which pairs variables with numbers, the arguments of definitions are written as numbers.
+    `used` collects the definitions that were needed. With `values`, which pairs variables with numbers, the
+    arguments of definitions are written as numbers.
     """
 
     definitions: Sequence[Definition]
@@ -91,7 +95,7 @@ class Notation:
     used: list[Definition] = Factory(list)
 
     def write(self, term: Any, context: int = QUANTIFIER) -> str:
-        """Return a term, in parentheses if its precedence is below `context`."""
+        """Return the text of a term, in parentheses if its precedence is lower than `context`."""
         for definition in self.definitions:
             arguments = definition.match(term)
             if arguments is not None:
@@ -112,14 +116,14 @@ class Notation:
         return f"{name}({', '.join(map(self.write, arguments))})" if arguments else name
 
     def declare(self, variables: Sequence[Any]) -> str:
-        """Return variables with their domains."""
+        """Return the text that declares variables, grouped by sort, such as ``a, b ∈ Z``."""
         groups: dict[str, list[str]] = {}
         for variable in variables:
             groups.setdefault(str(variable.sort()), []).append(self.write(variable))
         return ", ".join(f"{', '.join(names)} ∈ {DOMAINS.get(sort, sort)}" for sort, names in groups.items())
 
     def expand(self, term: Any) -> tuple[str, int]:
-        """Return a term with only its operands abbreviated, and its precedence."""
+        """Return the text of a term and its precedence, abbreviating its operands but not the whole."""
         if z3.is_quantifier(term):
             return self._quantifier(term), QUANTIFIER
         if z3.is_const(term):

@@ -1,8 +1,17 @@
 """Check a lemma's verdict a second way, by running its function on plain integers.
 
-The formula is what remains after Python has run the function once. It leaves out whatever Python decided by
-itself, such as ``n not in {3, 4, 5}``. `samples` chooses values that would show the difference, and
-`sample_runs` runs the function on them. This module decides what their results mean.
+Z3 sees only the formula that the function returns, which omits every decision that Python made while building
+it. For example, ``n not in {3, 4, 5}`` looks up the Z3 variable itself in the set, and is simply True. Z3
+would prove that claim, although it is false for n = 3.
+
+So the function is run again on concrete values. `samples` chooses values that would show a difference, and
+`sample_runs` runs the function on them. This module decides what their results mean:
+
+- If the function is false for a sample, the lemma is refuted.
+- If Python made a decision that the samples can test, and they pass, the lemma is only *tested*.
+- If no sample can test that decision, the lemma is rejected as invalid.
+
+A *construct* is a phrase that describes such a decision in messages, such as "formats a variable".
 """
 
 import gc
@@ -32,16 +41,20 @@ SLASH = "has its outcome only because / rounds down on Z3's integers; use symbol
 
 @frozen
 class Disagreement:
-    """Values for which a function is false although its formula is valid, and the construct to blame."""
+    """A counterexample that Z3 missed: `values` for which a lemma's function is false.
+
+    `construct` describes the Python operation that the formula does not capture.
+    """
 
     values: dict[str, Value]
     construct: str
 
 
 class PlainCheck:
-    """Compares a lemma's function with the formula that `call` has returned.
+    """Checks that a lemma's Python function agrees with the Z3 formula that it returned in `call`.
 
-    After `disagreement`, `sampled` has the constructs that only samples have covered.
+    Use `confirmed` if Z3 has refuted the formula, and `disagreement` if Z3 has proved it. After the latter,
+    `sampled` describes the Python operations that were only tested on samples.
     """
 
     def __init__(self, lemma: Lemma, call: ClaimCall) -> None:
@@ -69,7 +82,10 @@ class PlainCheck:
         self._runner = SampleRunner(lemma.claim, bindings, bound, keeps_identity=not self._needs_bool)
 
     def confirmed(self, counterexample: dict[str, Value]) -> dict[str, Value]:
-        """Return Z3's counterexample if the function is false for it too, or else another for which it is.
+        """Check Z3's counterexample against the Python function, and return the counterexample to report.
+
+        That is Z3's own, unless the function is true for it. Other counterexamples to the formula are then
+        tried, and the first for which the function is not true is returned.
 
         Raises:
             InvalidLemmaError: If the function is true for all that were tried.
@@ -96,9 +112,10 @@ class PlainCheck:
         raise self._refusal(f"{construct}, and its function is true for Z3's counterexamples")
 
     def disagreement(self) -> Disagreement | None:
-        """Return values that make the function false although its formula is valid.
+        """Return values for which the function is false although its formula is valid, or None.
 
-        If there are none, warn of the constructs that only the samples have covered.
+        If there are none, warn about each Python operation that the formula does not capture, and list it in
+        `sampled`.
 
         Raises:
             InvalidLemmaError: If Python has decided something that no sample can check.
@@ -121,7 +138,11 @@ class PlainCheck:
         return None
 
     def _check_outside_uses(self) -> Iterator[str]:
-        """Refuse what Python has decided before the call, since no sample can repeat that."""
+        """Check how the lemma's variables were used before its function ran, which no sample can repeat.
+
+        Yield `OUTSIDE` if a variable of the formula was hashed. Raise InvalidLemmaError if one was looked up
+        in a set or a dictionary, or if the proof depends on a float that was computed earlier.
+        """
         relevant = [
             variable
             for variable in self._older_variables
@@ -138,7 +159,11 @@ class PlainCheck:
             raise self._refusal(f"{FLOATS}, in a place where their rounding cannot be checked")
 
     def _check_partial_runs(self, construct: str) -> Disagreement | None:
-        """Give values to the inspected terms, and require the formula to stay valid."""
+        """Run the function with values only for the terms that it hashes, formats or branches on.
+
+        Return a `Disagreement` that blames `construct` if a resulting formula is not valid, or else None.
+        Raises InvalidLemmaError if the samples cannot cover those operations.
+        """
         lookups = self._lookups
         free = _not_among([*lookups, *self._call.uses.get(FORMATS, ())], ())
         models = self._samples.coincidences(self._inspected, list(filter(z3.is_arith, free)))
@@ -171,7 +196,10 @@ class PlainCheck:
         return None
 
     def _check_plain_runs(self, constructs: list[str]) -> Disagreement | None:
-        """Give values to all variables, and require the function to be true."""
+        """Run the function on plain samples. Return a `Disagreement` if it is false for one, or else None.
+
+        Raises InvalidLemmaError if the proof depends on rounding, and no sample could check that.
+        """
         has_checked_floats = False
         for model in self._plain_samples(constructs):
             call = self._run(model, is_plain=True)
@@ -191,7 +219,7 @@ class PlainCheck:
         return None
 
     def _check_hidden_conditions(self, constructs: list[str]) -> Disagreement | None:
-        """Give values to all variables, where a decision of Python's may matter."""
+        """Like `_check_plain_runs`, on the samples that target conditions which Python evaluated itself."""
         if self._call.operators & {"/", "~"}:
             return None
         for model in self._hidden_samples():
@@ -202,6 +230,7 @@ class PlainCheck:
         return None
 
     def _hidden_samples(self) -> Iterator[Any]:
+        """Yield models in which a bool that Python computed, or a term that it inspected, may matter."""
         integers = self._integers()
         if self._needs_bool:
             yield from self._samples.all_of(integers, self._fails_with(self._any_bools))
@@ -213,7 +242,10 @@ class PlainCheck:
             yield from self._samples.grid(integers)
 
     def _check_each_variable(self) -> Disagreement | None:
-        """Make one variable plain at a time, so that Z3 still covers all values of the others."""
+        """Give one integer variable at a time a plain value, and let Z3 cover all values of the others.
+
+        Return a `Disagreement` if a resulting formula is not valid, or else None.
+        """
         integers = self._integers()
         symbols = (part for part in self._parts if z3.is_app_of(part, z3.Z3_OP_UNINTERPRETED))
         if len(integers) < 2 or not all(map(is_variable, symbols)):  # a sample would fix a function's values
@@ -245,7 +277,10 @@ class PlainCheck:
         return [term for term in self._variables.values() if z3.is_int(term)]
 
     def _literals(self) -> Iterator[Any]:
-        """Yield True and False where they stand for a condition, as they do not in ``If(p, True, q)``."""
+        """Yield the formula's constants True and False that are used as conditions.
+
+        Python may have computed those from a variable. A branch, as in ``If(p, True, q)``, does not count.
+        """
         conditions = [self._formula]
         for part in self._parts:
             if z3.is_app_of(part, z3.Z3_OP_ITE):
@@ -263,14 +298,17 @@ class PlainCheck:
         )
 
     def _depends_on(self, replacements: list[tuple[Any, Any]]) -> bool:
-        """Return whether the formula becomes invalid if some of its constants are replaced."""
+        """Return whether Z3 finds a counterexample once the (constant, substitute) pairs are applied."""
         return bool(replacements) and self._samples.model(self._fails_with(replacements)) is not None
 
     def _fails_with(self, replacements: list[tuple[Any, Any]]) -> Any:
         return z3.Not(with_python_division(z3.substitute(self._formula, *replacements)))
 
     def _run(self, model: Any, *, is_plain: bool, keeps_identity: bool = False) -> ClaimCall | None:
-        """Call the function with the values of a model. Return None if it cannot run on them."""
+        """Call the function with the values of a Z3 model. Return the call, or None if it is unusable.
+
+        `is_plain` selects a plain or a partial run; see `sample_runs`.
+        """
         runner = evolve(self._runner, keeps_identity=True) if keeps_identity else self._runner
         call, created = runner.run(model, is_plain=is_plain)
         if not z3.is_bool(call.result) or call.result.ctx is not self._formula.ctx:
@@ -315,12 +353,13 @@ def _keys(objects: Iterable[Any]) -> Iterator[Any]:
 
 
 def _not_among(terms: Iterable[Any], others: Iterable[Any]) -> list[Any]:
-    """Return the distinct terms that are not among some other values."""
+    """Return the distinct Z3 terms in `terms` that do not occur in `others`, which may hold any values."""
     excluded = {other.get_id() for other in others if z3.is_expr(other)}
     return list({term.get_id(): term for term in terms if term.get_id() not in excluded}.values())
 
 
 def _constants(objects: Iterable[Any], ignored: str | None) -> Iterator[int]:
+    """Yield the whole numbers among some objects, and those written in any string except `ignored`."""
     for value in objects:
         if isinstance(value, int) or (isinstance(value, float) and value.is_integer()):
             yield int(value)

@@ -23,7 +23,11 @@ from seatrial.registry.catalogue import find_scenario
 
 
 def prove_protocol(induction: Induction) -> InductionResult:
-    """Prove an invariant and then, until something fails, check each of the proof's `refinements`."""
+    """Prove that a protocol's invariant is inductive, and that its executable model refines the proof.
+
+    The model is checked with each set of parameters in `Induction.refinements`, up to the first failure. The
+    result lists any failure in ``unproved``.
+    """
     start = monotonic()
     result = prove_induction(induction)
     reached: set[str] = set()
@@ -77,7 +81,7 @@ def check_refinement(induction: Induction, system: System, reached: set[str] | N
 
 
 def _check_reaction(checker: Conformance, reaction: PartResult) -> Unproved | None:
-    """Check a reaction's steps, and that no other process can invalidate its new state or its messages."""
+    """Return a failure unless a reaction refines the proof's steps, and passes `_check_stability`."""
     assert reaction.outcome is not None, "only enabled reactions are collected"
     if deviation := checker.check_reaction(reaction):
         result = ObligationResult.UNKNOWN if deviation.is_undecided else ObligationResult.REFUTED
@@ -86,6 +90,7 @@ def _check_reaction(checker: Conformance, reaction: PartResult) -> Unproved | No
 
 
 def _check_stability(checker: Conformance, process: ProcessId, outcome: Outcome) -> Unproved | None:
+    """Return a failure if a later step may invalidate a constraint of an outcome's state or messages."""
     for label in (
         checker.find_interference(outcome.local, process),
         *map(checker.find_interference, outcome.sends),

@@ -29,15 +29,16 @@ Z3_INTEGERS = (z3.Int, z3.Ints, z3.IntVector)
 
 
 class _DistinctInt(int):
-    """A value that keeps its variable's identity, for pairs that are chosen with ``x is not y``."""
+    """An int that is a separate object for each variable, so that ``x is not y`` holds for equal values."""
 
 
 @frozen
 class SampleRunner:
-    """Calls a function with other values in its `bindings`.
+    """Calls a lemma's function, `claim`, with the values of a sample in place of its Z3 variables.
 
     Attributes:
-        bound: The names of the quantified variables, which never become plain.
+        bindings: The Python variables that the function can read. They are replaced during a call.
+        bound: The names of the quantified variables, which always stay symbolic.
         keeps_identity: Whether two variables with the same plain value are still different objects.
     """
 
@@ -50,7 +51,11 @@ class SampleRunner:
         return bool(self.bound) and any(part.decl().name() in self.bound for part in free_variables(term))
 
     def run(self, model: Any, *, is_plain: bool) -> tuple[ClaimCall, list[Any]]:
-        """Return the call, which has no result if it failed, and the variables that became plain."""
+        """Call the function with the values of a Z3 model, in a plain run or else a partial one.
+
+        Return the record of the call, whose result is None if it failed, and the Z3 variables that were
+        replaced by plain integers.
+        """
         variables: list[Any] = []
 
         def value_of(term: Any) -> Value:
@@ -81,7 +86,11 @@ class SampleRunner:
 
 
 def _substitute(value: Any) -> Any:
-    """Copy a cache or a solver, which must not keep a sample. Let `Distinct` accept plain integers."""
+    """Return the object that a sample run uses in place of `value`, which is usually `value` itself.
+
+    A cached function gets an empty cache and a solver is copied, so that the originals keep nothing from the
+    run. Z3's `Distinct` is replaced by a version that accepts plain integers.
+    """
     if is_cached_function(value):
         return cache(value.__wrapped__)
     if isinstance(value, z3.Solver):

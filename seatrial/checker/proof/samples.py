@@ -16,7 +16,7 @@ POWERS_OF_TEN = [sign * 10**exponent for exponent in range(1, 13) for sign in (1
 
 FEW = len(SMALL)
 MANY = 100
-"""The number of samples of each kind, for an ordinary function and for a doubtful one."""
+"""Limits on the samples of one kind: `FEW` for small numbers, and `MANY` for more targeted samples."""
 
 MAX_NUMBERS = 1000
 
@@ -25,7 +25,11 @@ RESOURCES = 200_000
 
 
 class Samples:
-    """Values for the variables of a formula: small ones, and those around some constants."""
+    """Generates test values for the variables of a lemma's formula, as Z3 models.
+
+    The *candidate numbers* are those in `SMALL`, and each of the function's `constants` ±1. The *premise* is
+    the left side of the formula if that is an implication, and otherwise True.
+    """
 
     def __init__(self, formula: Any, constants: Iterable[int]) -> None:
         self._constants = sorted(constants, key=abs)
@@ -45,7 +49,11 @@ class Samples:
         return model
 
     def spread(self, integers: Sequence[Any]) -> Iterator[Any]:
-        """Yield models in which one variable, or each of them, is one of the numbers."""
+        """Yield a general selection of models, which satisfy the premise where possible.
+
+        The first is arbitrary. In most others, one of the variables `integers` equals a candidate number. In
+        a few, all of them do.
+        """
         random = Random(0)  # noqa: S311  # samples must be reproducible
         targets: list[list[Any]] = []
         for is_small, limit in ((True, FEW), (False, MANY)):
@@ -60,18 +68,18 @@ class Samples:
         return self._models([[], *targets])
 
     def around_constants(self, integers: Sequence[Any]) -> Iterator[tuple[Any, Any]]:
-        """Yield each variable with each model in which it is a small constant, or near a larger one."""
+        """Yield (variable, model) pairs in which the variable is a small constant or near a large one."""
         large = product((number for number in self._numbers if number not in SMALL), integers)
         small = product((number for number in reversed(self._constants) if number in SMALL), integers)
         for number, term in (*islice(large, MANY), *islice(small, FEW)):
             yield from ((term, model) for model in self._models([[term == number]]))
 
     def all_of_premise(self, integers: Sequence[Any], *constraints: Any) -> Iterator[Any]:
-        """Yield different models of the premise and some constraints: all of them, if there are few."""
+        """Like `all_of`, for the conjunction of the premise and `constraints`."""
         return self.all_of(integers, z3.And(self._premise, *constraints))
 
     def all_of(self, integers: Sequence[Any], formula: Any) -> Iterator[Any]:
-        """Yield different models of a formula."""
+        """Yield up to `MANY` models of a formula, each with different values for the variables `integers`."""
         remaining = formula
         for _ in range(MANY if integers else 0):
             model = self.model(remaining)
@@ -81,7 +89,11 @@ class Samples:
             remaining &= z3.Or([term != value_in(model, term) for term in integers])
 
     def grid(self, integers: Sequence[Any]) -> Iterator[Any]:
-        """Yield models of the premise in which each of the `integers` is one of the numbers, if it can be."""
+        """Yield models of the premise for the combinations of candidate numbers for the variables `integers`.
+
+        A variable for which no candidate satisfies the premise is unconstrained. If there are too many
+        combinations, some are chosen at random.
+        """
         terms = []
         choices = []
         for term in integers:
@@ -99,9 +111,10 @@ class Samples:
                 yield model
 
     def coincidences(self, terms: Sequence[Any], free: Sequence[Any]) -> Iterator[Any]:
-        """Yield models that make some terms equal to each other, or to constants.
+        """Yield models in which `terms` equal each other or a constant, which a lookup would notice.
 
-        Those that are also in `free` take all the numbers in turn.
+        Each Boolean term is made true and false. Each term in `free` also takes the powers of ten and the
+        candidate numbers in turn.
         """
         numbers = [term for term in terms if z3.is_arith(term)]
         conditions = [term for term in terms if z3.is_bool(term)]
@@ -121,6 +134,7 @@ class Samples:
         return len(self._numbers) <= MAX_NUMBERS
 
     def _models(self, targets: Iterable[Sequence[Any]]) -> Iterator[Any]:
+        """Yield a model for each satisfiable list of constraints, within the premise if that is possible."""
         for target in targets:
             model = self.model(self._premise, *target)
             if model is None:

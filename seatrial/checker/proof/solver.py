@@ -21,13 +21,20 @@ _interrupted = threading.Event()
 
 
 def solver_limit(amount: float) -> int:
-    """Return the value of Z3's ``timeout`` or ``rlimit``. It is 0, or no limit, for too large an amount."""
+    """Convert an amount to a value for Z3's ``timeout`` or ``rlimit`` option: an integer of at least 1.
+
+    An amount that does not fit in 32 bits gives 0, which means no limit.
+    """
     return 0 if amount > _MAX_LIMIT else round(max(1, amount))
 
 
 @contextmanager
 def interruptible() -> Iterator[None]:
-    """Defer Ctrl-C to the next call of `solve`, or the end of the block. A second one is not deferred."""
+    """Within a block, defer Ctrl-C until `solve` notices it or the block ends, and raise it there.
+
+    A second Ctrl-C raises KeyboardInterrupt at once. This has no effect outside the main thread, or if
+    another handler for SIGINT is installed.
+    """
     is_main_thread = threading.current_thread() is threading.main_thread()
     if not is_main_thread or signal.getsignal(signal.SIGINT) is not signal.default_int_handler:
         yield

@@ -36,13 +36,13 @@ def value_in(model: Any, term: Any) -> Value:
 
 
 def quotient(a: Any, b: Any) -> Any:
-    """Return Python's ``a // b``. Z3 rounds up if `b` is negative."""
+    """Return a Z3 term for Python's ``a // b``. Z3's own division rounds up if `b` is negative."""
     rounded = z3.ArithRef.__div__(a, b)
     return z3.If(z3.And(b < 0, z3.ArithRef.__mod__(a, b) > 0), rounded - 1, rounded)
 
 
 def remainder(a: Any, b: Any) -> Any:
-    """Return Python's ``a % b``. Z3's is never negative."""
+    """Return a Z3 term for Python's ``a % b``. Z3's own remainder is never negative."""
     rest = z3.ArithRef.__mod__(a, b)
     return z3.If(z3.And(b < 0, rest > 0), rest + b, rest)
 
@@ -63,7 +63,10 @@ def with_python_division(formula: Any) -> Any:
 
 
 def short_names(variables: list[Any]) -> dict[str, str]:
-    """Map the name of each variable to its form in reports, which names a diagram only where it must."""
+    """Map the Z3 name of each variable to its name in reports.
+
+    The marker of a variable's Venn diagram is removed, unless two variables would then have the same name.
+    """
     names = {variable.decl().name(): DIAGRAM.sub("", variable.decl().name()) for variable in variables}
     counts = Counter(names.values())
     return {name: short if counts[short] == 1 else name for name, short in names.items()}

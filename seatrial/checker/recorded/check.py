@@ -91,6 +91,7 @@ def _check_arguments(history: object, specification: object, key: object) -> Non
 
 
 def _limit(name: str, value: object) -> float:
+    """Validate the argument `name`, and return it as a positive number. None becomes infinity."""
     if value is None:
         return inf
     if isinstance(value, bool) or not isinstance(value, int | float) or not value > 0:
@@ -115,6 +116,11 @@ class _Part:
         return self._specification.apply(state, self._calls[index], self._operations[index])
 
     def _spans(self) -> list[Span]:
+        """Return the time span of each operation.
+
+        Identical calls that never returned are interchangeable. Each is linked to the previous one as its
+        ``twin``, so that the search uses them in one order only.
+        """
         spans, twins = [Span(record.start, record.end) for record in self._ranked], dict[int, int]()
         for index, call in reversed([*enumerate(self._calls)]):
             if spans[index].end == inf:
@@ -122,11 +128,11 @@ class _Part:
         return spans
 
     def order(self, prefix: Prefix) -> list[Record]:
-        """Return the operations in a prefix."""
+        """Return the records of the operations in a partial linearization, in its order."""
         return [self._ranked[index] for index in prefix.order()]
 
     def violation(self, title: str, states: int) -> HistoryReport:
-        """Explain why the search ended without a linearization."""
+        """Return the report that no linearization exists, which explains the order that got furthest."""
         assert self.furthest is not None
         prefix = self.furthest
         stuck = self._ranked[max(prefix.candidates)]  # it returned first
@@ -142,7 +148,7 @@ class _Part:
 
 
 def _partition(records: list[Record], key: Callable[..., Hashable] | None) -> dict[Hashable, list[Record]]:
-    """Group the operations that may have taken effect."""
+    """Group operations by their key, leaving out those that failed. Without `key`, the only group is None."""
     parts: dict[Hashable, list[Record]] = {}
     for record in records:
         if record.outcome == "failed":
@@ -165,6 +171,7 @@ def _decide(
     time_limit: float,
     max_states: float,
 ) -> HistoryReport:
+    """Search for a linearization of the operations on each key, within the limits, and return the report."""
     deadline = monotonic() + time_limit
     SCOPE.set(Scope())
     specification = Specification(create, records)
@@ -210,9 +217,10 @@ def _incomplete(limit: str, parts: Sequence[_Part], *, has_keys: bool) -> str:
 
 
 def _confirm(specification: Specification, orders: list[list[Record]]) -> None:
-    """Merge the linearizations of the keys, and raise WrongUsage unless a plain instance agrees.
+    """Merge the linearizations of the keys into one order, and replay it on a new specification instance.
 
-    An operation takes effect at the latest call in its order so far, which is before it returns.
+    Raises WrongUsage if a result differs from the history. For merging, an operation takes effect at the
+    latest call so far in its key's order, which is before it returns.
     """
     timed = [
         pair

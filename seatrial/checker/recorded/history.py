@@ -137,7 +137,10 @@ class RecordedHistory:
             raise self._refuse(f"a value cannot be copied ({error}); record plain data") from error
 
     def _refuse(self, problem: str) -> WrongUsage:
-        """Build an error, and keep it for the check: one that is raised in a thread is easily lost."""
+        """Return the error for an invalid event. The first is also stored, for `records` to raise.
+
+        An exception that is raised in a client's thread is easily lost.
+        """
         message = f"event {self._events + 1}: {problem}"
         self._error = self._error or message
         return WrongUsage(message)

@@ -51,13 +51,13 @@ class HistoryReport:
 
 
 def brief(text: str) -> str:
-    """Fit a user's text on one line, by leaving out its middle."""
+    """Return a user's text as one printable line. If it exceeds `MAX_WIDTH`, its middle is left out."""
     text = printable(text).replace("\n", r"\n")
     return text if len(text) <= MAX_WIDTH else f"{text[: MAX_WIDTH // 3]}…{text[-2 * MAX_WIDTH // 3 :]}"
 
 
 def describe(record: Record) -> str:
-    """Return an operation with its client and its events."""
+    """Return a line that describes an operation: its call, its result or outcome, its client and events."""
     operation = record.operation
     call = brief(str(operation._replace(has_returned=False)))
     client = f"client {brief(repr(operation.id[0]))}"
@@ -67,7 +67,14 @@ def describe(record: Record) -> str:
 
 
 def explain(stuck: Record, mismatch: str, order: Sequence[Record], records: Sequence[Record]) -> list[str]:
-    """Return the lines that say why an operation cannot follow the order that got furthest."""
+    """Return the lines that explain a violation of linearizability.
+
+    Args:
+        stuck: The operation that no order can explain.
+        mismatch: What the specification does instead of returning that operation's result.
+        order: The partial linearization that got furthest.
+        records: All operations on the key. The unordered ones that began before `stuck` ended are listed.
+    """
     lines = [f"No order explains {describe(stuck)}."]
     if order:
         lines += _section("The order that gets furthest ends with:", order)

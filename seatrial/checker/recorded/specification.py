@@ -19,7 +19,11 @@ _CANNOT_RUN = object()
 
 
 class Specification:
-    """A specification with memoized transitions. Its initial state is 0."""
+    """Runs the user's sequential specification as a state machine, and memoizes its transitions.
+
+    States and calls are identified by numbers, and the initial state is 0. `create` returns a new instance of
+    the user's class. The constructor raises WrongUsage if one of the `records` does not fit that class.
+    """
 
     def __init__(self, create: Callable[[], Any], records: Sequence[Record]) -> None:
         self._create = create
@@ -31,7 +35,7 @@ class Specification:
         self._results: dict[tuple[int, int], Any] = {}  # by state and call
         self._successors: dict[tuple[int, int], int] = {}
         self.exceptions: dict[int, str] = {}
-        """An exception that each call has raised, if any."""
+        """For each call number that has raised an exception in some state, a description of the latest."""
         for record in records:
             check_call(instance, record.operation)
 
@@ -53,7 +57,11 @@ class Specification:
         return self._calls.setdefault((operation.method, arguments), len(self._calls))
 
     def apply(self, state: int, call: int, operation: Operation) -> tuple[int, str | None]:
-        """Return the next state, and a placeholder if the operation contradicts the history."""
+        """Run an operation in a state. `call` is the operation's `number`.
+
+        Return the next state and None if the specification allows the recorded result. Otherwise return the
+        unchanged state and ``"differs"``; `mismatch` gives the details.
+        """
         transition, instance = (state, call), None
         if transition not in self._results:
             instance = self._states.instance(state)
@@ -87,7 +95,10 @@ class Specification:
         return mismatch
 
     def replay(self, order: Iterable[Record]) -> tuple[Record, str] | None:
-        """Run operations on one new instance. Return the first that contradicts the history, and how."""
+        """Run operations in order on one new instance, without memoization.
+
+        Return the first that contradicts the history, with a description of the difference, or else None.
+        """
         instance = self._instance()
         for record in order:
             if (mismatch := run_operation(instance, record.operation)) is not None:

@@ -23,7 +23,10 @@ class _PlainPickler(pickle.Pickler):
 
 
 class States:
-    """The states that instances have been in, numbered from 0, which is the state of `initial`."""
+    """Numbers the states of a specification's instances, and recreates an instance from such a number.
+
+    The state of `initial` is number 0.
+    """
 
     def __init__(self, initial: Any) -> None:
         self._class = type(initial)
@@ -39,7 +42,7 @@ class States:
         self.number(initial)
 
     def number(self, instance: Any) -> int:
-        """Return the number of the state that an instance is in."""
+        """Return the number of an instance's current state, storing the state if it is new."""
         stored = self._pickle(instance) if self._is_plain else None
         if stored is None:
             stored = Freezer(keeps_order=True).freeze(instance, self._class.__name__)
@@ -58,7 +61,7 @@ class States:
         return file.getvalue()
 
     def instance(self, number: int) -> Any:
-        """Return a new instance in a state."""
+        """Return a new instance of the specification, in the state that has this number."""
         stored = self._stored[number]
         if type(stored) is not bytes:
             return Thawer(str).thaw(stored)

@@ -1,4 +1,4 @@
-"""Build a case on the model with which a link was made; see `seatrial._compat.corrections`."""
+"""Build a case on the version of a model with which a link was made; see `seatrial._compat.corrections`."""
 
 from attrs import evolve
 
@@ -8,7 +8,10 @@ from seatrial.checker.trace.link import unknown_model
 
 
 def on_model(case: Case, number: int | str) -> Case:
-    """Return a case on the model with this number. Raises WrongUsage if this release has no such model."""
+    """Return the same case on version `number` of its model, which may predate some corrections.
+
+    Raises WrongUsage if this release has no such version.
+    """
     if str(number) not in map(str, range(current_model() + 1)):
         raise unknown_model()
     scenario = as_in_model(case.scenario, int(number))

@@ -1,8 +1,11 @@
-"""Abbreviate the actions of a whole cluster's trace, so that its link fits on a slide.
+"""Abbreviate the actions of a Kubernetes cluster's trace, so that its link fits on a slide.
 
-Most of them are routine. ``["settle", 90]`` stands for the first 90 steps of that verb, and any other
-action is given by a digest that identifies it among the enabled ones. The trace's id confirms the result,
-and so selects the model and the verbs with which the link was made.
+Such a trace has many actions, but most are routine steps that a verb would take anyway. ``["settle", 90]``
+stands for the first 90 steps of that verb. Any other action is given by a short digest, which identifies it
+among the enabled ones.
+
+Expanding a link therefore runs the model, and the result depends on the model's version. The link also has
+the trace's id, and an expansion is accepted only if its actions hash to that id.
 """
 
 from base64 import urlsafe_b64encode
@@ -40,7 +43,10 @@ MAX_ITEMS = 500
 
 
 def shortest_field(trace: Trace) -> str:
-    """Return the trace field of a link. Raises WrongUsage if the trace needs code that is not seatrial's."""
+    """Return the shortest value for a link's ``trace`` field: an id, or the abbreviated or full trace.
+
+    Raises WrongUsage if the trace needs code that is not part of seatrial.
+    """
     content = trace.as_json()
     whole = trace_field(content)
     if is_built_in(content):
@@ -57,6 +63,7 @@ def shortest_field(trace: Trace) -> str:
 
 
 def _abbreviate(run: Run, trace: Trace) -> Iterator[Json]:
+    """Take a trace's actions on an empty `run`, and yield ``[verb, count]`` items and digests for them."""
     starts = {caption.start for caption in trace.captions}
     may_be_verb = True  # trying the verbs after every step would be slow
     while run.length < len(trace.actions):
@@ -75,7 +82,11 @@ def _abbreviate(run: Run, trace: Trace) -> Iterator[Json]:
 
 
 def expand(content: Json) -> Json:
-    """Return the JSON of a trace with its actions in full. Raises WrongUsage if no model gives its id."""
+    """Return the JSON of an abbreviated trace with its actions in full.
+
+    The current version of the model is tried first, and then the earlier ones. Raises WrongUsage if the
+    content is damaged, or if no version gives actions that match the trace's id.
+    """
     try:
         name = content["scenario"]
         parameters = recorded_scenario(name).from_stored(content["parameters"])
@@ -93,7 +104,7 @@ def expand(content: Json) -> Json:
 
 
 def _expand_on(run: Run, items: Sequence[Json]) -> list[Json]:
-    """Return the actions for which abbreviated ones stand. Raises WrongUsage if the run cannot take one."""
+    """Take abbreviated actions on `run`, and return their full JSON. Raises WrongUsage if one fails."""
     for item in items:
         match item:
             case [str(verb), int(count)] if verb in VERBS:
@@ -106,7 +117,7 @@ def _expand_on(run: Run, items: Sequence[Json]) -> list[Json]:
 
 
 def _steps_of(run: Run, verb: str) -> list[Action]:
-    """Return the steps that a verb would take, as far as it gets."""
+    """Return the actions that a verb would take next, up to any failure. `run` itself is not changed."""
     fork = run.fork()
     verbs = run.case.scenario.description.cluster_verbs(fork)
     with suppress(Violated, WrongUsage):
@@ -115,7 +126,7 @@ def _steps_of(run: Run, verb: str) -> list[Action]:
 
 
 def _matching(steps: Sequence[Action], recorded: Sequence[Json]) -> list[Action]:
-    """Return the first steps, as far as they are the recorded ones."""
+    """Return the longest prefix of `steps` that equals the start of the JSON actions in `recorded`."""
     matching = []
     for step, wanted in zip(steps, recorded, strict=False):
         if canonical(encode_action(step)) != canonical(wanted):

@@ -23,7 +23,11 @@ INITIAL_BUDGET = 8
 
 
 def with_capacity(scenario: Scenario, values: Values) -> Values:
-    """Return the values, with a larger network if its default is too small for the size that they give."""
+    """Return parameter values with a larger ``in-flight`` added, if the scenario rejects them without it.
+
+    A large cluster may need more than the default capacity of the network. Powers of two up to 32 are tried.
+    If none is accepted, the values are returned unchanged.
+    """
     for capacity in ({}, *({IN_FLIGHT: 2**power} for power in range(2, 6))):
         with suppress(WrongUsage):
             scenario.complete({**capacity, **values})
@@ -32,7 +36,10 @@ def with_capacity(scenario: Scenario, values: Values) -> Values:
 
 
 def budgets_of(case: Case) -> list[str]:
-    """Return the parameters that only bound a run."""
+    """Return the names of a case's *budgets*: the parameters that are set, and limit a counter or a fault.
+
+    Examples are ``terms`` and ``crashes``.
+    """
     names = {*FAULT_COUNTERS, *(bound.name.replace("_", "-") for bound in case.system.bounds)}
     parameters = (parameter for parameter in case.scenario.parameters if not parameter.is_switch)
     return [
@@ -43,7 +50,10 @@ def budgets_of(case: Case) -> list[str]:
 
 
 def raised(case: Case, values: Values, minimums: Mapping[str, int]) -> Values:
-    """Return parameter values that are at least the `minimums`, as far as the scenario allows."""
+    """Return `values` with each parameter increased to its entry in `minimums`.
+
+    A parameter is left alone if it is None, or if the case's scenario rejects the larger value.
+    """
     for name, minimum in minimums.items():
         if (value := values.get(name)) is not None and value < minimum:
             with suppress(WrongUsage):
@@ -52,7 +62,11 @@ def raised(case: Case, values: Values, minimums: Mapping[str, int]) -> Values:
 
 
 def fitting(case: Case, system: System, states: Sequence[GlobalState]) -> list[Values]:
-    """Return parameters that may allow a run of `system`, smallest first. `case` has the user's own."""
+    """Return candidates for the smallest parameter values that allow a run through `states` of `system`.
+
+    The first raises the user's parameters in `case` to the amounts that the run has used. The second also
+    raises every budget to at least 1, because a budget of 0 removes actions.
+    """
     used, budgets = usage(system, states), budgets_of(case)
     minimums = {name: used.get(name, 0) for name in budgets}
     if (capacity := case.parameters.get(IN_FLIGHT)) is not None:
@@ -65,9 +79,16 @@ def fitting(case: Case, system: System, states: Sequence[GlobalState]) -> list[V
 def least_case(
     given: Case, wide: Case, build: Callable[[Values], Case], run: Sequence[Action]
 ) -> tuple[Case, tuple[Action, ...], bool]:
-    """Return the case with the least budgets for a run of `wide`, its actions, and if they exceed a bound.
+    """Find the smallest budgets with which a scripted run can be repeated, for its trace.
 
-    `given` has the user's own parameters, and `build` returns the case for others.
+    Args:
+        given: The case with the user's own parameters.
+        wide: The case with generous budgets, on which the script ran.
+        build: Returns the case for other parameter values.
+        run: The actions that the script took.
+
+    Returns:
+        The case with those budgets, the run as actions of that case, and whether a step exceeds a bound.
     """
     states = states_of(wide.system, run)
     for values in (*fitting(given, wide.system, states), wide.parameters):

@@ -84,7 +84,7 @@ class Cluster:
         self._begin(resolved, settings, parameters)
 
     def _begin(self, resolved: Scenario, settings: CaseSettings, parameters: Mapping[str, Any]) -> None:
-        """Start the run, with the scenario's verbs and the user's keyword arguments as its parameters."""
+        """Initialize the cluster with an empty run. `parameters` are the user's keyword arguments."""
         __tracebackhide__ = True
         verbs = resolved.description.cluster_verbs
         names = {item.name for item in resolved.parameters}
@@ -246,6 +246,10 @@ class Cluster:
         self._do(self._take, (step, *words))
 
     def _take(self, words: tuple[str, ...]) -> None:
+        """Take the one enabled step that matches all `words`, or raise WrongUsage; see `take`.
+
+        The descriptions that earlier releases gave to steps match too, so that older scripts keep working.
+        """
         __tracebackhide__ = True
 
         def matching(
@@ -282,7 +286,10 @@ class Cluster:
 
     @with_cleanup
     def _do(self, verb: Callable[..., T], /, *args: Any, **kwargs: Any) -> T:
-        """Carry out a verb, or else leave the run as it was."""
+        """Call a verb and return its result. If it raises WrongUsage, undo the steps that it has taken.
+
+        A step that violates a property is not undone, and its exception gets the trace.
+        """
         __tracebackhide__ = True
         length = self._run.length
         try:
@@ -338,7 +345,10 @@ class Cluster:
 
 
 def _named(value: Any) -> Any:
-    """Replace the views of members by their names, also within a collection."""
+    """Convert a verb's argument: a member's view, such as ``cluster["n1"]``, becomes the member's name.
+
+    The items of a collection are converted too. Other values are returned unchanged.
+    """
     if type(value) in {list, tuple, set, frozenset, Items}:
         return type(value)(map(_named, value))
     name = name_of(value)

@@ -12,7 +12,11 @@ from seatrial.core.recovery import ENDLESS_STEPS, Attempt
 
 
 def meets_goal_later(replayed: Replay, goal: Property) -> bool:
-    """Return whether a goal that fails after the recorded steps is met once the system has settled again."""
+    """Return whether a goal that is unmet at the end of a replayed trace is met if the run continues.
+
+    The recorded steps are repeated, and the scenario's recovery procedure then settles the system again. The
+    result is False if the scenario has no such procedure.
+    """
     trace = replayed.trace
     case = Case(replayed.scenario, trace.scenario, replayed.parameters, trace.mutant, (), replayed.system)
     recovery = case.recovery()

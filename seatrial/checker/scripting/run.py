@@ -28,9 +28,15 @@ MAX_LISTED = 12
 
 
 class Run(ScriptedExecution):
-    """A run that a script extends and rewinds.
+    """The execution behind a `Cluster`, which takes and undoes steps and checks the safety properties.
 
-    Its parameters grow as the steps need, except for the `explicit` ones. Without that set, none grows.
+    Budgets such as ``crashes`` start high, and double when the run uses one up. The system is then rebuilt,
+    and the steps so far are repeated on it. If `explicit` is None, the run keeps the parameters of `case`.
+
+    Attributes:
+        explicit: The names of the parameters that the user has set, which `grow` refuses to change.
+        given: The case with the user's parameters. `case` has the enlarged budgets.
+        violation: The violation that has ended the run, if any.
     """
 
     def __init__(self, case: Case, explicit: frozenset[str] | None = None) -> None:
@@ -49,7 +55,7 @@ class Run(ScriptedExecution):
         return self.given.rebuilt(self.given.scenario.with_defaults(values))
 
     def _open(self, values: Values) -> None:
-        """Build the system for some budgets, and repeat the steps so far on it."""
+        """Rebuild the system with other parameter values, and repeat the steps so far on it."""
         earlier = self.actions
         self._load(self._case_for(values))
         self.actions = [*follow(self.system, earlier)]
@@ -66,7 +72,10 @@ class Run(ScriptedExecution):
         return other
 
     def continued_at(self, case: Case) -> Self:
-        """Return an empty run of a case that differs only in its initial state. It shares the caches."""
+        """Return a new, empty run of `case`, which must differ from this run's only in its initial state.
+
+        The new run shares the cached reactions, and its budgets do not grow.
+        """
         other = copy(self)
         other.given = case
         other.case = case
@@ -94,7 +103,7 @@ class Run(ScriptedExecution):
         return True
 
     def _raise_budgets(self, changed: Sequence[Any]) -> None:
-        """Double the budgets that some local states have used up."""
+        """Double each budget that one of the `changed` local states has used up, and rebuild the system."""
         used = usage(self.case.system, [GlobalState(tuple(changed))])
         spent = {
             name: 2 * used[name]
@@ -114,7 +123,7 @@ class Run(ScriptedExecution):
             self._open({**self.case.parameters, name: value})
 
     def with_possible_steps(self, error: Impossible) -> NotPossible:
-        """Return an error that also lists the steps that can be taken now, a few of each kind."""
+        """Return a NotPossible with the message of `error`, and a few of the enabled steps of each kind."""
         by_kind: dict[str, list[Action]] = {}
         for action in self.enabled():
             by_kind.setdefault(action.kind, []).append(action)
@@ -138,5 +147,9 @@ class Run(ScriptedExecution):
         raise error from cause_of(self.case.scenario, self.system, self.violation)
 
     def recorded(self) -> tuple[Case, tuple[Action, ...], bool]:
-        """Return the case with the least budgets for this run, its actions, and if they exceed a bound."""
+        """Return the run as a trace records it; see `least_case`.
+
+        That is the case with the smallest sufficient budgets, the actions, and whether a step exceeds a
+        bound.
+        """
         return least_case(self.given, self.case, self._case_for, self.actions)

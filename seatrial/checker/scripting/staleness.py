@@ -1,7 +1,16 @@
-"""Warn when a script reads an outdated field of a member that it has kept in a variable.
+"""Warn when a script reads an outdated field of a view that it has kept in a variable.
 
-Views never change, which a before-and-after comparison relies on. So `Cluster` returns proxies that give the
-old values, and warn unless the script evidently compares them with another state.
+A view is a snapshot, which never changes. That is easy to forget::
+
+    server = cluster["n1"]
+    cluster.elect("n1")
+    assert server.term == 0  # passes, although the term is 1 by now
+
+Views cannot simply follow the cluster, because a comparison such as ``cluster["n1"].term > server.term``
+relies on the old value. So `Cluster` returns proxies. A proxy always gives the value in its snapshot. If the
+current value differs, it also warns, unless the script's source shows a comparison with another state.
+
+A *part* is a `seatrial.core.view.Part`: the view of one thing that changes over time, such as a server.
 """
 
 import ast
@@ -30,7 +39,7 @@ from seatrial.core.view import (
 
 
 class Watcher:
-    """Creates the proxies for one run, and judges what is read through them."""
+    """Wraps the views that one `Cluster` returns in proxies, and warns when an outdated field is read."""
 
     def __init__(self, run: Run) -> None:
         self._run = run
@@ -40,23 +49,26 @@ class Watcher:
         self._parts: dict[Hashable, Part] = {}
         self._parts_length: int | None = None
         self._selected: set[Hashable] = set()
-        """The parts that held a role when the script took them."""
+        """The parts that had a role, such as ``leader``, when the script took them from the cluster."""
 
     def watch_member(self, view: ClusterView, name: str) -> Any:
-        """Like `watch`, for the member of a view."""
+        """Return ``view[name]`` wrapped by `watch`, and note if it has a role such as ``leader``."""
         member = view[name]
         roles = _computed_fields(view)
         has_role = isinstance(member, Part) and any(getattr(view, role) is member for role in roles)
         return self.watch_field(member) if has_role else self.watch(member)
 
     def watch_field(self, value: Any) -> Any:
-        """Like `watch`, for the value of a field."""
+        """Return the value of a view's field wrapped by `watch`, noting a part as selected by that field."""
         if isinstance(value, Part):
             self._selected.add(identity_of(value))
         return self.watch(value)
 
     def watch(self, value: Any) -> Any:
-        """Replace a part, or the parts in a tuple, by proxies. An unchanged part keeps its proxy."""
+        """Return a proxy for a `Part`, proxies for a sequence of parts, and any other value unchanged.
+
+        A part that has not changed since it was last wrapped gets the same proxy again.
+        """
         if _has_parts(value):
             return Items(map(self.watch, value))
         if not isinstance(value, Part):
@@ -69,7 +81,10 @@ class Watcher:
         return self._latest[key][1]
 
     def read(self, part: Part, name: str, getter: Callable[[Part], Any]) -> Any:
-        """Return a field or a method's result, and warn if it is out of date."""
+        """Return ``getter(part)``, which reads the field or calls the method `name` of a snapshot.
+
+        Warn if the cluster's current state gives another value, unless the script is comparing two states.
+        """
         __tracebackhide__ = True
         value = getter(part)
         current = self._current(part)
@@ -81,6 +96,7 @@ class Watcher:
         return self.watch_field(value)
 
     def _current(self, part: Part) -> Part | None:
+        """Return the up-to-date version of the snapshot `part`, or None if it no longer exists."""
         if self._parts_length != self._run.length:  # between verbs, a run only grows
             self._parts = {identity_of(found): found for found in _parts_in(self._run.view)}
             self._parts_length = self._run.length
@@ -93,7 +109,11 @@ class Watcher:
             _warn(site, part, change)
 
     def _compares_states(self, site: CallSite, part: Part, name: str) -> bool:
-        """Return whether the field is read nearby in another state, or is compared with a current one."""
+        """Return whether the script evidently reads the outdated field `name` of `part` on purpose.
+
+        It does if a nearby statement reads that field in another snapshot of the same part. It also does if
+        each condition that reads the field compares it with an up-to-date view.
+        """
         if any(_is_other_state(owner, part) for owner in _owners(site, site.nearby_nodes(), name)):
             return True
         verdicts = []
@@ -117,7 +137,7 @@ class Watcher:
         return isinstance(value, ClusterView) or (isinstance(value, Part) and value == self._current(value))
 
     def selectors(self) -> set[str]:
-        """Return the names of the properties that select one member, by its role for example."""
+        """Return the names of the view's properties whose value is a single part, such as ``leader``."""
         view = self._run.view
         return {
             name
@@ -128,7 +148,10 @@ class Watcher:
 
 
 class _Proxy:
-    """Behaves like a part, also for ``isinstance``. A copy of it is a plain part."""
+    """Wraps a `Part`, and passes each read of a public attribute through `Watcher.read`.
+
+    It behaves like the part, also for ``isinstance``. Copying or pickling it gives a plain part.
+    """
 
     __slots__ = ("__weakref__", "_part", "_watcher")
 
@@ -192,7 +215,10 @@ def _proxy_class(cls: Any) -> type[_Proxy]:
 
 
 def _computed_fields(record: object) -> list[str]:
-    """Return the names of a record's properties, except those that it matters to have read."""
+    """Return the names of a view's Python properties, except the `LATE_FIELDS`.
+
+    Reading one of those would change how views are compared.
+    """
     members = inspect.getmembers(type(record), lambda attribute: isinstance(attribute, property))
     return [name for name, _ in members if name not in LATE_FIELDS]
 
@@ -207,23 +233,24 @@ def _is_other_state(value: object, part: Part) -> bool:
 
 
 def _differ(first: Any, second: Any) -> bool:
-    """Compare two states of a part, including the fields that ``==`` ignores."""
+    """Return whether two snapshots of a part differ in any field, including those that ``==`` ignores."""
     if any(getattr(first, slot, None) != getattr(second, slot, None) for slot in LATE_FIELDS.values()):
         return True
     return attrs.astuple(first, recurse=False) != attrs.astuple(second, recurse=False)
 
 
 def _owners(site: CallSite, nodes: Iterable[ast.AST], name: str) -> list[Any]:
-    """Return the object of each read of a field, or None where it is unknown."""
+    """Return the value of ``x`` for each ``x.<name>`` among `nodes`, or None where it is unknown."""
     return [
         _resolve(site, node.value) for node in nodes if isinstance(node, ast.Attribute) and node.attr == name
     ]
 
 
 def _resolve(site: CallSite, node: ast.AST) -> Any:
-    """Look up a chain of attributes and subscripts without running the script's code, or return None.
+    """Evaluate an expression such as ``cluster["n1"].log`` with the variables of a call site.
 
-    A cluster resolves to its view.
+    Only constants, names, attributes and subscripts are followed, so none of the script's code runs. Return
+    None for any other expression. A `Cluster` evaluates to its view.
     """
     value: Any = None
     match node:
@@ -259,7 +286,11 @@ def _parts_in(record: Any) -> Iterator[Part]:
 
 
 def _warn(site: CallSite, part: Part, change: str) -> None:
-    """Warn. Outside an assertion the intent is unclear, so an ``error`` filter only shows the warning."""
+    """Issue a "stale view" warning at the script's line. `change` says how `part` is out of date.
+
+    An ``error`` filter turns it into an exception only in an assertion. Elsewhere the script's intent is
+    unclear, so the warning is just shown.
+    """
     __tracebackhide__ = True
     warning = ModelWarning(
         f"stale view: {part!r} is a snapshot, and {change}. Read it from the cluster again; "

@@ -24,12 +24,13 @@ class StopReason(Enum):
 
 @frozen
 class Stop:
-    """An early end of a search.
+    """The reason why a search ended before it had visited every state.
 
     Attributes:
-        reason: Its cause.
-        text: The value of ``stopped_by`` in reports. Code decides by the other two attributes.
-        amount: The limit that was reached, if there was one.
+        reason: The kind of cause.
+        text: A phrase for reports, such as "the limit of 60 seconds". It is translated, so code must use the
+            other two attributes instead.
+        amount: The value of the limit that was reached, if there was one.
     """
 
     reason: StopReason

@@ -54,7 +54,7 @@ class CompiledBackend:
         on_progress: ProgressCallback,
         until: str | None,
     ) -> Result:
-        """Implement `Engine.search`."""
+        """Run `Engine.search` with the compiled engine, on this machine or on the `cluster`."""
         if self.symmetric and group_size(system) > SLOW_RENAMINGS:
             getLogger("seatrial").warning(
                 "--symmetry applies %s permutations to every value here: above %s, it saves memory but "
@@ -82,7 +82,7 @@ class CompiledBackend:
     def explore(
         self, system: System, properties: Sequence[Property], limits: Limits, on_progress: ProgressCallback
     ) -> "tuple[Result, Graph | None]":
-        """Implement `Engine.explore`."""
+        """Run `Engine.explore` with the compiled engine. Return the result, and the graph if it is HOLDS."""
         precompile(system, properties)
         store, limits = self._open_store(limits)
         return explore_graph(system, properties, limits, on_progress, workers=self.workers, store=store)
@@ -97,7 +97,11 @@ class CompiledBackend:
         )
 
     def _open_store(self, limits: Limits) -> tuple[DiskStore | None, Limits]:
-        """Open the checkpoint's store, if any. The memory limit then becomes its spill threshold."""
+        """Return the checkpoint's disk store, or None without a checkpoint, and the limits for the search.
+
+        A local search with a store spills to disk at the memory limit instead of stopping, so that limit is
+        removed.
+        """
         if self.checkpoint is None:
             return None, limits
         if self.cluster is not None:

@@ -56,7 +56,10 @@ def stop_reason(error: BaseException) -> Stop:
 
 
 def memory_limit(requested: int | None = None) -> int:
-    """Return the memory limit in bytes: the requested one if the machine allows it, or a default."""
+    """Return the memory limit in bytes: `requested`, capped at 90% of the machine's usable memory.
+
+    The default is between a quarter and three quarters of that memory, depending on how much is available.
+    """
     # The fractions are round figures that leave room for other programs, and for growth between two polls.
     usable = usable_memory()
     if requested is not None:
@@ -105,19 +108,28 @@ def time_limit(seconds: float | None) -> AbstractContextManager[None]:
 
 
 def ending_early(seconds: float) -> AbstractContextManager[None]:
-    """End a block this long before the enclosing deadline. Its searches still name that time limit."""
+    """Return a context manager that moves the enclosing deadline `seconds` earlier within its block.
+
+    A search that reaches the earlier deadline still reports the original time limit.
+    """
     deadline = _deadline.get()
     return _until(deadline._replace(at=deadline.at - seconds))
 
 
 def overtime() -> AbstractContextManager[None]:
-    """Extend an expired deadline briefly, so that a block can report results already found."""
+    """Return a context manager that postpones an expired or imminent deadline briefly within its block.
+
+    This leaves time to report results that were already found.
+    """
     deadline = _deadline.get()
     return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
 class Budget:
-    """The limits of one phase of a search, counted from now, within the enclosing `time_limit`."""
+    """Enforces `Limits` for one phase of a search, by polling (`reached`) or by interruption (`call`).
+
+    Time counts from the creation of the budget. An enclosing `time_limit` applies too, if it ends earlier.
+    """
 
     def __init__(self, limits: Limits = Limits(), *, has_checkpoint: bool = False) -> None:
         self._limits = limits
@@ -134,9 +146,10 @@ class Budget:
         return max(0.0, self._deadline.at - clock.now())
 
     def reached(self, states: int = 0, depth: int = 0, more_bytes: int | None = 0) -> Stop | None:
-        """Return the limit that a search has reached, if any.
+        """Return the limit that a search with these counts has reached, including time and memory, or None.
 
-        `more_bytes` are about to be allocated. None skips the memory check, which costs a system call.
+        `more_bytes` is memory that the caller is about to allocate. None skips the memory check, which costs
+        a system call.
         """
         if reason := self._limits.reached(states, depth):
             return reason
@@ -187,14 +200,21 @@ class Budget:
 
 
 def raise_if_interrupted() -> None:
-    """Raise LimitReached again if a bare ``except`` swallowed it, since that code's result is invalid."""
+    """Raise LimitReached if the watchdog has interrupted the current `Budget.call`.
+
+    Call this before trusting a result of the user's code, in which a bare ``except`` may have swallowed the
+    first LimitReached.
+    """
     budget = _active_budget.get()
     if budget is not None and budget.interrupted_by:
         raise LimitReached(budget.interrupted_by)
 
 
 def _is_importing_library(thread: int) -> bool:
-    """Return whether a guarded call is importing a library, which an interruption would leave unusable."""
+    """Return whether a thread is importing a library within `Budget.call`.
+
+    Interrupting an import would leave the library unusable.
+    """
     frame = sys._current_frames().get(thread)  # noqa: SLF001  # documented, despite its name
     while frame is not None and frame.f_code is not Budget.call.__code__:
         if frame.f_code.co_name == "<module>":

@@ -45,7 +45,7 @@ VERSION = "version of seatrial"
 """The key under which the version is stored among the options."""
 
 SOURCE = "source code"
-"""Likewise for the `source_digest`, which only ``seatrial status`` reads."""
+"""The key under which the `source_digest` is stored among the options. Only ``seatrial status`` reads it."""
 
 DATA_FILE = re.compile(r"prints|buckets|parents|ordinals|questions|arguments|numbers|(rows|node|data)-[0-9]+")
 """The files and subdirectories of a search. Nothing else in the directory is ever deleted."""
@@ -116,7 +116,7 @@ class CheckpointPart:
         )
 
     def parse(self, value: Json, schema: Any) -> Any:
-        """Validate stored JSON against a schema. Raises WrongUsage if it does not match."""
+        """Return stored JSON converted to the type `schema`. Raises WrongUsage if it does not match."""
         try:
             return parse(value, schema)
         except InvalidRecordError as error:
@@ -194,7 +194,7 @@ class Checkpoint(CheckpointPart):
         self._select(header.get("generation", 0))
 
     def _is_empty(self) -> bool:
-        """Return whether the directory has at most what a run leaves if it is killed as it starts."""
+        """Return whether the directory is empty, except for a lock and a partial header from a killed run."""
         sizes = {entry.name: entry.lstat().st_size for entry in self.root.iterdir()}
         is_locked = sizes.get(LOCK) == 0 or (SOFT_LOCK in sizes and LOCK not in sizes)
         return not sizes or (is_locked and sizes.keys() <= {LOCK, SOFT_LOCK, f"{HEADER_FILE}.new"})
@@ -242,7 +242,7 @@ class Checkpoint(CheckpointPart):
         self._due = monotonic() + max(self._min_interval, INTERVAL_FACTOR * (monotonic() - started))
 
     def record_verdict(self, verdict: str) -> None:
-        """Record the verdict for ``seatrial status``, unless the run ended before its rebuild did."""
+        """Write the verdict to the header for ``seatrial status``, except during an unfinished rebuild."""
         if not self._is_rebuilding:
             header = read_header(self.root)  # the resume point in memory may have been mutated since
             with self.writing():
@@ -251,7 +251,10 @@ class Checkpoint(CheckpointPart):
     # Resuming after the code has changed
 
     def announce_repeat(self, seconds: float) -> None:
-        """Warn that `seconds` of stored work will be repeated, if that is long or due to an upgrade."""
+        """Warn that about `seconds` of stored work will be repeated to verify the checkpoint.
+
+        A short repetition is not announced, unless another version of seatrial wrote the checkpoint.
+        """
         if seconds >= WARN_AFTER_SECONDS or self._is_from_other_seatrial:
             getLogger("seatrial").warning(
                 "%s was written by different code: repeating its work once (about %.0f s) to verify it",
@@ -260,7 +263,11 @@ class Checkpoint(CheckpointPart):
             )
 
     def begin_rebuild(self) -> None:
-        """Switch to the next generation, resuming an unfinished rebuild if there is one."""
+        """Switch to the next generation's directory, to verify the checkpoint by repeating its search.
+
+        If an unfinished rebuild is there, `resume_point` continues it. The original data stays until
+        `finish_rebuild`.
+        """
         self._select(self._generation + 1)
         self._is_rebuilding = True
         if (self.path / HEADER_FILE).exists():
@@ -270,23 +277,24 @@ class Checkpoint(CheckpointPart):
             self.restart_rebuild()
 
     def restart_rebuild(self) -> None:
-        """Empty the generation that is being rebuilt."""
+        """Delete the data of the rebuild so far, so that it starts again from the initial state."""
         self.resume_point, self.format = None, FORMAT
         with self.writing():
             _delete(self.path)
             self.path.mkdir(exist_ok=True)
 
     def finish_rebuild(self) -> None:
-        """Let the next `write` replace the original checkpoint."""
+        """Mark the rebuild as complete, so that the next `write` replaces the original checkpoint with it."""
         self._is_rebuilding = False
 
     def handle_difference(self, reason: str) -> None:
-        """Respond to stored results that the current code does not reproduce.
+        """Handle stored results that the current code does not reproduce. `reason` describes the difference.
 
-        If another seatrial wrote them, the cause may be a correction. They are set aside with a warning, and
-        the directory continues with the rebuild so far, or else empty.
+        If another version of seatrial wrote them, the cause may be a corrected model. They are then moved to
+        a ``superseded-N`` directory with a warning. The run continues with the rebuild so far, or starts
+        again.
 
-        Raises WrongUsage otherwise, since the model has changed. Any rebuild is discarded.
+        Otherwise the user has changed the model. Any rebuild is discarded, and WrongUsage is raised.
         """
         if not self._is_from_other_seatrial:
             raise self._refuse(reason)
@@ -324,7 +332,7 @@ class Checkpoint(CheckpointPart):
         )
 
     def _superseded(self, generation: int) -> Path:
-        """Return the directory that keeps a generation. It exists only after `handle_difference`."""
+        """Return the path of the directory to which `handle_difference` moves an outdated generation."""
         return self.root / f"superseded-{generation}"
 
     def _clean_up(self) -> None:
@@ -348,7 +356,7 @@ CheckpointOpener = Callable[[Mapping[str, Json]], Checkpoint]
 
 
 def _infer_command(options: Mapping[str, Json]) -> str:
-    """Identify the command by options that only it has."""
+    """Return the command that has these options: ``zoo``, ``check`` or ``simulate``."""
     if "mutants of" in options:
         return "zoo"
     return "check" if {"symmetry", "deadlock"} <= options.keys() else "simulate"
@@ -411,7 +419,10 @@ def _break_hard_link(file: Path) -> None:
 
 
 def _checked_files(directory: Path) -> list[Path]:
-    """Return everything in a directory that a run may open, after applying `_refuse_link` to it."""
+    """Return the paths of the checkpoint's own files and subdirectories, at any depth.
+
+    Raises WrongUsage if one of them is a link or a special file.
+    """
     files, pending = [], [directory]
     while pending:
         for entry in pending.pop().iterdir():

@@ -110,7 +110,11 @@ class Engine:
         return self.name != REFERENCE and system.quotient is None
 
     def _unless_messages_are_read(self) -> AbstractContextManager[None]:
-        """Abandon a compiled search if a property reads the messages, unless an option needs that engine."""
+        """Return a context manager that suppresses `NeedsMessages`, so that the reference engine takes over.
+
+        The compiled engine raises it if a property reads the messages in flight. It is not suppressed if an
+        option requires the compiled engine.
+        """
         has_options = self.symmetric or self.workers != 1 or self.checkpoint or self.cluster
         return nullcontext() if has_options else suppress(NeedsMessages)
 
@@ -129,7 +133,10 @@ class Engine:
 
 
 def _without_placeholder(system: System, result: Result) -> Result:
-    """Leave out of the counts the placeholder from which a system reaches its several initial states."""
+    """Return a result whose counts omit the placeholder state, and the steps from it to the initial states.
+
+    Only a system with several initial states has a placeholder.
+    """
     if system.start_kind is None or not result.states:
         return result
     return evolve(

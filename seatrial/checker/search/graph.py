@@ -71,7 +71,10 @@ class Graph:
 
 
 def with_graph(result: Result, limits: Limits, build: Callable[[], Graph]) -> tuple[Result, Graph | None]:
-    """Build the graph if a search held. If a limit prevents that, the result becomes incomplete."""
+    """Return a search's result, with the graph from `build` if the verdict is HOLDS, or else with None.
+
+    If the time or memory limit prevents building the graph, the returned result is INCOMPLETE.
+    """
     if result.verdict is not Verdict.HOLDS:
         return result, None
     budget = Budget(Limits(memory=limits.memory))

@@ -40,9 +40,12 @@ Observations = tuple[Observation, ...]
 
 
 class Inspector:
-    """Applies each property to the values it ranges over. Results are sorted in property order.
+    """Evaluates safety properties and witnesses on states and steps.
 
-    Results are memoized, so global states that differ only in their messages share one evaluation.
+    The ``of_`` methods return an `Observation` for each violated property and each reached witness. Those of
+    one state or step are in the order of `properties`. Results are memoized, so global states that differ
+    only in their messages share one evaluation.
+
     A property joins the `network_properties` when it first reads the messages. From then on, only `of_state`,
     `of_step` and `of_network` evaluate it. A caller that uses none of those, or that has no messages to give,
     must pass ``has_messages=False``, and then gets `NeedsMessages`.
@@ -118,14 +121,17 @@ class Inspector:
         return observations
 
     def find_network_properties(self, local_states: tuple[Local, ...]) -> None:
-        """See which properties read the messages in a state at which a run begins."""
+        """Fill `network_properties` with the properties that read the messages in a run's first state."""
         self.of_transition(local_states, local_states)
         for prop in self._by_shape[Shape.ALL]:
             if prop.source is not None:
                 self.of_all((prop,), local_states)
 
     def _add_network_property(self, prop: Property, need: NeedsMessages) -> None:
-        """Give a property global states from now on. Its earlier results did not depend on the messages."""
+        """Add a property to `network_properties`, or raise `need` if the caller has no messages to give.
+
+        The property's earlier results stay valid, because they did not depend on the messages.
+        """
         if not self._has_messages:
             raise need
         self.network_properties[prop.name] = prop
@@ -171,7 +177,11 @@ class Inspector:
         return self.evaluate(self._for_class(Shape.ONE, local.__class__), (local,), local)
 
     def _select_for_class(self, shape: Shape, cls: type) -> list[Property]:
-        """Leave out the properties of other classes. A metaclass may judge each value, so those stay."""
+        """Return the properties of one shape that may apply to local states of the class `cls`.
+
+        A property whose class has a custom metaclass is always included, because ``isinstance`` may then
+        depend on the value.
+        """
         return [
             prop for prop in self._by_shape[shape] if type(prop.of) is not type or issubclass(cls, prop.of)
         ]
@@ -208,7 +218,12 @@ class Inspector:
         return observations
 
     def evaluate(self, properties: Iterable[Property], subjects: tuple[Any, ...], *args: Any) -> Observations:
-        """Call each property whose type matches all `subjects`. An exception counts as a violation."""
+        """Call each property with `args`, and return the violations and the witnesses that it observes.
+
+        A property is skipped unless all `subjects` are instances of its class, `Property.of`. An exception
+        counts as a violation, and so does a result that is neither a string nor None. A WrongUsage or a
+        ModelError raises WrongUsage instead.
+        """
         observations, subject_type, applies = [], None, False
         for prop in properties:
             if prop.of is not subject_type:  # consecutive properties usually share a type

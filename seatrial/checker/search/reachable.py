@@ -7,7 +7,7 @@ from seatrial.core.system import Action, GlobalState, System
 
 
 def reachable_steps(system: System) -> Iterator[tuple[GlobalState, Action, GlobalState]]:
-    """Yield each action within the bounds between the states before and after it, breadth first."""
+    """Yield (state, action, successor) for every reachable transition within the bounds, breadth first."""
     visited = {system.initial()}
     queue = deque(visited)
     while queue:

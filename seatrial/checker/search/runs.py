@@ -22,7 +22,10 @@ def states_of(system: System, run: Iterable[Action]) -> list[GlobalState]:
 
 
 def usage(system: System, states: Sequence[GlobalState]) -> dict[str, int]:
-    """Return the least value of each bound that allows some states, by the name of its parameter."""
+    """Return, by parameter name, the smallest value of each bound that none of `states` would exceed.
+
+    This includes ``in-flight``, the largest number of messages in one of the states.
+    """
     local_states = {local for state in states for local in state.locals}
     used = {IN_FLIGHT: max(len(state.messages) for state in states)}
     for bound in system.bounds:

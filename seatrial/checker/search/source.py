@@ -19,7 +19,10 @@ PACKAGE = Path(__file__).parents[2]
 
 @cache
 def seatrial_digest() -> str:
-    """Digest the code of seatrial that can affect a result. Commits with one version number can differ."""
+    """Return a digest of seatrial's source files that can affect a result, ignoring comment lines.
+
+    The version number does not suffice, because different commits can share it.
+    """
     digest = blake2b(digest_size=16)
     for file in sorted(PACKAGE.rglob("*.py")):
         if not {"cli", "locale", "render"} & {*file.relative_to(PACKAGE).parts}:
@@ -28,7 +31,10 @@ def seatrial_digest() -> str:
 
 
 def source_digest(names: Iterable[object]) -> str:
-    """Digest seatrial, the user's loaded modules, and installed packages in `names` (``package:model``)."""
+    """Return a digest of the source of seatrial and of the user's imported modules.
+
+    An installed package is included only if a string of the form ``package:model`` in `names` refers to it.
+    """
     digest = blake2b(seatrial_digest().encode(), digest_size=16)
     libraries = tuple(get_paths()[name] for name in ("stdlib", "purelib", "platlib"))
     named = {re.split("[.:]", name)[0] for name in names if isinstance(name, str) and ":" in name}

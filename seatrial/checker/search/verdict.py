@@ -70,7 +70,11 @@ class Limits:
         return None
 
     def requested(self, stop: Stop | None) -> Stop | None:
-        """Return the limit on time or memory behind a stop, or None unless these limits set it."""
+        """Return a `Stop` for the time or memory limit that caused `stop`, if these limits set that amount.
+
+        Return None for any other cause, such as the default memory limit. The new text omits the search's
+        phase.
+        """
         amounts = {StopReason.SECONDS: self.seconds, StopReason.MEMORY: self.memory}
         if stop is None or stop.amount is None or stop.amount != amounts.get(stop.reason):
             return None

@@ -29,7 +29,10 @@ MAX_BYTES = 2**28
 
 
 def embed_trace(document: str, form: str, content: Json) -> str:
-    """Add the JSON of a trace to a document in one of the `EMBEDDING_FORMATS`."""
+    """Return a document with a trace's JSON `content` embedded in it. `form` is in `EMBEDDING_FORMATS`.
+
+    A built-in trace is embedded as its id, and any other as compressed JSON.
+    """
     captions = list(content.get("captions", ()))
     if is_built_in(content) and captions == find_trace(content["id"]).get("captions", []):
         field = LABEL + content["id"]
@@ -43,9 +46,10 @@ def embed_trace(document: str, form: str, content: Json) -> str:
 
 
 def parse_trace_file(text: str, source: str) -> Json:
-    """Return the JSON in a text, or the trace that is embedded in it.
+    """Return the JSON of a trace file's text, or of the trace that `embed_trace` has put in a document.
 
-    Raises ValueError if it has neither, and WrongUsage if the embedded trace is damaged.
+    `source` names the file in errors. Raises ValueError if the text is not JSON and embeds no trace, and
+    WrongUsage if the embedded trace is damaged.
     """
     fields = re.findall(rf"{LABEL}([\w+/=-]+)", text)
     try:

@@ -13,7 +13,11 @@ from seatrial.core.view import warn_without_raising
 
 
 def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> dict[str, int]:
-    """Return the other value that each parameter may have had, unless the trace or the user settles it."""
+    """Return the parameters that an older trace leaves ambiguous, each with its other possible value.
+
+    A parameter is ambiguous if the trace omits it, and an earlier release gave that omission another meaning.
+    It is left out if the trace's ``fixed`` or ``defaults`` names it, or if the user has `given` it.
+    """
     readings = scenario.former_readings(trace.parameters)
     return {
         name: value for name, value in readings.items() if name not in {*trace.fixed, *trace.defaults, *given}
@@ -23,9 +27,10 @@ def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> d
 def warn_of_reading(
     trace: Trace, scenario: Scenario, values: Values, name: str, value: int, *, verdict: str = ""
 ) -> None:
-    """Warn that a trace may have been saved with another `value` of a parameter than `values` has.
+    """Warn that an older trace may have been saved with `value` for the parameter `name`.
 
-    `verdict` is the result with that other value, if it is known.
+    `values` are the parameter values that are assumed instead. `verdict` is the result with `value`, if it is
+    known.
     """
     other = scenario.display_values({name: value})[name]
     assumed = scenario.display_values(scenario.with_defaults(values))[name]

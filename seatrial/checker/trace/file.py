@@ -229,12 +229,18 @@ def serialize(trace: Trace) -> str:
 
 
 def load(path: Path, drivers: Collection[str] = ()) -> Trace:
-    """Read a trace file, a report that contains a trace, or the trace with an id or name. See `read`."""
+    """Return the validated trace in a file, a report or a link, or the one with an id or a name.
+
+    `drivers` are the commands that the trace may name. See `read` for the errors.
+    """
     return read(load_json(path), str(path), drivers)
 
 
 def remember_if_fixed(trace: Trace) -> None:
-    """Cache a trace that has `Trace.fixed`, so that its id does not open the same run without that field."""
+    """Store a trace in the user's cache if its field `fixed` is set.
+
+    The id does not cover that field, so it could otherwise open a copy of the run that lacks the field.
+    """
     if trace.fixed:
         remember(trace.as_json())
 
@@ -245,7 +251,10 @@ def is_asyncio_failure(content: Json) -> bool:
 
 
 def load_json(path: Path) -> Json:
-    """Return the JSON of a file, or of the trace with a cited id or link."""
+    """Return the unvalidated JSON for `path`, which may also be a link, or the id or the name of a trace.
+
+    Raises WrongUsage if it cannot be found or parsed.
+    """
     if is_link(path.as_posix()) and not isfile(path):  # noqa: PTH113  # a link may be too long for a name
         fields = decode_link(path.as_posix())
         if "trace" not in fields or "moves" in fields or "story" in fields:
@@ -269,7 +278,7 @@ def load_json(path: Path) -> Json:
 
 
 def read(content: Json, path: str, drivers: Collection[str] = ()) -> Trace:
-    """Read the JSON of a trace, or of a report that contains one; `path` names it in errors.
+    """Return the `Trace` in the JSON of a trace or of a report. `path` names the source in errors.
 
     Raises WrongUsage if it is damaged, or names a module that is not imported or a command not in `drivers`.
     """

@@ -28,13 +28,16 @@ CLAIM_EVIDENCE, QUESTION_EVIDENCE = SHIPPED / "claims.jsonl", SHIPPED / "questio
 
 
 def is_trace_id(text: str) -> bool:
-    """Return whether an argument is meant as an id, even a mistyped one."""
+    """Return whether a text looks like a trace id, ``ST-`` and letters or digits, even if mistyped."""
     return re.fullmatch(r"ST-[A-Z0-9]{1,20}", text.strip(), re.IGNORECASE) is not None
 
 
 @cache
 def named_traces() -> Mapping[str, Path]:
-    """Return the files of the courses' runs by name. Of Figure 8's two endings, (d) is the default."""
+    """Return the files of the built-in course traces by name, such as ``figure-7``.
+
+    ``figure-8`` is another name for ``figure-8-d``, one of that figure's two endings.
+    """
     files = {file.stem: file for file in sorted(SHIPPED.glob("course/*.json"))}
     return {**files, "figure-8": files["figure-8-d"]}
 
@@ -90,7 +93,7 @@ def is_shipped(identifier: str) -> bool:
 
 @cache
 def search_results() -> frozenset[tuple[str, str]]:
-    """Return the id and the property of each built-in trace that is the result of a search."""
+    """Return the id and the property of each built-in trace that a search found, rather than a script."""
     files = (*SHIPPED.glob("zoo/*.json"), *SHIPPED.glob("claims/*.json"), CLAIM_EVIDENCE, QUESTION_EVIDENCE)
     return frozenset(
         (content["id"], current_property(content["property"]))
@@ -107,7 +110,10 @@ def traces_in(file: Path) -> list[Json]:
 
 @cache
 def _shipped_files() -> Mapping[str, Path]:
-    """Return the first file with each built-in trace. Parsing all of them would take much longer."""
+    """Map the id of each built-in trace to the first file that contains it.
+
+    The ids are found by a regular expression, because parsing all files would take much longer.
+    """
     files: dict[str, Path] = {}
     for file in (*sorted(SHIPPED.glob("*/**/*.json")), CLAIM_EVIDENCE, QUESTION_EVIDENCE, RETIRED):
         for identifier in re.findall(rb'"id": ?"(ST-\w{10})"', file.read_bytes()):
@@ -116,6 +122,7 @@ def _shipped_files() -> Mapping[str, Path]:
 
 
 def _candidates(identifier: str) -> Iterator[Json]:
+    """Yield JSON that may be the trace with an id: from the built-in files, local files, and the cache."""
     if is_shipped(identifier):
         yield from traces_in(_shipped_files()[identifier])
     for file in (Path(f"{identifier}.json"), Path(TRACES, f"{identifier}.json")):

@@ -1,7 +1,7 @@
-"""Read and write links: the part of an address that holds a trace or a played run.
+"""Read and write links: URL fragments that hold a trace, or a run that a user has played in the browser.
 
-A link is a version such as ``#v1`` and ``/name=value`` fields; see ``docs/reference/formats.md``. It is data
-from a stranger, so it can name only the models and mutants of seatrial itself.
+A link is a version such as ``#v1`` and ``/name=value`` fields; see ``docs/reference/formats.md``. It is
+untrusted input, so it can name only the models and mutants of seatrial itself.
 """
 
 import json
@@ -38,7 +38,7 @@ FIELDS_BY_VERSION = {
 }
 
 SHORT = "short."
-"""Begins a trace field whose actions are abbreviated; see `seatrial.checker.scripting._short_link`."""
+"""The prefix of a trace field with abbreviated actions; see `seatrial.checker.scripting._short_link`."""
 
 SHORT_DICTIONARY = (
     b'kubernetes-external","control-planes":"members":"workers":"title":"unbounded":true,"scripted-run"'
@@ -59,7 +59,7 @@ MAX_UNPACKED_BYTES = 2_000_000
 
 
 def is_link(text: str) -> bool:
-    """Return whether a text is an address with a link, of any version."""
+    """Return whether a text contains the start of a link, such as ``#v1/``, with any version number."""
     return re.search(r"#v\d+/", text) is not None
 
 
@@ -79,7 +79,7 @@ def unknown_model() -> WrongUsage:
 
 
 def encode_link(fields: Mapping[str, object]) -> str:
-    """Return the link with these fields. Raises WrongUsage if it is too long."""
+    """Return a URL fragment such as ``#v1/trace=…/step=3``. Raises WrongUsage if it is too long."""
     parts = (f"{name}={quote(str(value), safe=':')}" for name, value in fields.items())
     is_short = str(fields.get("trace")).startswith(SHORT)
     version = CLUSTER_VERSION if is_short or not fields.keys() <= FIELDS else VERSION
@@ -89,7 +89,7 @@ def encode_link(fields: Mapping[str, object]) -> str:
 
 
 def decode_link(address: str) -> dict[str, str]:
-    """Return the fields of the link in an address. Raises WrongUsage if it cannot be read."""
+    """Return the fields in the fragment of a URL, by name. Raises WrongUsage if it is damaged or too new."""
     _, _, link = address.partition("#")
     _check_length(link)
     version, *parts = link.removesuffix(".").split("/")  # a sentence may end with the link
@@ -121,7 +121,11 @@ def _check_length(link: str) -> None:
 
 
 def pack(content: Json, dictionary: bytes = b"") -> str:
-    """Return the value of a field that holds JSON. The checksum of zlib reveals any damage to it."""
+    """Return JSON compressed with zlib and encoded as URL-safe base64, for a field of a link.
+
+    `dictionary` is a preset dictionary for zlib, whose checksum also lets `unpack` detect damage. Raises
+    WrongUsage if the JSON is too long.
+    """
     data = json.dumps(content, separators=(",", ":")).encode()
     if len(data) > MAX_UNPACKED_BYTES:
         raise WrongUsage(say("this run is too long for a link; share it as a trace file"))
@@ -130,7 +134,7 @@ def pack(content: Json, dictionary: bytes = b"") -> str:
 
 
 def unpack(value: str, dictionary: bytes = b"") -> Json:
-    """Return the JSON in a field. Raises WrongUsage if it is damaged."""
+    """Return the JSON that `pack` encoded with the same `dictionary`. Raises WrongUsage if it is damaged."""
     stream = zlib.decompressobj(zdict=dictionary)
     padding = "=" * (-len(value) % 4)
     try:
@@ -144,9 +148,10 @@ def unpack(value: str, dictionary: bytes = b"") -> Json:
 
 
 def trace_field(content: Mapping[str, Json]) -> str:
-    """Return the field for the JSON of a trace: the id of a built-in one, or else all but its `steps`.
+    """Return the value of a link's ``trace`` field for the JSON of a trace.
 
-    Raises WrongUsage if the trace needs code that is not part of seatrial.
+    That is the id of a built-in trace, or else the packed JSON without the descriptions of its steps. Raises
+    WrongUsage if the trace needs code that is not part of seatrial.
     """
     _check_names(content)
     if is_built_in(content):
@@ -155,7 +160,10 @@ def trace_field(content: Mapping[str, Json]) -> str:
 
 
 def is_built_in(content: Mapping[str, Json]) -> bool:
-    """Return whether the id of a trace opens this very trace anywhere. An id does not cover every field."""
+    """Return whether a trace's JSON matches a built-in trace, so that its id alone can stand for it.
+
+    The property, the title and the loop are compared too, because the id does not cover them.
+    """
     if not is_shipped(content["id"]):
         return False
     shipped = find_trace(content["id"])
@@ -165,7 +173,10 @@ def is_built_in(content: Mapping[str, Json]) -> bool:
 
 
 def linked_trace(field: str) -> Json:
-    """Return the JSON of the trace in a field. Raises WrongUsage if there is none, or it is not allowed."""
+    """Return the JSON of the trace for the value of a link's ``trace`` field.
+
+    Raises WrongUsage if the value is damaged, is an unknown id, or names code that is not part of seatrial.
+    """
     if is_shipped(field):
         return find_trace(field)
     if is_trace_id(field):

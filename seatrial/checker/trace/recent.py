@@ -11,21 +11,21 @@ from seatrial.support.atomic import has_trace, write_atomically
 from seatrial.support.cache import cache
 
 MAX_BYTES = 50 * 2**20
-"""The size of the traces that are kept. The oldest are deleted first, and the newest never."""
+"""The limit on the total size of cached traces. The oldest are deleted first, and the newest never."""
 
 
 def recent_file(identifier: str, *, is_fixed: bool = False) -> Path:
-    """Return the file in which a trace is kept, if it is.
+    """Return the path at which the trace with an id is cached. The file need not exist.
 
-    The field ``fixed`` is not part of the id. A trace that has it is kept in a file of its own, so that
-    neither of the two replaces the other.
+    The field ``fixed`` is not part of the id. A trace that has it (`is_fixed`) is cached under another name,
+    so that neither of the two replaces the other.
     """
     suffix = ".fixed.json" if is_fixed else ".json"
     return cache() / "traces" / f"{identifier}{suffix}"
 
 
 def recall(identifier: str, *, is_fixed: bool = False) -> Json:
-    """Return the JSON of a trace that is kept, or None if it is missing or damaged."""
+    """Return the JSON of the cached trace with an id, or None if it is missing or damaged."""
     try:
         content = json.loads(recent_file(identifier, is_fixed=is_fixed).read_bytes())
     except (OSError, ValueError, RecursionError):
@@ -34,7 +34,10 @@ def recall(identifier: str, *, is_fixed: bool = False) -> Json:
 
 
 def remember(report: Json) -> None:
-    """Keep each whole trace in the JSON of a report. Without a writable cache, do nothing."""
+    """Cache every complete trace that occurs anywhere in some JSON, so that it can be opened by its id.
+
+    Old traces are deleted to make room. Without a writable cache, this does nothing.
+    """
     with suppress(OSError):
         traces = {}
         for identifier, trace in _traces_in(report):

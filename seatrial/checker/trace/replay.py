@@ -160,7 +160,10 @@ def replay(
 
 
 def _is_same_finding(stored: str, actual: str | None) -> bool:
-    """Return whether two different messages describe the same violation."""
+    """Return whether two messages differ only by an earlier release's wording, or by a timeout's location.
+
+    Identical messages give False.
+    """
     if actual is None or actual == stored:
         return False
     return is_former_wording(stored, actual) or without_timeout_location(stored) == without_timeout_location(
@@ -174,7 +177,11 @@ def without_timeout_location(text: str) -> str:
 
 
 def _replay_or_fall_back(trace: Trace) -> Replay:
-    """Replay a trace on the current model or, if only that reproduces it or its steps, on an earlier one."""
+    """Replay a trace on the current model, or on the version from an earlier release if that fits better.
+
+    An earlier version is used if the current one cannot take the steps, if only the earlier one reproduces
+    the violation, or if it matches more of the stored descriptions of the steps.
+    """
     try:
         replayed = _replay(trace)
     except WrongUsage:  # a step is not enabled, or a correction has changed its action
@@ -204,7 +211,10 @@ def _reproduces(trace: Trace, replayed: Replay) -> bool:
 
 
 def _replay_on_earlier_model(trace: Trace) -> Replay | None:
-    """Replay a trace on the newest earlier model that reproduces it, or else on one that has its steps."""
+    """Return a trace's replay on the newest earlier version of its model that reproduces its violation.
+
+    Failing that, use the newest version on which its steps are possible. Return None if there is none.
+    """
     replays = []
     for number in earlier_models(recorded_scenario(trace.scenario)):
         with suppress(WrongUsage):
@@ -214,7 +224,10 @@ def _replay_on_earlier_model(trace: Trace) -> Replay | None:
 
 
 def replay_stored(stored: Trace, source: str) -> Replay:
-    """Replay a trace that was read from `source`. Raises WrongUsage if its text contradicts the run."""
+    """Replay a trace that was read from the file `source`, and return the `Replay`.
+
+    Raises WrongUsage if a stored field, such as the violation message, contradicts it; see `differences`.
+    """
     replayed = replay(stored)
     for difference in differences(stored, replayed):
         raise WrongUsage(f"{source}: {difference}; {MISMATCH_HINT}")
@@ -222,10 +235,16 @@ def replay_stored(stored: Trace, source: str) -> Replay:
 
 
 def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
-    """Replay a trace on another scenario, such as real code, matching actions by their description.
+    """Replay a trace on the scenario `name`, such as real code, matching actions by their description.
 
-    Return the number of the first disabled step, or else the violation message; either may be None. Bounds
-    are ignored, because real code may do more in a step than the model does.
+    Bounds are ignored, because real code may do more in a step than the model does.
+
+    Returns:
+        ``(number, None)`` if the step with this number, counted from 1, is not enabled. Otherwise
+            ``(None, message)``, where the violation message is None if the property holds.
+
+    Raises:
+        WrongUsage: If the trace is a script, or is about an added property or a liveness property.
     """
     scenario, run = find_scenario(name), replay(trace).run
     if trace.property == SCRIPTED or trace.property_source is not None:
@@ -261,6 +280,10 @@ def steps_on(variant: Callable[[Scenario], Scenario], trace: Trace) -> tuple[Ste
 
 
 def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None) -> Replay:
+    """Build a trace's system and property, and replay the trace on them.
+
+    `variant` maps the scenario to another version of it, such as that of an earlier release.
+    """
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
     parameters = scenario.complete(scenario.from_stored(trace.parameters))
@@ -290,6 +313,10 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
 
 
 def _goal_of(trace: Trace, scenario: Scenario, system: System) -> Property:
+    """Return the goal that a trace with ``settled`` set has failed, as a property.
+
+    If the scenario has several goals of that name, the property prefers the message that the trace stores.
+    """
     forms = [goal for goal in scenario.settled_goals() if goal.name == trace.property]
     if not forms:
         return stated_goal(trace, scenario, system)
@@ -302,7 +329,11 @@ def _goal_of(trace: Trace, scenario: Scenario, system: System) -> Property:
 
 
 def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
-    """Return a goal that no state decides. It counts as unmet, until a new recovery meets it."""
+    """Return a property for a trace's goal that only a recovery procedure can judge, not a single state.
+
+    The property is violated in every state. The replay then runs the recovery again to see whether the goal
+    is met. Raises WrongUsage if the scenario has no such goal.
+    """
     recovery = scenario.recovery(scenario.complete(scenario.from_stored(trace.parameters)), system)
     goal = recovery.procedure.statements.get(trace.property) if recovery else None
     if goal is None:
@@ -314,7 +345,7 @@ def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
 
 
 def _only_in(state: GlobalState, prop: Property) -> Property:
-    """Return a property of all processes that holds in any other state."""
+    """Return a copy of a property that is checked only on the local states of `state`."""
     if prop.shape is not Shape.ALL:
         raise WrongUsage(f"it sets settled, but {prop.name} is not a property of one state")
 
@@ -325,7 +356,7 @@ def _only_in(state: GlobalState, prop: Property) -> Property:
 
 
 def _replay_script(trace: Trace, scenario: Scenario, system: System) -> Replay:
-    """Replay a scripted run. If the model has changed so that it violates a property, it shows that."""
+    """Replay a scripted run. If it violates a safety property in the current model, report that violation."""
     replayed = _replay_system(trace, scenario, system, None)
     for observation in Inspector((*scenario.properties, no_failure)).of_run(system, replayed.run):
         if observation.is_violation:
@@ -346,6 +377,7 @@ def replay_in(scenario: Scenario, system: System, trace: Trace) -> Replay:
 def _replay_system(
     trace: Trace, scenario: Scenario, system: System, prop: Property | LivenessProperty | None
 ) -> Replay:
+    """Take a trace's actions on a system that is already built, and check `prop`, or deadlock if None."""
     try:
         run, states = _decode_run(
             scenario, system, trace.actions, trace.steps, is_bounded=not trace.unbounded
@@ -433,10 +465,11 @@ def _find_action(
 def _first_violation(
     system: System, states: Sequence[GlobalState], prop: Property | None, recorded: str | None = None
 ) -> tuple[int, str] | tuple[None, None]:
-    """Return the number of steps after which a property (None: no deadlock) is violated, and the message.
+    """Return the number of steps after which `prop` is first violated, and the message, or (None, None).
 
-    A property that has become stricter may fail before the end of a stored trace. If the last step still
-    shows the `recorded` violation, that one is returned.
+    If `prop` is None, check the last state for a deadlock instead. A property that has become stricter may
+    fail before the end of a stored trace. If the last step still shows the `recorded` violation, that one is
+    returned.
     """
     if prop is None:
         is_deadlocked = system.is_deadlocked(states[-1])
@@ -478,7 +511,7 @@ def _replay_liveness(replayed: Replay, prop: LivenessProperty) -> Replay:
 
 
 def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
-    """Yield the fields of a stored trace that its replay contradicts.
+    """Yield a message for each field of a stored trace that its replay contradicts.
 
     The id already covers the scenario, parameters, mutant and actions. Steps are always regenerated, so only
     `make_citation` compares them. A violation that no longer occurs is not a mismatch, unless another
@@ -505,7 +538,10 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
 
 
 def has_same_values(stored: str, actual: str) -> bool:
-    """Return whether two texts have the same digit-containing tokens, whatever their wording."""
+    """Return whether two messages have the same words that contain digits, such as ``n1`` and ``2``.
+
+    The order of those words and all other wording are ignored.
+    """
     tokens = [
         sorted(re.findall(r"[\w/.-]*\d[\w/.-]*", without_timeout_location(text))) for text in (stored, actual)
     ]
@@ -519,7 +555,10 @@ def mismatches(field: str, stored: object, actual: object) -> Iterator[str]:
 
 
 def _loop_mismatches(stored: Trace, replayed: Replay, prop: LivenessProperty) -> Iterator[str]:
-    """Compare ``fair`` and ``loop`` with the first valid choice, which is the one that a search records."""
+    """Yield a message if a trace's ``fair`` or ``loop`` is not the value that a search would record.
+
+    A search records the first start of the loop that gives a violation, with fairness if that is possible.
+    """
     # For a trace recorded with fairness, a violation without fairness is irrelevant.
     for fair in (True,) if stored.fair else (True, False):
         for loop in range(len(replayed.run) + 1):

@@ -48,7 +48,7 @@ def steps_of(system: System, run: Sequence[Action], *, abridge: bool = False) ->
 
 
 class _Senders:
-    """Finds who sent the anonymous messages of a run. Of equal messages, the oldest arrives first."""
+    """Tracks the sender of each anonymous message of a run. Of equal messages, the oldest arrives first."""
 
     def __init__(self, system: System) -> None:
         self._system = system
@@ -57,7 +57,11 @@ class _Senders:
             self._copies[message].append(None)
 
     def follow(self, before: GlobalState, action: Action, after: GlobalState) -> ProcessId | None:
-        """Record a step. Return the sender of its message, if that is anonymous and a step sent it."""
+        """Update the senders for the next step of the run.
+
+        Return the process that sent the anonymous message on which `action` acts. Return None if the action
+        has no such message, or if the message was in flight from the start.
+        """
         sender = None
         if action.message is not None and (copies := self._copies.get(action.message)):
             sender = copies.pop(0) if action.consumes else copies[0]

@@ -79,13 +79,13 @@ def _require_attribute(source: str, module: str, attribute: str) -> None:
 
 
 def _outermost(reference: str) -> tuple[str, str]:
-    """Return the module of ``module:Class.method``, and the name that it must have."""
+    """Split a reference such as ``module:Class.method`` into its module and its top-level name, ``Class``."""
     module, _, path = reference.partition(":")
     return module, path.partition(".")[0]
 
 
 def is_own_name(name: str) -> bool:
-    """Return whether a scenario's or mutant's name refers to no driver, and to no module but our models."""
+    """Return whether a scenario's or mutant's name needs no driver, and no module but built-in models."""
     module, separator, _ = current_reference(name).partition(":")
     return "@" not in name and (not separator or _is_model_module(module))
 
@@ -124,7 +124,10 @@ def import_options(modules: Iterable[str]) -> str:
 
 
 def trust_options(scenario: str, mutant: str | None, added: str | None = None) -> str:
-    """Return the options that a command needs to open a trace with these names."""
+    """Return the ``--import`` and ``--driver`` options that a command needs to open a trace with these names.
+
+    Each option is preceded by a space. `added` names a property that the user has added.
+    """
     driver = driver_of(scenario)
     modules = modules_of(*(at_origin(name) for name in (scenario, mutant, added) if name))
     return import_options(modules) + (f" --driver {quote(driver)}" if driver else "")

@@ -52,7 +52,7 @@ def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[st
 
 
 def _describe_missing(system: System, encoded: Mapping[str, Any]) -> str:
-    """Describe the process, method or action that the model lacks."""
+    """Return a phrase for an unknown action in a trace, naming its missing process or method if possible."""
     match encoded.get("parts"):
         case [*parts] if all(isinstance(part, list) and len(part) == 2 for part in parts):
             for process, _ in parts:

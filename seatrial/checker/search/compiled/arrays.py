@@ -123,7 +123,8 @@ class KeyMap:
 class KeySet:
     """A set of 64-bit keys that kernels fill, with a queue of the keys added since the last `drain`.
 
-    Each queued key carries a payload of `columns` integers.
+    Kernels cannot call Python, so they use such sets to report each new argument of a property once. Each
+    queued key carries a payload of `columns` integers.
     """
 
     def __init__(self, columns: int = 0) -> None:
@@ -181,7 +182,7 @@ class Visited:
 
     @property
     def growth(self) -> int:
-        """The next growth factor. A small table grows faster, trading memory for time."""
+        """The factor by which the table will next grow. It is larger for a small table, to save time."""
         return 4 if self.table.shape[1] == INITIAL_SLOTS else 2
 
     def bytes_for(self, more: int) -> int:
@@ -200,7 +201,11 @@ class Visited:
         bucket_ranges: Sequence[tuple[int, int]] = ((0, BUCKETS),),
         parallel_map: Any = map,
     ) -> None:
-        """Insert batches in order and flag the new fingerprints. Each thread handles one range of buckets."""
+        """Insert batches of fingerprints in order, and flag the first occurrence of each new one.
+
+        The table grows as needed. `parallel_map` runs one task for each of the `bucket_ranges`, so that no
+        two threads write to the same bucket.
+        """
 
         def put(bucket_range: tuple[int, int]) -> bool:
             return all(kernels.insert_visited(self.table, *bucket_range, *batch) for batch in batches)
@@ -209,6 +214,7 @@ class Visited:
             kernels.rehash(self.table, larger, *bucket_range)
 
         count = sum(len(fresh) for *_, fresh in batches)
+        # One bucket can fill up before the table reaches `MAX_LOAD`. Inserting again keeps the earlier flags.
         while self.bytes_for(count) or not all(parallel_map(put, bucket_ranges)):
             larger = empty_buckets(self.growth * self.table.shape[1])
             list(parallel_map(move, bucket_ranges))
@@ -217,7 +223,7 @@ class Visited:
 
 
 def unpack_key(key: int) -> tuple[int, int]:
-    """Unpack a key that the `pack_key` kernel helper built."""
+    """Return the two 32-bit integers, high and low, that `kernels.hashing.pack_key` packed into a key."""
     return (key - 1) >> 32, (key - 1) & 0xFFFFFFFF
 
 

@@ -35,9 +35,14 @@ STEPS_PER_ROW = 8
 
 
 class Expansion:
-    """The tables, workers, store and statistics that local and distributed searches both need."""
+    """Computes the successors of a breadth-first level, for both local and distributed searches.
+
+    It owns the tables, the worker threads, the state store and the statistics. A subclass supplies the loop
+    over levels, for a local search or for a node of a distributed one.
+    """
 
     keeps_rows = False
+    """Whether expanded levels stay in `levels`, as the state graph for liveness requires."""
     can_distribute = False
     """Whether the search can hand levels to the nodes of a cluster."""
     shares_ids = False
@@ -76,7 +81,7 @@ class Expansion:
         return self.store.states
 
     def reset(self) -> None:
-        """Start with empty tables, before any row is expanded."""
+        """Replace the tables and the property monitor with empty ones, before any row is expanded."""
         self.predecessors = self.store.predecessors
         self.inspector = Inspector(self._properties, raise_model_errors=True, has_messages=False)
         # Checkpoints and the nodes of a cluster exchange ids, which depend on the order of the parts.
@@ -90,12 +95,16 @@ class Expansion:
         function()
 
     def _level(self, width: int) -> Level:
-        """Start the next level and return it."""
+        """Begin the next level in the predecessor log, and return an empty `Level` of this width."""
         self.predecessors.begin_level()
         return self.store.level(width)
 
     def _expand(self, level: Level, next_level: Level, first: int, begin: int, end: int) -> None:
-        """Expand rows `begin` to `end` of the block that starts at row `first` of the level."""
+        """Generate the steps from rows `begin` to `end` of the block that starts at row `first` of `level`.
+
+        The steps stay in the workers' buffers, and no successor is built yet. `next_level` is changed only if
+        the rows of both levels must be widened.
+        """
         workers = self.pool.workers
         for worker, portion in zip(workers, self.pool.split_range(begin, end), strict=True):
             worker.begin(*portion)
@@ -109,7 +118,11 @@ class Expansion:
             self.branching = max(self.branching, steps // (end - begin))
 
     def _check_transitions(self, rows: Array, begin: int, end: int) -> None:
-        """Expand some rows again, this time building the target of every step, and check the steps."""
+        """Evaluate the `Shape.TRANSITION` properties on every step from rows `begin` to `end` of a block.
+
+        The rows are expanded a second time, because the search itself builds only the successors that are
+        new.
+        """
         processes = len(self.system.processes)
         worker = Worker(processes, len(self.tables.views))
         worker.record_all_steps()
@@ -137,7 +150,7 @@ class Expansion:
                 self.deadlocked_row = first + int(worker.counters[DEADLOCKED])
 
     def action_counts(self) -> Array:
-        """Return how often each action was taken, including self-loops."""
+        """Return the number of transitions for each action id, including self-loops."""
         self_loops = self.tables.self_loops()[: len(self.visits)].view(np.uint8)
         counts = resized(self.taken, (len(self.tables.actions),))
         loop_counts = self.visits @ np.unpackbits(self_loops, axis=1, bitorder="little")
@@ -165,16 +178,19 @@ class Expansion:
         return slots
 
     def _memoize(self, missing: Array) -> None:
-        """Evaluate and memoize the reactions for (local state, event) pairs."""
+        """Call the model for each (local state id, event id) row of `missing`, and store the reactions."""
         self.store.record_queries(self.tables.fill(missing))
 
     def _flush_pending(self, level: Level, next_level: Level) -> None:
-        """Deduplicate the pending successors, and build the rows of the new ones."""
+        """Finish any deduplication that the store has deferred, and add the new states to `next_level`."""
         with defer_sigint():
             self.build(level, next_level, self.store.deduplicate())
 
     def build(self, level: Level, next_level: Level, keys: Array) -> None:
-        """Build the target rows of steps, given their ascending keys (see `ORDINAL_BITS`)."""
+        """Append the target states of some steps from `level` to `next_level`, and check the properties.
+
+        `keys` are the step keys, in ascending order; see `kernels.program.ORDINAL_BITS`.
+        """
         done, workers = 0, self.pool.workers
         while done < len(keys):
             first = (int(keys[done]) >> ORDINAL_BITS) // CHUNK * CHUNK
@@ -187,7 +203,10 @@ class Expansion:
         self._call_model(partial(self.monitor.check_queued, workers))
 
     def _build(self, level: Level, next_level: Level, first: int) -> None:
-        """Build the rows that the workers selected, in worker order."""
+        """Append the targets of the workers' `fresh` steps to `next_level`, and record their predecessors.
+
+        The steps start in the block at row `first` of `level`.
+        """
         program, rows = self.tables.program, level.block(first)
         size = next_level.size
 

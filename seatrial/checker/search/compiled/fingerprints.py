@@ -49,16 +49,19 @@ class ValueHasher:
         self._stored: Iterator[HashPair] = iter(())
 
     def adopt(self, stored: Iterable[HashPair]) -> None:
-        """Assign these hashes to the next new values, in order."""
+        """Give the next new values these stored hashes, in order, instead of their computed ones.
+
+        A resumed search meets its values in the original order, so each gets the hash that it had before.
+        """
         self._stored = iter(stored)
 
     def add_aliases(self, aliases: Mapping[HashPair, HashPair]) -> None:
-        """Override the hashes of some values."""
+        """Make `hash_pair` return ``aliases[hashes]`` for any value whose computed `hashes` are a key."""
         self.aliases.update(aliases)
         self._reserved.update(aliases.values())
 
     def transient_hash(self, *values: Hashable) -> int:
-        """Return a hash of immutable values that is never written to a checkpoint."""
+        """Return one 64-bit hash of immutable values, bypassing the `journal` and the `aliases`."""
         return _hash(self._texts.of(values))[0]
 
     def hash_pair(self, *values: Hashable) -> HashPair:
@@ -81,17 +84,21 @@ class ValueHasher:
         return hashes
 
     def vocabulary(self, initial: Iterable[Hashable]) -> set[int]:
-        """Return hashes of the names in the values so far, or none if there are too many to store.
+        """Return hashes of the names in all values hashed so far, by which a resumed search detects renaming.
 
         One hash covers the `initial` local states and all classes with their fields. Each string and enum
-        member has its own. A renaming both removes a hash and adds one.
+        member has its own. A renaming both removes a hash and adds one. The set is empty if there are more
+        than `MAX_WORDS` names.
         """
         classes = repr((self._texts.of(initial), sorted(self._texts.classes)))
         words = self._texts.words
         return {_hash(text)[0] for text in (classes, *words)} if len(words) <= MAX_WORDS else set()
 
     def check_collision(self, primary: int, value: object) -> None:
-        """Raise WrongUsage if a different value has this hash, because both serialize identically."""
+        """Record that `value` has the hash `primary`. Raise WrongUsage if an unequal value already has it.
+
+        That happens if two values serialize identically, such as instances of two classes with the same name.
+        """
         other = self._values.setdefault(primary, value)
         if other is not value and other != value:
             raise WrongUsage(

@@ -1,4 +1,13 @@
-"""Skip the arguments of a property that differ from an earlier one only in what the property did not read."""
+"""Skip the evaluation of a property on arguments that differ from earlier ones only in unread fields.
+
+A property of several processes has far more distinct arguments than there are local states, but it usually
+reads few of their fields. Its `Footprint` records which ones an evaluation has read. Any arguments that agree
+in those fields must give the same result. For example, if a property returns after reading only the role of
+each server, that result serves all states with the same roles, whatever their logs.
+
+The fields that are read can depend on the arguments, so results are grouped in *patterns*, one for each set
+of fields. A result is stored only in a pattern that includes every field that its evaluation has read.
+"""
 
 from collections.abc import Callable, Hashable, Sequence
 from itertools import repeat
@@ -26,7 +35,7 @@ Masks = tuple[int, ...]
 
 
 class _Pattern:
-    """The results of the evaluations that read at most some parts of their local states."""
+    """The cached results of evaluations that read no fields outside `masks`, keyed by `signatures`."""
 
     def __init__(self, masks: Masks, footprints: Sequence[Footprint], local_states: Sequence[Local]) -> None:
         self._reads, self._locals = [*zip(footprints, masks, strict=True)], local_states
@@ -36,7 +45,10 @@ class _Pattern:
         self.hits = 0
 
     def signatures(self, rows: Array) -> list[bytes]:
-        """Return a value for each row of local state ids, which is equal if those parts are."""
+        """Return a cache key for each row of local state ids.
+
+        Two keys are equal if the rows' local states agree in the fields of this pattern.
+        """
         self._classes.resize(len(self._locals))
         classes, ids = self._classes.array, self._class_ids
         if new := [*dict.fromkeys(rows[classes[rows] < 0].tolist())]:
@@ -49,12 +61,14 @@ class _Pattern:
 
 
 class FootprintMemo:
-    """Memoizes a function of rows of local state ids, which calls only properties with these footprints.
+    """Memoizes a Boolean function of several local states by the fields that it reads.
+
+    The function must read the local states only through properties that have a `Footprint`.
 
     Args:
-        footprints: Those of the properties.
+        footprints: The footprints of those properties.
         local_states: The local states by id. The sequence may grow.
-        repeats_true: Whether to call the function for every row that makes it true, as for a violation.
+        repeats_true: Whether to cache only False, so that the function is called for every violating row.
     """
 
     def __init__(
@@ -65,7 +79,10 @@ class FootprintMemo:
         self._union: Masks = (0,) * len(footprints)
 
     def results(self, rows: Array, function: Callable[[int], bool]) -> Array:
-        """Return ``function(index)`` for each row. The calls that are needed are made in order."""
+        """Return a Boolean array with ``function(index)`` for each row of local state ids in `rows`.
+
+        The function is called, in ascending order, only for the rows that match no cached result.
+        """
         results = np.full(len(rows), _UNKNOWN, np.int8)
         for begin in range(0, len(rows), BATCH):
             indexes = np.arange(begin, min(begin + BATCH, len(rows)))
@@ -80,7 +97,10 @@ class FootprintMemo:
         return results.astype(bool)
 
     def _evaluate(self, rows: Array, indexes: list[int], function: Callable[[int], bool]) -> list[bool]:
-        """Find the results of rows that match no earlier batch, but may match each other."""
+        """Return the results for rows that were not in the cache, reusing results among these rows.
+
+        `indexes` has the function's argument for each row.
+        """
         results, signatures = [], dict[_Pattern, list[bytes]]()
         for row, index in enumerate(indexes):
             for pattern, column in signatures.items():
@@ -103,7 +123,10 @@ class FootprintMemo:
         return result, self._patterns.get(masks) or self._cover(masks)
 
     def _cover(self, masks: Masks) -> _Pattern:
-        """Return a pattern that includes some reads."""
+        """Return a pattern that includes the fields in `masks`, creating it if necessary.
+
+        Beyond `MAX_PATTERNS`, that is the pattern of all fields that have been read so far.
+        """
         self._union = tuple(map(or_, self._union, masks))
         wider = masks if len(self._patterns) < MAX_PATTERNS else self._union
         if wider not in self._patterns:

@@ -79,7 +79,7 @@ def _local_ids(search: Exploration) -> Iterator[Array]:
 
 
 def _blocks(search: Exploration) -> Iterator[tuple[int, Array]]:
-    """Yield the index of each block's first state, and its rows."""
+    """Yield each block of visited rows in breadth-first order, as its first state's number and its rows."""
     start = 0
     for level in search.levels:
         for first, block, used in level.blocks():

@@ -25,7 +25,7 @@ class Column(Protocol):
 
 
 class MemoryColumn:
-    """A column in memory."""
+    """An append-only sequence of integers, held in memory as a list of arrays."""
 
     name = ""
 
@@ -79,7 +79,7 @@ class Level:
         return first
 
     def span(self, first: int, count: int) -> tuple[Array, int, int]:
-        """Return the block and offset of row `first`, and how many of `count` rows fit there."""
+        """Return the block of row `first`, that row's offset in it, and how many of `count` rows fit."""
         offset = first % CHUNK
         return self._blocks[first // CHUNK], offset, min(count, CHUNK - offset)
 
@@ -178,7 +178,7 @@ class PredecessorLog:
         """Whether level 0 is the initial state alone; see `STORED_ORDINAL_BITS`."""
 
     def begin_level(self) -> None:
-        """Assign subsequent entries to the next level."""
+        """Start a new level, to which the entries of later `append` calls belong."""
         self.starts.append(self._parents.size)
 
     def append(self, parents: Array, ordinals: Array) -> None:
@@ -187,7 +187,7 @@ class PredecessorLog:
         self._ordinals.append(ordinals)
 
     def of(self, depth: int, index: int) -> tuple[int, int]:
-        """Return a state's parent index and action ordinal."""
+        """Return the parent's index and the action's ordinal for state `index` of the level at `depth`."""
         offset = self.starts[depth] + index
         parent, ordinal = (int(log.read(offset, offset + 1)[0]) for log in (self._parents, self._ordinals))
         if depth == 1 and self.has_root:

@@ -38,7 +38,11 @@ Step = tuple[int, int]
 
 
 class PropertyMonitor:
-    """Tracks the checked arguments, the violations and the witnesses reached."""
+    """Evaluates the properties once for each distinct argument that occurs in a compiled search.
+
+    `violated` names the violated properties, and `witnesses` has the message of each witness reached. The
+    ``bad_`` sets hold the ids of the violating arguments, from which `first_violation` locates a step.
+    """
 
     def __init__(self, tables: Tables, inspector: Inspector) -> None:
         self._tables = tables
@@ -59,6 +63,10 @@ class PropertyMonitor:
         """If set, receives the kind and the ids of each argument that the properties are evaluated on."""
 
     def _memo(self, properties: Sequence[Property], local_states: Sequence[Local]) -> FootprintMemo | None:
+        """Return a memo by the fields that `properties` read, or None if they cannot have one.
+
+        Each of them needs a footprint, and symmetry reduction must be off.
+        """
         footprints = [prop.footprint for prop in properties if prop.footprint]
         if not properties or len(footprints) < len(properties) or len(self._tables.renamings) > 1:
             return None
@@ -79,7 +87,7 @@ class PropertyMonitor:
         return any(observation.is_violation for observation in observations)
 
     def check_initial(self, first: GlobalState) -> None:
-        """Check the initial state. The kernels report only later changes."""
+        """Evaluate the properties on the initial state. The kernels report only later changes."""
 
         def evaluate(processes: Sequence[ProcessId], *local_states: Local) -> Observations:
             return self._inspector.of_state(GlobalState(self._in_order(processes, local_states)))
@@ -89,7 +97,7 @@ class PropertyMonitor:
             self._violates(self._inspector.of_message, message)
 
     def check_queued(self, workers: Sequence[Worker]) -> None:
-        """Check every argument that the kernels have reported since the last call."""
+        """Evaluate the properties on each new argument that the kernels have reported since the last call."""
         self._check_flagged()
         for worker in workers:
             self._check_pairs([*add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs)])
@@ -133,6 +141,7 @@ class PropertyMonitor:
             self.journal.extend(entry)
 
     def _check_flagged(self) -> None:
+        """Evaluate the properties on the local states, messages and steps that kernels have marked SEEN."""
         tables = self._tables
         flag_arrays = (tables.program.local_seen, tables.program.message_seen, tables.program.taken)
         new_locals, new_messages, new_outcomes = (
@@ -180,7 +189,7 @@ class PropertyMonitor:
             self._check_combination(keys[index], view, rows[index].tolist())
             return (view, keys[index]) in self.bad_combinations
 
-        if (memo := self._view_memos[view]) and self.journal is None:  # as for pairs
+        if (memo := self._view_memos[view]) and self.journal is None:  # a journal needs every argument
             memo.results(rows, is_violation)
             self._known_combinations.update(keys)
         else:
@@ -203,7 +212,10 @@ class PropertyMonitor:
             self.bad_steps.add((before, after))
 
     def check_transitions(self, rows: Array) -> None:
-        """Check steps, each given as the local states of all processes before it and then those after it."""
+        """Evaluate the `Shape.TRANSITION` properties on some steps, and record violations and witnesses.
+
+        Each row has the local state ids of all processes before a step, followed by those after it.
+        """
         footprints = [prop.footprint for prop in self._transitions if prop.footprint]
 
         def must_repeat(index: int) -> bool:
@@ -211,7 +223,7 @@ class PropertyMonitor:
             # A property that has read nothing may have skipped the step, which says nothing about others.
             return is_violation or not all(footprint.used for footprint in footprints)
 
-        if self._transition_memo and self.journal is None:  # as for pairs
+        if self._transition_memo and self.journal is None:  # a journal needs every argument
             self._transition_memo.results(rows, must_repeat)
         else:
             for local_ids in dict.fromkeys(map(tuple, rows.tolist())):
@@ -239,14 +251,18 @@ class PropertyMonitor:
         return self._inspector.of_all(self._tables.views[view], self._in_order(processes, local_states))
 
     def _in_order(self, processes: Sequence[ProcessId], local_states: Sequence[Local]) -> tuple[Local, ...]:
-        """Sort local states into the system's process order."""
+        """Return the local states of `processes`, rearranged into the order of the system's processes."""
         if processes is self._tables.system.processes:
             return tuple(local_states)
         by_process = dict(zip(processes, local_states, strict=True))
         return tuple(by_process[process] for process in self._tables.system.processes)
 
     def _violates(self, evaluate: Callable[..., Observations], *arguments: Any) -> bool:
-        """Evaluate properties and record the result. Raises WrongUsage if a renaming changes it."""
+        """Call ``evaluate(*arguments)``, record its observations, and return whether one is a violation.
+
+        With symmetry reduction, raises WrongUsage if renaming the arguments changes which properties are
+        observed.
+        """
         first = evaluate(*arguments)
         for renaming in self._tables.renamings[1:]:
             other = evaluate(*map(renaming.of, arguments))
@@ -321,5 +337,5 @@ class PropertyMonitor:
 
 
 def _key(first: int, second: int) -> int:
-    """The inverse of `unpack_key`."""
+    """Pack two ids into a nonzero key. This is the inverse of `unpack_key`."""
     return (first << 32 | second) + 1

@@ -29,9 +29,16 @@ Position = tuple[Level, Level, int]
 
 
 def resume(search: Expansion, digest: Callable[[], str]) -> tuple[Position | None, "Baseline | None"]:
-    """Restore a search from its store. Return its position unless it starts again, and a rebuild's baseline.
+    """Restore a search from the checkpoint in its store, after verifying it against the current model.
 
-    Raises WrongUsage if the checkpoint is damaged, or an edit has changed the answers of the properties.
+    `digest` returns the digest of the search's current tables.
+
+    Returns:
+        The position at which to continue, or None to start from the initial state. With it, the `Baseline` to
+            compare with if the search is being rebuilt, or else None.
+
+    Raises:
+        WrongUsage: If the checkpoint is damaged, or an edit has changed the results of the properties.
     """
     store = search.store
     assert isinstance(store, DiskStore)
@@ -64,7 +71,11 @@ def resume(search: Expansion, digest: Callable[[], str]) -> tuple[Position | Non
 
 
 def _replay(search: Expansion, store: DiskStore, digest: Callable[[], str], expected: str) -> bool:
-    """Repeat the stored search's model queries. Return whether the tables are the same."""
+    """Evaluate a checkpoint's reactions on the current model, and return whether `digest` is `expected`.
+
+    If it is, the properties are also evaluated on the stored arguments. An exception in the model gives
+    False.
+    """
     tables, first = search.tables, search.system.initial()
     tables.hasher.adopt(store.stored_hashes())
     try:
@@ -111,7 +122,7 @@ def _restore(search: Expansion, store: DiskStore, record: Any) -> Position:
 
 
 class Baseline:
-    """The counts of a stored search, with which its rebuild is compared.
+    """The counts of a stored search, which a rebuild must reproduce when it repeats that search.
 
     Its methods pass a difference to `Checkpoint.handle_difference`, which may raise WrongUsage.
     """
@@ -134,12 +145,19 @@ class Baseline:
             raise checkpoint.damaged("its levels do not match")
 
     def check_properties(self) -> None:
-        """Treat a violation as a difference: no checkpoint is written after one."""
+        """Report a difference if the rebuild has violated a property.
+
+        The stored search had no violation, because no checkpoint is written after one.
+        """
         if reason := _describe_violations(self._search):
             self._checkpoint.handle_difference(reason)
 
     def is_reached(self, level: Level, done: int) -> bool:
-        """Return whether the rebuild has caught up, or has a level of another size."""
+        """Return whether it is time to call `finish`, once `done` rows of `level` have been expanded.
+
+        It is when the rebuild has reached the stored position, or when the level's size differs from the
+        stored one.
+        """
         depth = self._search.depth + (level.size == 0)
         if depth <= self.depth and level.size != self._sizes[depth]:
             self._difference = (
@@ -149,7 +167,10 @@ class Baseline:
         return self._difference is not None or (depth, done) >= (self.depth, self.done)
 
     def finish(self) -> None:
-        """End the comparison. The rebuild must have no pending states."""
+        """Report any difference from the stored search, and mark the rebuild as complete.
+
+        The rebuild must have no pending states.
+        """
         if reason := self._difference or _describe_violations(self._search) or self._compare_totals():
             self._checkpoint.handle_difference(reason)
         self._checkpoint.finish_rebuild()
@@ -178,7 +199,10 @@ class Baseline:
 
 
 def _has_same_names(search: Expansion, record: Any) -> bool:
-    """Return whether nothing was renamed, so that other fingerprints mean other values."""
+    """Return whether the stored vocabulary shows that no class, field or string of the model was renamed.
+
+    Only then does a changed fingerprint mean a changed value. The result is False if a vocabulary is missing.
+    """
     stored = {*record.get("vocabulary", ())}
     current = search.tables.hasher.vocabulary(search.system.initial_locals)
     return bool(stored and current) and (stored <= current or current <= stored)

@@ -65,15 +65,20 @@ MAX_BATCH_CELLS = 1 << 26
 """The maximum number of row cells that one batch can produce. It keeps batches of wide states small."""
 
 MIN_LOCAL_STATES = 1000
-"""The leaf search starts at so many local states, times the square of the states for each local state."""
+"""The leaf search takes over at ``MIN_LOCAL_STATES * (states / local states) ** 2`` local states."""
 
 MAX_RESTARTED = 20_000
+"""The leaf search starts from the beginning, so it does not take over after more states than this."""
 MAX_RUNS_PER_REACTION = 0.75
-"""It does not start after more states, or if the steps have needed more runs despite their own memo."""
+"""The leaf search does not take over if the steps' own memo needs more runs per reaction than this."""
 
 EARLY = 0.15
+"""At this fraction of `MIN_LOCAL_STATES`, the leaf search takes over early if the model has a large set.
+
+A set-valued field counts as large if it has had ``EARLY * MIN_LOCAL_STATES / 3`` different values.
+"""
 MAX_STATES_PER_LOCAL_STATE = 8
-"""It starts at that share of `MIN_LOCAL_STATES` if a field has had a third as many different sets."""
+"""The leaf search takes over early only up to this ratio of global states to local states."""
 
 MIN_BATCH_SECONDS = 0.05
 """Batches shrink as the deadline approaches, down to about this duration."""
@@ -99,14 +104,17 @@ def search(
 
 
 class Exploration(Expansion):
-    """A single search. With `keeps_rows`, all visited states remain available in `levels`."""
+    """One breadth-first search with the compiled engine, which `run` carries out.
+
+    See `search` for the arguments. With `keeps_rows`, all visited states remain available in `levels`.
+    """
 
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
     may_use_leaves = False
     _large_sets: "list[Field] | None" = None
     leaves: "LeafSearch | None" = None
-    """The leaf search, if the result is its own."""
+    """The leaf search, if it has taken over and produced the result."""
 
     def __init__(  # noqa: PLR0917  # mirrors `search`
         self,
@@ -139,6 +147,10 @@ class Exploration(Expansion):
 
     @with_large_stack
     def run(self) -> Result:  # noqa: C901  # one clause for each way in which a search ends
+        """Search level by level until the frontier is empty, a property is violated or a limit is reached.
+
+        Return the result, which is INCOMPLETE after Ctrl-C unless a violation was already found.
+        """
         violation = None
         try:
             if self.budget.call(self._starts_with_many_local_states) and (result := self._search_by_leaves()):
@@ -179,6 +191,7 @@ class Exploration(Expansion):
         return self._result(violation)
 
     def _starts_with_many_local_states(self) -> bool:
+        """Return whether the initial states alone have enough local states to use the leaf search."""
         if (
             not self.may_use_leaves
             or self.system.start_kind is None
@@ -188,6 +201,7 @@ class Exploration(Expansion):
         return bool(self._source.starts.are_combinations(MIN_LOCAL_STATES))
 
     def _has_many_local_states(self) -> bool:
+        """Return whether the leaf search should take over, because few states share a local state."""
         count = len(self.tables.locals)
         is_early = self.may_use_leaves and self.states <= MAX_RESTARTED
         if is_early and self._large_sets is None and count >= EARLY * MIN_LOCAL_STATES:
@@ -203,7 +217,7 @@ class Exploration(Expansion):
         return self.may_use_leaves
 
     def _search_by_leaves(self) -> Result | None:
-        """Start again with the leaf search. Return None if it gives up."""
+        """Search again from the start with `LeafSearch`. Return its result, or None if it gives up."""
         self.may_use_leaves = False
         from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
         from seatrial.objects.leaves._large_sets import UnsuitableSetError  # noqa: PLC0415
@@ -232,14 +246,17 @@ class Exploration(Expansion):
         self.budget.call(function)
 
     def _salvage(self, level: Level, next_level: Level) -> Violation | None:
-        """Return a violation that was found before a limit interrupted its level, if that is quick."""
+        """Return the counterexample for a violation that was found before a limit interrupted its level.
+
+        Return None if there was none, or if a brief extension of the deadline does not suffice to build it.
+        """
         if self.monitor.violated or self.deadlocked_row is not None:
             with suppress(LimitReached), overtime():
                 return Budget(self.limits).call(partial(self._violation, level, next_level))
         return None
 
     def _begin(self) -> tuple[Level, Level, int]:
-        """Return the initial level, the empty next level, and the number of rows already expanded."""
+        """Start a new search. Return the initial state's level, an empty next level, and 0 rows done."""
         first = self.system.initial()
         width = len(first.locals) + self._message_slots(max(INITIAL_WIDTH, len(first.messages)))
         level = self.store.level(width)
@@ -254,9 +271,10 @@ class Exploration(Expansion):
         return level, self._level(width), 0
 
     def _tabulate_starts(self, placeholder: Array) -> None:
-        """Memoize the reactions that lead to the initial states, in batches.
+        """Memoize the reactions that lead from the `placeholder` row to each of several initial states.
 
-        The kernels would request them too, but scan all initial states for each batch, with Ctrl-C deferred.
+        The kernels would request them too, but would scan all initial states for each batch of requests, with
+        Ctrl-C deferred.
         """
 
         def distinct_events(actions: range, part: int) -> Array:
@@ -286,7 +304,7 @@ class Exploration(Expansion):
         return restored
 
     def _compare_with_baseline(self, level: Level, next_level: Level, done: int) -> None:
-        """Check a rebuild against the stored search, and replace that once the rebuild has caught up."""
+        """Once a rebuild has caught up with the stored search, compare them and replace the checkpoint."""
         if self.baseline and not self.monitor.violated and self.baseline.is_reached(level, done):
             self._flush_pending(level, next_level)
             self.baseline.finish()
@@ -294,7 +312,7 @@ class Exploration(Expansion):
             self._save_checkpoint(level, next_level, done)
 
     def digest(self) -> str:
-        """Return a digest that must be unchanged for a checkpoint to be trusted."""
+        """Return a digest of the model's behaviour so far, which a resumed search must reproduce."""
         # Faults do not count as progress, so deadlock detection depends on which actions are faults.
         faults = self.tables.fault_actions_digest() if self.limits.deadlock else ""
         return self.tables.behaviour_digest() + faults + ("+rows" if self.keeps_rows else "")
@@ -330,7 +348,11 @@ class Exploration(Expansion):
         }
 
     def _should_stop(self, level: Level, next_level: Level, done: int) -> bool:
-        """Check the stop conditions between levels, and write a final checkpoint if the search ends."""
+        """Return whether the search must stop before this level, and set `stop` if so.
+
+        It must at the depth limit, at the witness `until`, or if `stop` is already set. For the first two,
+        and for an empty level, a final checkpoint is written.
+        """
         if self.stop is None:
             self._compare_with_baseline(level, next_level, done)
             if self.until in self.monitor.witnesses:
@@ -379,6 +401,7 @@ class Exploration(Expansion):
         self._flush_pending(level, next_level)
 
     def _batch_size(self) -> int:
+        """Return how many rows to expand next, so that a batch does not overshoot any limit by much."""
         in_time = self._rows_per_second * max(MIN_BATCH_SECONDS, self.budget.seconds_left / 2)
         cells = min(MAX_BATCH_CELLS, self.budget.memory // 64)  # at 4 bytes each, a sixteenth of the limit
         in_memory = cells // (self.branching * (len(self.system.processes) + INITIAL_WIDTH))
@@ -390,7 +413,7 @@ class Exploration(Expansion):
         return rows
 
     def _limit_reached(self, frontier: int, next_level_size: int) -> bool:
-        """Report progress, and set `stop` if a limit forbids another batch."""
+        """Report progress, and return whether a limit forbids another batch. `stop` is set to that limit."""
         seconds, states = monotonic() - self.started, self.states
         self.on_progress(Progress(states, self.transitions, self.depth, frontier, seconds))
         growth = self.store.visited.bytes_for(min(frontier, self._batch_size()) * self.branching)

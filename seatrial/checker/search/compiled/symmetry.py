@@ -26,7 +26,10 @@ SLOW_RENAMINGS = 120
 
 
 class Renaming:
-    """A permutation of the ids within each group."""
+    """A permutation of interchangeable ids. ``renaming.of(value)`` applies it throughout a nested value.
+
+    `names` maps the type and the text of each id to its replacement.
+    """
 
     def __init__(self, names: Mapping[tuple[type, str], str]) -> None:
         self._names = names
@@ -85,7 +88,11 @@ def _renaming(groups: Sequence[Sequence[str]], chosen: Sequence[Sequence[str]]) 
 def check_symmetric(
     system: System, others: Sequence[Renaming], process: ProcessId, local: Local, event: Event
 ) -> Outcome | None:
-    """Return a process's reaction. Raises WrongUsage unless it commutes with each renaming in `others`."""
+    """Return a process's outcome for an event, or None if it is disabled, after checking its symmetry.
+
+    For each renaming in `others`, the renamed process, state and event must give the renamed outcome. Raises
+    WrongUsage if they do not.
+    """
     # A reaction is None, or an outcome and the names of the bounds that it exceeds.
     original = system.reaction(process, local, event)
     if original and isinstance(original[0].local, Failure):

@@ -1,6 +1,12 @@
 """Intern a system's values as integer ids, and memoize its reactions in arrays for the kernels.
 
-`kernels.program` documents the arrays.
+Kernels cannot call the model, and its local states are not known in advance. So the tables start almost
+empty. A kernel reports each (local state, event) pair that it cannot find, and `Tables.fill` calls the model
+for those pairs. New local states and messages in the results get the next free ids.
+
+An id never changes, and ids depend only on the sequence of calls to `fill`. A resumed search, or another
+machine, therefore gets the same ids by repeating those calls. The arrays are reallocated as they grow, so
+read `Tables.program` again after each call. `kernels.program` documents the arrays.
 """
 
 from bisect import insort
@@ -209,7 +215,10 @@ class Tables:
         return np.ascontiguousarray(self.program.action_masks[: len(self.locals), SELF_LOOPS::MASK_COLUMNS])
 
     def view_keys(self, view: int, rows: Array) -> Array:
-        """Hash each row's projection for one group of global properties, exactly as the kernels do."""
+        """Return a hash of each row of local state ids, as the global properties in ``views[view]`` see it.
+
+        The hashes equal the keys that the kernels queue for those properties.
+        """
         with np.errstate(over="ignore"):
             hashes = self.program.views[rows, view].sum(axis=1, dtype=np.uint64)
             keys = hashes + np.uint64(view + 1) * GOLDEN
@@ -239,7 +248,7 @@ class Tables:
         return sums
 
     def ids_digest(self) -> str:
-        """Digest the assignment of ids to values and bounds."""
+        """Return a digest of the ids of local states, messages and bounds, on which all nodes must agree."""
         return _digest(repr(self.bound_bits), map(self._used, ("local_hashes", "message_hashes")))
 
     def behaviour_digest(self) -> str:
@@ -278,7 +287,10 @@ class Tables:
         return self._arrays[name].array[: self._arrays[name].size]
 
     def needs_no_new_ids(self, local: int, event: int) -> bool:
-        """Return whether a reaction can be memoized without assigning any new id."""
+        """Call the model, and return whether memoizing this reaction would leave all shared ids unchanged.
+
+        A node of a distributed search can memoize such a reaction without telling the others.
+        """
         process, payload = self.events[event]
         outcome = self.system.react(process, self.locals[local], payload)
         if outcome is None or type(outcome) is Branching:
@@ -290,7 +302,10 @@ class Tables:
     # Interning and memoization
 
     def fill(self, missing: Array) -> Array:
-        """Evaluate and memoize (local state, event) pairs. Return their sorted keys, local << 32 | event."""
+        """Call the model for each (local state id, event id) row of `missing`, and memoize the reactions.
+
+        Return the distinct pairs as sorted keys, ``local << 32 | event``. This replaces `program`.
+        """
         keys: Array = np.sort(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
         keys = keys[np.diff(keys, prepend=-1) != 0]  # `np.unique` would import `numpy.ma`, which is slow
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
@@ -344,7 +359,7 @@ class Tables:
         return ids
 
     def _intern_branches(self, actions: tuple[Action, ...]) -> int:
-        """Return the offset of a list of actions in `branches`."""
+        """Intern the alternative actions of a branching outcome, and return their offset in `branches`."""
         if actions and actions[0].starts:
             return self._start_offset or self._intern_starts(actions)
         if (offset := self._branch_offsets.get(actions)) is None:
@@ -357,7 +372,7 @@ class Tables:
         return offset
 
     def _intern_starts(self, actions: tuple[Action, ...]) -> int:
-        """Like `_intern_branches`, for the only list that chooses an initial state. It may be very long."""
+        """Like `_intern_branches`, for the actions that choose an initial state, which may be very many."""
         self._start_offset = self._arrays["branches"].append(len(actions))
         self.starts = range(len(self.actions), len(self.actions) + len(actions))
         # The actions differ only in their events, which no other action has.
@@ -381,8 +396,8 @@ class Tables:
     def _intern_start_events(self, actions: list[Action]) -> list[int]:
         """Return an event id for each part of some actions that choose an initial state.
 
-        Most processes start in few states. So if parts may be replaced, one with the same outcome as in the
-        previous action gets the same id, and needs no entry in the tables.
+        Most processes have few initial states. So if `reorders` applies, a part that has the same outcome as
+        in the previous action reuses that event's id, and needs no entry in the tables.
         """
         ids = []
         placeholders = self.system.initial_locals
@@ -551,7 +566,10 @@ class Tables:
         return event_id
 
     def _intern_passed(self, event: Event) -> int:
-        """Give a passed event consecutive ids, one per process, and return the first."""
+        """Return the first id of an event that one part of a joint action passes to the next.
+
+        The event has consecutive ids, one for each process that could receive it.
+        """
         first = self._passed_ids.setdefault(event, len(self.events))
         if first == len(self.events):
             self.events += zip(self.system.processes, repeat(event))
@@ -591,7 +609,7 @@ class Tables:
 
     @staticmethod
     def _make_segments(kinds: Array) -> Array:
-        """Return the `segments` of the program."""
+        """Return `Program.segments`: all actions in order, in ranges that a kernel scans in one loop."""
         segments: list[list[int]] = []
         for column, first, last, _ in kinds.tolist():
             for word, index in (

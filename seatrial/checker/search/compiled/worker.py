@@ -81,7 +81,7 @@ class Worker:
         return int(self.counters[FOUND])
 
     def begin(self, begin: int, end: int) -> None:
-        """Start a batch with rows `begin` to `end` of a block."""
+        """Reset the counters, and make rows `begin` to `end` of a block this worker's rows to expand."""
         self._span, self.remaining = slice(begin, end), np.arange(begin, end)
         self.taken[:], self.visits[:], self.counters[:] = 0, 0, 0
         self.counters[REMAINING], self.counters[DEADLOCKED] = end - begin, -1
@@ -97,7 +97,10 @@ class Worker:
         return not self.counters[REMAINING]
 
     def expand(self, program: Program, rows: Array) -> None:
-        """Expand the remaining rows. Those that need a missing reaction or more space remain for a retry."""
+        """Append the steps from this worker's remaining rows to `steps`.
+
+        A row that needs a missing reaction or more space remains, and the caller must call this again.
+        """
         if self.is_done:
             return
         self.watched.reserve(SPARE_KEYS + MAX_PARTS)
@@ -127,12 +130,18 @@ class Worker:
             self.expand(program, rows)
 
     def fingerprint_batch(self) -> FingerprintBatch:
-        """Return the generated fingerprints, for the visited set to flag the new ones."""
+        """Return the fingerprints and the buckets of this worker's steps, and a cleared `fresh` array.
+
+        The visited set flags the steps to new states in that array.
+        """
         self.fresh = np.zeros(self.found, np.bool_)
         return self.steps.fingerprints[: self.found], self.steps.buckets[: self.found], self.fresh
 
     def select_steps(self, program: Program, rows: Array, keys: Array) -> None:
-        """Select earlier steps for `build`, by their keys relative to a block."""
+        """Replace this worker's steps by those with the step keys `keys`, and mark all of them for `build`.
+
+        The source rows in the keys are indices into the block `rows`.
+        """
         while len(keys) > len(self.steps.keys):
             self._grow_buffers(2 * len(self.steps.keys))
         self.steps.keys[: len(keys)] = keys

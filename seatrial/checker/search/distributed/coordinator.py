@@ -126,7 +126,11 @@ class Coordinator(SyncedExpansion, Exploration):
         self._found_offsets = [[0, *accumulate(map(len, rows))]]
 
     def _on_nodes(self, depth: int, operation: Callable[[], T]) -> T:
-        """Bring the nodes to `depth` and call `operation`. If a node is lost, restart them all and retry."""
+        """Compute levels on the nodes until they are at `depth`, and then return ``operation()``.
+
+        If a node is lost, all nodes restart from their last saved level, and this is tried again. Raises
+        WrongUsage after more than `MAX_NODE_LOSSES` losses.
+        """
         for _ in range(MAX_NODE_LOSSES + 1):
             try:
                 if self._node_depth < 0:
@@ -206,7 +210,10 @@ class Coordinator(SyncedExpansion, Exploration):
         return reports
 
     def _reconcile(self, reports: Sequence[NodeResult], sizes: Array) -> None:
-        """Raise NodeLostError if a state was dropped or duplicated. `sizes` are the rows to expand."""
+        """Raise NodeLostError if the nodes' counts show that a state was dropped or duplicated.
+
+        `sizes` has the number of rows that each node should have expanded.
+        """
         ledgers = [report.ledger for report in reports if report.ledger]
         known = self.states + sum(report.new_states for report in reports)
         for subject, expected, actual in (
@@ -219,7 +226,10 @@ class Coordinator(SyncedExpansion, Exploration):
                 raise NodeLostError(f"the {subject} states of level {self._node_depth} do not add up")
 
     def _rebalance(self) -> list[int]:
-        """Rebalance the newest level if necessary, and return each node's row offset."""
+        """Start the newest level on every node, first moving rows between nodes if one has too many.
+
+        Return the index in the level of each node's first row, followed by the size of the level.
+        """
         call, get, nodes = self._transport.call, self._transport.get, self._transport.nodes
         found, total = self._found_offsets[-1], self._found_offsets[-1][-1]
         is_even = (
@@ -262,7 +272,10 @@ class Coordinator(SyncedExpansion, Exploration):
         self._combinations = sum(report.combinations for report in reports)
 
     def _repeat_queries(self) -> None:
-        """Repeat the nodes' model queries here, where rule calls are counted for the report."""
+        """Evaluate in this process the reactions that nodes have evaluated only for themselves.
+
+        Calls of rules are counted here for the report, which would otherwise miss those.
+        """
         while self._to_repeat:
             new = add_new_keys(map(tuple, self._to_repeat.pop().tolist()), self._repeated)
             if new:
@@ -303,7 +316,10 @@ class Coordinator(SyncedExpansion, Exploration):
         super()._save_checkpoint(level, next_level, done)
 
     def _save_nodes(self) -> list[Json]:
-        """Checkpoint every node, and schedule the next checkpoint so that saving takes little of the run."""
+        """Checkpoint every node, and return their records.
+
+        The next checkpoint is scheduled so that saving takes only a small share of the time.
+        """
         started = monotonic()
         records = self._on_all("save_checkpoint")
         self._due = monotonic() + INTERVAL_FACTOR * (monotonic() - started)

@@ -37,7 +37,10 @@ def environment(variables: Mapping[str, str]) -> Iterator[None]:
 
 
 def make_home() -> Path:
-    """Create the temporary home. Delete it only after Ray has stopped: without it, Ray sends the queries."""
+    """Create and return a temporary home directory whose configuration stops Ray's metadata queries.
+
+    Delete it only after Ray has stopped, because Ray sends the queries if it is missing.
+    """
     home = Path(mkdtemp(prefix="seatrial-ray-"))
     (home / "ray_bootstrap_config.yaml").write_text("provider: {type: local}\n", encoding="utf-8")
     return home

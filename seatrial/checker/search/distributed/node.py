@@ -72,7 +72,10 @@ class Problem:
         *,
         symmetric: bool,
     ) -> "Problem":
-        """Recreate a problem on another machine, with the property names and kinds in `kinds`."""
+        """Recreate a problem on another machine, from the system and the properties that `factory` returns.
+
+        `kinds` selects the properties by name, and gives the kind that each has in this search.
+        """
         system, known = factory()
         by_name = {prop.name: prop for prop in known}
         return cls(system, [evolve(by_name[name], kind=kind) for name, kind in kinds], symmetric)
@@ -80,7 +83,7 @@ class Problem:
 
 @define
 class Ledger:
-    """The states that a node handled in one level. The coordinator reconciles the ledgers of all nodes."""
+    """Counts of the states that a node handled in one level, by which the coordinator detects lost data."""
 
     sent: Array
     """The `_tally` of the successors for each owner, including this node."""
@@ -113,7 +116,7 @@ class NodeResult:
 
 
 class SyncedExpansion(Expansion):
-    """A level expander whose tables follow the shared query log."""
+    """An `Expansion` that calls the model in the order of the shared `QueryLog`, so that all ids agree."""
 
     shares_ids = True
     sync_queries: SyncQueries
@@ -157,7 +160,11 @@ class SearchNode(SyncedExpansion):
         self._expanding = self._newest = Level(len(self.system.processes))
 
     def prepare(self, aliases: Mapping[HashPair, HashPair], digest: str) -> None:
-        """Build the coordinator's tables from its hash aliases, verify their digest, and load saved rows."""
+        """Build the same tables as the coordinator, and load this node's rows from its checkpoint, if any.
+
+        `aliases` are the coordinator's `ValueHasher.aliases`. Raises WrongUsage if the ids do not match
+        `digest`.
+        """
         self.tables.hasher.add_aliases(aliases)
         self.tables.row_of(self.system.initial())
         self.compare(digest)
@@ -166,7 +173,7 @@ class SearchNode(SyncedExpansion):
             self._newest = self.store.restore_level(self.store.saved["levels"][-1], self.tables)
 
     def compare(self, digest: str) -> None:
-        """Raise WrongUsage unless the tables match the coordinator's digest."""
+        """Catch up with the query log, and raise WrongUsage unless `Tables.ids_digest` equals `digest`."""
         self._memoize(NO_QUERY)
         if self.tables.ids_digest() != digest:
             raise WrongUsage(
@@ -224,7 +231,11 @@ class SearchNode(SyncedExpansion):
         )
 
     def expand(self, begin: int, end: int) -> list[Successors]:
-        """Expand a range of rows, and return the successors by owner. This node's own are retained."""
+        """Expand this node's rows `begin` to `end`, and return the successors to send to each node.
+
+        A successor goes to the node that owns its fingerprint. This node's own entry is empty, because it
+        keeps those successors for its next `submit`.
+        """
         partitions = [[NO_SUCCESSORS] * self._nodes]
         end = min(end, self._expanding.size)
         assert CHUNK % ROWS == 0, "a batch is within one block"
@@ -255,13 +266,19 @@ class SearchNode(SyncedExpansion):
         self._own = []
 
     def deduplicate(self, offsets: Sequence[int]) -> list[Array]:
-        """Return the keys of the new states, split by source node according to the row `offsets`."""
+        """Mark the pending states as visited, and return their step keys, in one array for each source node.
+
+        `offsets` has the index in the level of each node's first row.
+        """
         keys = self._pending.deduplicate(self.store.begin)
         boundaries = np.array(offsets[1:], np.uint64) << np.uint64(ORDINAL_BITS)
         return np.split(keys, np.searchsorted(keys, boundaries))
 
     def finish_level(self, *keys: Array) -> NodeResult:
-        """Build the new states that this node discovered, and report on the level."""
+        """Build the new states that this node's steps discovered, and return its results for the level.
+
+        `keys` has an array of step keys from each node's `deduplicate`.
+        """
         own_keys = np.sort(np.concatenate(keys)) - np.uint64(self._offset << ORDINAL_BITS)
         self.build(self._expanding, self._newest, own_keys)
         return NodeResult(

@@ -57,13 +57,19 @@ class Actor:
         )
 
     def invoke(self, parts: int, method: str, *args: Any) -> Any:
-        """Call a method of the node. Ray does not unpack a result with a single part, so do that here."""
+        """Call a method of the node, and return its result, which has `parts` items unless `parts` is 0.
+
+        Ray splits several items into separate futures, but not a single one, so that is unpacked here.
+        """
         result = getattr(self._node, method)(*args)
         return result[0] if parts == 1 else result
 
 
 def _make_after_loading(files: Sequence[str], make: Callable[[], Problem]) -> Problem:
-    """Load the modules that the user named by path. A machine without such a file imports it by name."""
+    """Load the user's model files, and then return ``make()``.
+
+    A file that this machine lacks is skipped, so its module must be importable by name.
+    """
     for file in files:
         if Path(file).is_file():
             load_module(file, file)

@@ -12,7 +12,7 @@ class NodeLostError(Exception):
 
 
 class Transport(Protocol):
-    """Starts search nodes and calls their methods. Any that reaches a node may raise `NodeLostError`."""
+    """Starts search nodes and calls their methods. Any contact with a node may raise `NodeLostError`."""
 
     nodes: int
 
@@ -20,7 +20,10 @@ class Transport(Protocol):
         """Set the number of nodes. None selects one per free core."""
 
     def start(self, query_batches: Sequence[Array], directories: Sequence[tuple[str, Json]]) -> None:
-        """Replace all nodes and the query log. `directories` is empty, or has a path and record per node."""
+        """Start new nodes and a new `QueryLog` that holds `query_batches`, replacing any earlier ones.
+
+        `directories` has each node's checkpoint directory and resume point, or is empty without a checkpoint.
+        """
 
     def sync_queries(self, known: int, missing: Array) -> Sequence[Array]:
         """Call `QueryLog.sync_queries` on the shared log."""

@@ -49,10 +49,11 @@ UNDECIDED_ON_QUOTIENT = (
 def check_liveness(
     result: Result, graph: Graph, liveness: Sequence[LivenessProperty], limits: Limits = Limits()
 ) -> Result:
-    """Add the status of each liveness property to the result of a complete search.
+    """Check liveness properties on the graph of a complete search, and return its updated `result`.
 
     The reported run is for the first violated property, or else the first undetermined one. Without either, a
-    property that cannot be decided makes the result incomplete. Those with the same name count as one.
+    property that cannot be decided makes the result incomplete. Properties with the same name count as one,
+    which has the worst of their statuses.
     """
     started = monotonic()
     counterexamples: dict[str, Violation] = {}
@@ -107,7 +108,7 @@ class LivenessResult:
 
     @property
     def rank(self) -> tuple[int, bool]:
-        """Orders the results for the parts of a property. The lowest is that of the whole."""
+        """A sort key that puts the worst result first, for combining properties that have the same name."""
         return ("violated", "undetermined", "unchecked", "holds").index(self.status), not self.was_triggered
 
 
@@ -140,7 +141,10 @@ def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[LivenessResul
 def _validated_counterexample(
     graph: Graph, prop: LivenessProperty, outcome: LivenessResult
 ) -> Violation | None:
-    """Lift a run from the graph and validate it. Return None if there is none or it starves a message."""
+    """Convert the run in `outcome` to actions of the model, validate it, and return it as a `Violation`.
+
+    Return None if the property holds, or if the run is unfair because it starves a message.
+    """
     if outcome.status == "holds":
         return None
     actions = map(graph.action_of, outcome.run)

@@ -77,9 +77,10 @@ def units_of(graph: Graph, fairness: Fairness, granularity: Grouping = Grouping.
 
 
 def unit_key(action: Action) -> Hashable:
-    """Return a key that groups actions by message class, source and destination.
+    """Return the key of an action's fairness unit under `Grouping.CLASSES`.
 
-    With a quotient, a message's counters grow with each loop iteration, so its value cannot identify it.
+    Actions of one kind share a key if their messages have the same class, source and destination. With a
+    quotient, a message's counters grow with each loop iteration, so its value cannot identify it.
     """
     message = action.message
     if message is None:
@@ -170,7 +171,7 @@ class _Pairs:
         return _Pairs(self.states[mask], self.units[mask])
 
     def keys(self, component: Array, units: Units) -> Array:
-        """Return one number for each pair of a component and a unit (int64)."""
+        """Return, for each pair, one int64 that identifies its state's SCC together with its unit."""
         return component[self.states].astype(np.int64) * units.size + self.units
 
 

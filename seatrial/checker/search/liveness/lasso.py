@@ -17,9 +17,10 @@ from seatrial.checker.search.liveness.fairness import NO_UNIT, Units
 def shortest_path(
     graph: Graph, targets: Array, origins: Array, allowed: Array
 ) -> tuple[int, list[int]] | None:
-    """Return the nearest state in the mask `targets` and its path from the initial state, or None.
+    """Return the nearest state in the mask `targets` and the transitions to it from state 0, or None.
 
-    The path first reaches one of `origins` through any states, and then stays within the mask `allowed`.
+    The path first reaches one of the states `origins` through any states, and then stays within the mask
+    `allowed`.
     """
     found = _path_from(graph, targets, origins, allowed)
     if found is None:
@@ -80,7 +81,10 @@ class LoopBuilder:
         self.enabled = enabled[np.argsort(enabled[:, 0], kind="stable")]
 
     def build(self, entry: int) -> list[int]:
-        """Return the steps of a loop that begins and ends in a state."""
+        """Return the transitions of a fair loop that begins and ends in the state `entry`.
+
+        The list is empty if staying in that state forever is fair.
+        """
         current = entry
         states, taken, loop = [entry], set[int](), list[int]()
         while True:
@@ -114,7 +118,11 @@ class LoopBuilder:
         return set(self.enabled[first:last, 1].tolist()) - {NO_UNIT}
 
     def _path_to_obligation(self, current: int, outstanding: set[int], states: list[int]) -> list[int]:
-        """Return the shortest path that satisfies one more obligation."""
+        """Return the transitions of a shortest path from `current` that meets one more obligation.
+
+        The path takes one of the `outstanding` fairness units, reaches a state that disables a weakly fair
+        one, or reaches a state in `visit` if the loop's `states` include none yet.
+        """
         is_required = np.isin(self.unit_of_step, list(outstanding))
         targets = _mask(self.graph, self.sources[is_required])
         for unit in outstanding:

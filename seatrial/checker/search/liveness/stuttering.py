@@ -10,7 +10,10 @@ from seatrial.core.system import Stutter
 
 
 def with_stuttering(graph: Graph, prop: LivenessProperty) -> Graph:
-    """Return the graph with a self-loop wherever a fairness unit can stutter. Its action has no parts."""
+    """Return the graph with a self-loop wherever a fair action can make a choice that has no effect.
+
+    Such a choice is not a step, but it satisfies fairness. The self-loop's action has no parts.
+    """
     units = {
         action.stutter: action
         for action in graph.actions

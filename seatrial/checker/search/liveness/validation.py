@@ -117,7 +117,11 @@ def validate_lasso(
 def _validate_pruned(
     system: System, prop: LivenessProperty, last: GlobalState, pending: str | None
 ) -> Validation:
-    """Check that the property is still undecided in the last state, where a bound prunes a fair action."""
+    """Validate a run that ends at a bound, and return the status ``undetermined`` if it is valid.
+
+    A bound must prune a fair action in the state `last`. `pending` describes why the property is still
+    undecided there, and is None if it is already satisfied.
+    """
     if pending is None:
         return Validation(None, reason="the property is already satisfied in its last state")
     pruned = {
@@ -142,7 +146,11 @@ def _validate_pruned(
 def _describe_pending(
     prop: LivenessProperty, projections: Sequence[GoalArgument], unmet: Sequence[GoalResult]
 ) -> str | None:
-    """Describe the open question after a run, or return None if no continuation can violate the property."""
+    """Return the start of a sentence about what is still unknown after a run that ends at a bound.
+
+    Return None if no continuation can violate the property. For each state of the run, `projections` has the
+    property's argument, and `unmet` has the goal's message, or None where the goal holds.
+    """
     when = f"after step {len(projections) - 1}" if len(projections) > 1 else "in the beginning"
     goal_holds = unmet[-1] is None
     match prop.when:
@@ -170,7 +178,10 @@ def _find_trigger(
 
 
 def unmet_since(unmet: Sequence[GoalResult]) -> int:
-    """Return the index just after the last state in which the goal held."""
+    """Return the index from which a goal is unmet to the end of a run: just after the last None in `unmet`.
+
+    The result is 0 if the goal never held.
+    """
     return max((number for number, message in enumerate(unmet, start=1) if message is None), default=0)
 
 
@@ -200,7 +211,7 @@ def _describe_violation(
 
 
 def _describe_loop(unmet: Sequence[GoalResult]) -> str:
-    """Describe the first state of a loop that misses the goal. The other states may differ from it."""
+    """Return a phrase that says how a loop misses its goal forever, quoting the first message in `unmet`."""
     missing = next(message for message in unmet if message is not None)
     if len({*unmet}) == 1:
         return say("from some time on and for ever, {what}", what=missing)
@@ -208,7 +219,7 @@ def _describe_loop(unmet: Sequence[GoalResult]) -> str:
 
 
 def _describe_since(number: int, unmet: Sequence[GoalResult], loop: int, trigger: str | None = None) -> str:
-    """Describe a goal that is never met from step `number` on, and its trigger."""
+    """Return the message for a goal that is never met from step `number` on, with its trigger if any."""
     missing = unmet[loop]
     if any(message != missing for message in unmet[number:]):  # it describes only some of those states
         if trigger in {None, missing}:

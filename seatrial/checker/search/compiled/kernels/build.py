@@ -29,11 +29,22 @@ from seatrial.checker.search.compiled.kernels.steps import filter_sends, merge, 
 
 @kernel
 def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, combinations):
-    """Write the target row and the predecessor of each chosen step.
+    """Build the successor states of the `chosen` steps, and queue their new property arguments.
 
-    New arguments of properties are added to two key sets: `pairs` for pairwise properties, and `combinations`
-    (one local state per process) for global ones. Returns the number of rows built, which is less than
-    ``len(chosen)`` if either set is full.
+    Args:
+        p: The `Program`.
+        rows: The block of source states.
+        steps: A `StepBuffer` of steps from those rows.
+        chosen: The indices in `steps` of the steps to build.
+        into: Receives the row of each successor.
+        parents: Receives the index of each source state in its level.
+        ordinals: Receives the index of each action among the candidates of its source state.
+        level_start: The index of ``rows[0]`` in its level.
+        pairs: A key set that receives the new arguments of pairwise properties.
+        combinations: The same for global properties, which take one local state per process.
+
+    Returns:
+        The number of rows built, which is less than ``len(chosen)`` if either set is full.
     """
     sends, used = scratch(MAX_SENDS, np.int32), scratch(MAX_PARTS, np.int32)
     result = scratch(RESULT_SIZE, np.int64)
@@ -76,7 +87,10 @@ def build(p, rows, steps, chosen, into, parents, ordinals, level_start, pairs, c
 
 @inline
 def _queue_checks(p, old, new, process, pairs, combinations):
-    """Queue property checks for a changed process. Unchanged projections were queued with the parent."""
+    """Queue the property arguments that involve `process`, which differs between the rows `old` and `new`.
+
+    A projection that has not changed is skipped, because it was queued with the parent state.
+    """
     projections, views, before, local = p.projections, p.views, old[process], new[process]
     if not p.local_seen[local]:
         p.local_seen[local] = 1

@@ -1,4 +1,9 @@
-"""Number the candidate actions of a state as `System.candidates` does: those of the kinds, then branches."""
+"""Number the candidate actions of a state in the order of `System.candidates`.
+
+The *listed* actions come first: for each kind of action, its static actions or its actions on the messages in
+flight. The *branches* follow. They are the alternatives that replace a listed action whose reaction makes a
+choice. An action's position in this order is its *ordinal*.
+"""
 
 import numpy as np
 
@@ -25,7 +30,7 @@ from seatrial.checker.search.compiled.kernels.steps import try_action
 
 @kernel
 def decode_actions(p, rows, keys, count, into):
-    """Convert the first `count` step keys (see `StepBuffer.keys`) to action ids."""
+    """Write to `into` the action id for each of the first `count` step keys (see `StepBuffer.keys`)."""
     for i in range(count):
         r, ordinal = keys[i] >> ORDINAL_BITS, keys[i] & ORDINAL_MASK
         action_id = listed_action(p, rows, r, ordinal)
@@ -42,7 +47,11 @@ def decode_actions(p, rows, keys, count, into):
 
 @inline
 def listed_action(p, rows, r, ordinal):
-    """Return the id of a row's candidate action. For the first branch, return -1, for the second -2, etc."""
+    """Return the id of the candidate action of row `r` that has the index `ordinal`.
+
+    If that index lies beyond the listed actions, return -1 for the first branch, -2 for the second, and so
+    on.
+    """
     for kind in range(p.kinds.shape[0]):
         column, first, last = p.kinds[kind, KIND_COLUMN], p.kinds[kind, KIND_FIRST], p.kinds[kind, KIND_LAST]
         if column < 0:
@@ -63,9 +72,11 @@ def listed_action(p, rows, r, ordinal):
 
 @cold_path
 def branches_of(p, rows, r, action_id, priorities):
-    """Return the offset in `p.branches` of an action's branches in a row, whose reactions must be known.
+    """Return the offset in `p.branches` of an action's branches in row `r`, and updated `priorities`.
 
-    `priorities` are those of the enabled actions before this one. They are returned too, with its own.
+    The offset is 0 if the action is disabled or does not branch. Its reactions must already be in the tables.
+    `priorities` is the mask of the priorities of the enabled actions before this one, to which the action's
+    own is added if it is enabled.
     """
     action, offset = p.actions[action_id], np.int64(0)
     if priorities & URGENT and action[PRIORITY] == WAITS_FOR_URGENT:

@@ -34,9 +34,10 @@ def _copy(steps, i, into, position):
 
 @kernel
 def drop_recent(steps, found, recent, taken):
-    """Count actions in `taken`, drop steps to recently seen states, and return the number left.
+    """Remove from the first `found` steps those whose target was seen recently, and return the number left.
 
-    `recent` is a direct-mapped cache with one row per bucket. Its width is a power of two.
+    `recent` is a direct-mapped cache of fingerprints, with one row per bucket. Its width is a power of two.
+    `taken` counts every step by its action id, including the removed ones.
     """
     count, mask = 0, np.uint64(recent.shape[1] - 1)
     for i in range(found):
@@ -53,7 +54,10 @@ def drop_recent(steps, found, recent, taken):
 
 @kernel
 def interleave(steps, early, late, taken):
-    """Merge the `late` steps into the first `early` steps by key, and count their actions in `taken`."""
+    """Merge the buffer `late` into the first `early` entries of `steps`, keeping them sorted by key.
+
+    `taken` counts the late steps by their action ids.
+    """
     for i in range(len(late.keys) - 1, -1, -1):
         while early and steps.keys[early - 1] > late.keys[i]:
             _copy(steps, early - 1, steps, early + i)
@@ -64,7 +68,7 @@ def interleave(steps, early, late, taken):
 
 @kernel
 def count_locals(rows, columns, into):
-    """Count the occurrences of each local state id in the first `columns` columns."""
+    """Increment ``into[id]`` for each local state id in the first `columns` columns of `rows`."""
     for i in range(len(rows)):
         for j in range(columns):
             into[rows[i, j]] += 1
@@ -72,10 +76,11 @@ def count_locals(rows, columns, into):
 
 @kernel
 def add_pending(visited, pending, min_keys, fingerprints, buckets, keys, found, base):
-    """Add unvisited fingerprints to `pending`, with their smallest ``base + key`` in `min_keys`.
+    """Add to the table `pending` those of the first `found` fingerprints that are not in `visited`.
 
-    Returns the number added. If a bucket is full, returns -1 minus that number, and the call can be repeated
-    with a larger table.
+    `min_keys` has the same slots as `pending`, and keeps the smallest step key, ``base + keys[i]``, of each
+    fingerprint. Returns the number added. If a bucket is full, returns -1 minus that number, and the call can
+    be repeated with a larger table.
     """
     new = 0
     for i in range(found):
@@ -100,7 +105,7 @@ def add_pending(visited, pending, min_keys, fingerprints, buckets, keys, found, 
 
 @kernel
 def discard_pending(pending, min_keys, fingerprints, buckets, sentinel):
-    """Overwrite the key of each of these fingerprints with `sentinel`, if it is pending."""
+    """Mark as duplicates those `fingerprints` that are in `pending`, by writing `sentinel` to `min_keys`."""
     for i in range(len(fingerprints)):
         if i + PREFETCH_DISTANCE < len(fingerprints):
             prefetch_slot(pending[buckets[i + PREFETCH_DISTANCE]], fingerprints[i + PREFETCH_DISTANCE])

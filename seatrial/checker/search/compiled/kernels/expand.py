@@ -1,5 +1,19 @@
 """Generate successors: try every action in each state, and fingerprint the result.
 
+Most successors have been visited before, so building them would be wasted work. A fingerprint is a sum of
+hashes, and each memoized reaction stores the amount by which it changes that sum. A successor's fingerprint
+is therefore its source's plus a *delta*, and only the new states are built later.
+
+An action is tried on up to three paths, each more general than the last:
+
+1. `_take` adds the delta of an action that has one part.
+2. `_take_any` adds up the deltas of several parts, and handles priorities and most pruned steps.
+3. `_take_slow_path` applies the action to a copy of the local states.
+
+A delta is used only where it is exact. It may not be if a sent message is already in flight, which a Bloom
+filter of the row's messages detects, or under symmetry reduction. The first use of a reaction also takes the
+slow path, which flags it for the step properties.
+
 Searches spend most of their time here. Adjacent rows are similar enough for branches to predict well, so the
 code minimizes instruction count. `program` describes the data layout.
 """
@@ -183,7 +197,13 @@ def _hash_renamings(p, row, in_flight, base):
 
 @inline
 def _candidate_mask(p, row, in_flight, word, work):
-    """Return a mask of the static actions to try in a word, and ENABLED if a skipped one is enabled."""
+    """Return a bit mask of the static actions worth trying in a row, and a row flag.
+
+    The mask covers the 64 actions at offset `word` of `Program.action_masks`. Actions that are known to be
+    disabled are left out. So are known self-loops and pruned actions, unless pruned steps are being recorded;
+    their bounds are added to `work`. The flag is ENABLED if one of those shows that the row is not
+    deadlocked, and otherwise 0.
+    """
     records_pruned, bounds = len(work.pruned) > 0, work.counters[BOUNDS]
     wanted, bits, sending, exceeded = POSSIBLE if records_pruned else EFFECTIVE, ZERO, ZERO, 0
     for j in range(p.processes):
@@ -237,7 +257,10 @@ def _take_all(p, source, messages, distinct, found, work, steps, watched):
 
 @cold_path
 def _take_branches(p, rows, r, in_flight, base, found, flags, work, steps, watched):
-    """Continue `_take_all` with the branches of a row's actions."""
+    """Write the steps for the branches of row `r`'s actions, after the steps that `_take_all` has written.
+
+    Like that function, start at index `found` of `steps`, and return the next free index and the row flags.
+    """
     listed = 0
     while listed_action(p, rows, r, listed) >= 0:
         listed += 1
@@ -263,9 +286,10 @@ def _take_branches(p, rows, r, in_flight, base, found, flags, work, steps, watch
 
 @inline
 def _take(p, source, action_id, key, found, flags, work, steps, watched):
-    """Write an action's step at index `found` if it has one. Return the next free index and the flags.
+    """Try one action, and write its step at index `found` of `steps` if it is enabled and within bounds.
 
-    This is the fast path, for a single-part action that stays within bounds.
+    Return the next free index and the updated row flags. This is the fast path, for an action with a single
+    part and an exact delta. Any other goes to `_take_any`.
     """
     rows, r, _, spare, bloom, _base, row_primary, row_secondary = source
     action, row = p.actions[action_id], rows[r]
@@ -325,7 +349,12 @@ def _write(steps, index, action_id, key, primary, secondary):
 
 @inline
 def _sum_deltas(p, row, action, bloom):
-    """Return an action's last outcome, its total hash and message count deltas, and its exceeded bounds."""
+    """Add up the precomputed effects of an action's parts in a row.
+
+    Returns the last outcome that was looked up, the changes in the primary hash, the secondary hash and the
+    message count, and the mask of exceeded bounds. The change in the count includes the flag INEXACT if the
+    sums cannot be trusted, and UNTAKEN if an outcome is used for the first time.
+    """
     primary, secondary, added, mask = (
         np.uint64(action[PRIMARY_DELTA]),
         np.uint64(action[SECONDARY_DELTA]),

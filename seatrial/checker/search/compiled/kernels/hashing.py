@@ -81,7 +81,7 @@ def add_key(keys, key):
 
 @inline
 def home_slot(bucket, key):
-    """Return the first slot of the cache line at which probing for a fingerprint starts."""
+    """Return the index at which probing for `key` starts in a bucket. It is the first of a cache line."""
     return np.int64((key & LOWER_HALF) * np.uint64(len(bucket)) >> HALF) & -WORDS_PER_LINE
 
 
@@ -140,7 +140,7 @@ def insert_visited(table, first, last, fingerprints, buckets, fresh):
 
 @inline
 def prefetch_slot(bucket, key):
-    """Prefetch the cache line for an upcoming lookup."""
+    """Prefetch the cache line at which `look_up` will start probing for `key` in a bucket."""
     prefetch(bucket, home_slot(bucket, key))
 
 
@@ -159,6 +159,6 @@ def rehash(old, new, first, last):
 
 @kernel
 def get_values(keys, values, wanted, count, into):
-    """Look up the first `count` keys of `wanted`, all of which must be in the map."""
+    """Write to `into` the values of the first `count` keys in `wanted`, all of which must be in the map."""
     for i in range(count):
         into[i] = values[find_slot(keys, wanted[i])]

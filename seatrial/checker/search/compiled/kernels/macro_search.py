@@ -59,7 +59,7 @@ class EquivalenceClasses(NamedTuple):
 
 @inline
 def _begin(p, step, classes, level, source):
-    """Load row `source` of a level into the scratch space."""
+    """Reset the scratch space `step` to the state and the history in row `source` of a level."""
     width = level.shape[1] - len(step.history)
     for i in range(step.row.shape[1]):
         step.row[0, i] = level[source, i] if i < width else NO_MESSAGE
@@ -85,7 +85,10 @@ def _is_blocked(p, step, kind):
 
 @inline
 def _abstract_hash(p, step, classes, column, salt):
-    """Hash the equivalence classes in the current row, ignoring the order of the processes."""
+    """Return a hash of the current state that ignores the order of its processes and messages.
+
+    Each local state and message counts only by its equivalence class, in column `column` of `classes`.
+    """
     total = salt
     for j in range(p.processes):
         total += mix64(classes.local_states[step.row[0, j], column])
@@ -111,7 +114,10 @@ def _add_successor(p, step, classes, depth, visited, successors):
 
 @inline
 def _is_full(max_checks, deferred, left, successors, checks):
-    """Return whether the buffers cannot hold another macro step. One more task can still be deferred."""
+    """Return whether a buffer lacks room for another macro step. `left` tasks are already in `deferred`.
+
+    The last row of `deferred` is held back, so that the current task can still be deferred.
+    """
     return (
         left + 1 >= len(deferred)
         or successors.sizes[1] == len(successors.pending)
@@ -137,7 +143,11 @@ def _run_task(
     checks,
     count,
 ):
-    """Run a task, appending blocked work to `deferred`. Return the new number of deferred tasks."""
+    """Run the macro steps that start with a task's action, for every vector of choices.
+
+    New states go to `successors`. A macro step that needs a missing reaction or more buffer space is appended
+    to `deferred`, which has `left` tasks so far. Return the new number of deferred tasks.
+    """
     source, kind, position = task[SOURCE], task[KIND], task[POSITION]
     has_message = p.kinds[kind, 0] >= 0
     action_id = p.message_actions[level[source, position], p.kinds[kind, 0]] if has_message else position
@@ -189,7 +199,10 @@ def _run_task(
 
 @inline
 def _is_redundant(p, classes, level, source, action_id):
-    """Return whether an earlier action does the same at an equivalent process."""
+    """Return whether a static action can be skipped in row `source` of a level.
+
+    It can if an earlier action differs only in its process, and that process is in an equivalent state.
+    """
     own_class = classes.local_states[level[source, p.actions[action_id, PROCESS]], 0]
     peer = classes.peers[action_id]
     while peer >= 0:

@@ -119,7 +119,11 @@ def _remove(step, index):
 
 @inline
 def _take(p, step, action_id, index, checks):
-    """Apply an action whose message is at `index`, or -1. Return 1, UNKNOWN, or DISABLED (also if pruned)."""
+    """Apply one action to the state in `step`, and queue the checks of its changes and its messages.
+
+    `index` is the position of the action's message in the row, or -1. Return 1 on success, UNKNOWN if a
+    reaction is not in the tables, or DISABLED if the action is disabled or exceeds a bound.
+    """
     sent = try_action(p, step.row, 0, action_id, step.current, step.sends, step.used, step.result)
     if sent < 0:
         return sent
@@ -172,7 +176,11 @@ def _deliver(p, step, index, process, checks):
 
 @inline
 def _choose(step, options):
-    """Return the current choice among `options` alternatives."""
+    """Return which of `options` alternatives to take at the next choice point, according to `step.choices`.
+
+    The number of alternatives is recorded for `advance_choices`. Beyond the last choice point that the vector
+    can hold, the result is 0.
+    """
     if options == 1 or step.counts[CHOICES] == len(step.choices):
         return 0
     step.options[step.counts[CHOICES]] = options
@@ -193,7 +201,11 @@ def advance_choices(step, fixed):
 
 @inline
 def run_macro_step(p, step, action_id, index, destinations, max_late, has_urgent, checks):
-    """Apply an action, then deliver, lose or delay each resulting message. Returns like `_take`."""
+    """Apply an action, then deliver, lose or delay each resulting message as `step.choices` says.
+
+    At most `max_late` messages are delayed in a whole run. Return 1 on success, UNKNOWN if a reaction is not
+    in the tables, or DISABLED if the first action is disabled or exceeds a bound.
+    """
     status = _take(p, step, action_id, index, checks)
     if status < 0:
         return status

@@ -4,6 +4,10 @@ A *row* encodes a global state: one local state id per process, then the sorted 
 padded with -1. An *outcome* is the id of a memoized reaction of a local state to an event. A *static* action
 is one that does not depend on a message. An action consists of *parts*, each of which applies one event to
 one process. In every kernel, ``p`` is the `Program`.
+
+For example, the row ``[4, 9, 2, 7, -1]`` of a system with three processes has the local states 4, 9 and 2,
+and message 7 in flight. To apply an event to the first process, a kernel reads the outcome in row 4 of
+`Program.dense`. `Program.outcomes` then gives the next local state and the messages that are sent.
 """
 
 from typing import Any, NamedTuple

@@ -178,7 +178,7 @@ def precompute(p, local_states, events, outcomes, begins, static):
 
 @inline
 def _compute_deltas(p, before, outcome):
-    """Fill in `p.deltas` for an outcome."""
+    """Store in `p.deltas` how an outcome of the local state `before` changes the hashes and message count."""
     after = p.outcomes[outcome, NEXT_LOCAL]
     primary = p.local_hashes[after, 0] - p.local_hashes[before, 0]
     secondary = p.local_hashes[after, 1] - p.local_hashes[before, 1]
@@ -199,7 +199,10 @@ def _compute_deltas(p, before, outcome):
 
 @inline
 def merge(rows, r, processes, rank, removed, sends, count, into, target):
-    """Write the sorted messages of a successor of row `r`: drop `removed`, and add ``sends[:count]``."""
+    """Write a successor's messages to row `target` of `into`, sorted by `rank` and padded with -1.
+
+    They are the messages of row `r` of `rows`, without one copy of `removed`, and with ``sends[:count]``.
+    """
     size = processes
     j = processes
     while j < rows.shape[1] and rows[r, j] >= 0:

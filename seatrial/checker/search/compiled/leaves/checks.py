@@ -22,7 +22,10 @@ MAX_RUNS_UNSPLIT = 100
 
 
 class _Binding(NamedTuple):
-    """`process` is the one whose steps a property of `Shape.STEP` judges."""
+    """A property, and the root of the decision tree that evaluates it for one choice of processes.
+
+    For a property of `Shape.STEP`, `process` is the process whose steps it judges.
+    """
 
     prop: Property
     root: int
@@ -30,12 +33,20 @@ class _Binding(NamedTuple):
 
 
 def _without_scan(read: ColumnRead) -> ColumnRead:
-    """Widen a scan of the whole property. In the tree of a part, its number may stand for another loop."""
+    """Replace a loop's read of a large set by a read of all members. Return any other read unchanged.
+
+    Loops are numbered within a run. In the tree of one conjunct, a number from a run of the whole property
+    may stand for another loop.
+    """
     return SetRead(read.column, ALL_BITS) if isinstance(read, SetRead) and read.scan else read
 
 
 class Checker:
-    """The properties of a search, except those of one message. Raises UnsupportedError for an unusual one."""
+    """Finds the rows and steps that violate a property or reach a witness, using decision trees.
+
+    Properties of a single message are left to the caller. Raises UnsupportedError for a property that cannot
+    be memoized by the columns that it reads.
+    """
 
     def __init__(
         self,
@@ -66,6 +77,7 @@ class Checker:
                 bindings.append(_Binding(prop, root, next(iter(check.sides[0].values()))))
 
     def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
+        """Evaluate the property or conjunct of `root` on rows. Return its reads, and whether to flag them."""
         self._runs[root] += 1
         learner = self._learners[root]
         reads, is_notable = learner.learn(rows, self._parts.get(root))
@@ -75,7 +87,11 @@ class Checker:
         return reads, is_notable
 
     def _roots(self, root: int) -> list[int]:
-        """Return the roots of the trees that together decide a property."""
+        """Return the roots of the trees that together decide the property whose own tree is `root`.
+
+        That is ``[root]``, until the property has run `MAX_RUNS_UNSPLIT` times. From then on, each of its
+        conjuncts has a tree, if it can be split.
+        """
         if root not in self._part_roots and self._runs[root] >= MAX_RUNS_UNSPLIT:
             learner = self._learners[root]
             parts = {self.trees.add_root(): part for part in learner.check.predicate.conjuncts()}
@@ -85,12 +101,19 @@ class Checker:
         return self._part_roots.get(root) or [root]
 
     def notable_states(self, rows: Array) -> Iterator[tuple[Property, int]]:
-        """Yield each property with the first row that it must be evaluated on in full, if there is one."""
+        """Yield each state property with the index of the first row that violates or reaches it, if any.
+
+        A row in which the property raises an error counts too. The caller must evaluate the property on that
+        state to get its message.
+        """
         for prop, root, _ in self._of_states:
             yield from self._notable(prop, root, [rows], np.arange(len(rows)))
 
     def notable_steps(self, rows: Array, sources: Array, targets: Array) -> Iterator[tuple[Property, int]]:
-        """Like `notable_states`, for the steps from some of the rows."""
+        """Like `notable_states`, for the properties of steps. The index is that of a step.
+
+        Step ``i`` leads from ``rows[sources[i]]`` to ``targets[i]``.
+        """
         if not self._of_steps:
             return
         before = rows.take(sources, axis=0)

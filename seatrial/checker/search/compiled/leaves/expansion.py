@@ -25,19 +25,26 @@ BATCH = 1 << 13
 """The rows that are expanded at once."""
 
 _ROOT, _KIND, _NEEDS_EFFECT, _URGENT, _WAITS, _FAULT = range(6)
-"""The facts about an action. One that needs an effect is disabled if it changes and sends nothing."""
+"""The columns of `Expander._actions`.
+
+An action with `_NEEDS_EFFECT` counts as disabled if it changes nothing and sends nothing.
+"""
 
 _ACTION, _SETTING, _IS_BRANCH = range(3)
-"""The facts about an `Offer`."""
+"""The columns of `Expander._offers`. An `Offer` is an action that a setting allows."""
 
 _SENDS, _EXCEEDED, _CHOICES = range(3)
-"""The facts about a `Patch`, each the number of a tuple. That of the empty tuple is 0."""
+"""The columns of `Expander._patches`. Each holds the number that a `Numbering` gives to a tuple."""
 
 _Step = tuple[str, Event] | None
 
 
 class Steps(NamedTuple):
-    """The steps within the bounds: the index of each one's row, its successor, and its kind of action."""
+    """The transitions from a batch of rows, in the order of the reference search.
+
+    `sources`, `targets` and `kinds` have an item for each step within the bounds: the index of its source
+    row, its successor row, and the index of its kind of action.
+    """
 
     sources: Array
     targets: Array
@@ -51,7 +58,10 @@ class Steps(NamedTuple):
 
 
 class Numbering(dict[tuple[object, ...], int]):
-    """Numbers tuples as they are looked up."""
+    """Assigns consecutive numbers to tuples on their first lookup. The empty tuple is 0.
+
+    `values_` lists the tuples by number.
+    """
 
     def __init__(self) -> None:
         self[()] = 0
@@ -64,12 +74,16 @@ class Numbering(dict[tuple[object, ...], int]):
 
 
 def settings_of(rows: Array) -> Array:
-    """Return a view of the number of each row's surroundings."""
+    """Return a writable view of each row's setting: the number for its messages, links and faults."""
     return rows.view(np.int32)[:, 0]
 
 
 class Expander:
-    """Expands the rows of one system. `bounds_reached` names the bounds that have pruned a step."""
+    """Computes the successors of many rows at once, with steps that are memoized in decision trees.
+
+    `source` is the Python model from which `system` was built. `bounds_reached` names the bounds that have
+    pruned a step.
+    """
 
     def __init__(
         self, system: System, source: objects.System, large_sets: Collection[Field], poll: Callable[[], None]
@@ -106,13 +120,15 @@ class Expander:
 
     @property
     def width(self) -> int:
-        """The columns of a row, which fill whole 64-bit words."""
+        """The current number of 16-bit columns in a row, rounded up to whole 64-bit words."""
         return -(-self.columns.width // 4) * 4
 
     def widened(self, rows: Array) -> Array:
+        """Return rows padded with zeros to the current `width`."""
         return rows if rows.shape[1] == self.width else resized(rows, (len(rows), self.width))
 
     def expand(self, rows: Array) -> Steps:
+        """Return all steps from a batch of rows, and add the bounds that prune any to `bounds_reached`."""
         sources, offers = _ranges(self._offers_of(settings_of(rows)))
         roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
         sources, offers, patches = self._runs(rows, sources, offers, roots)
@@ -132,6 +148,7 @@ class Expander:
         is_pruned = (facts[:, _EXCEEDED] != 0) | (self._limits_of(settings) != 0)
         kept = np.flatnonzero(is_enabled & ~is_pruned)
         is_branch = (facts[kept, _CHOICES] != 0) | (self._offers.array[offers[kept], _IS_BRANCH] != 0)
+        # In each state, `System.candidates` has all other actions before any branch.
         kept = kept[self._order(2 * sources[kept] + is_branch, offers[kept], facts[kept, _CHOICES])]
         labels = self._offers.array[offers, _ACTION].astype(np.int64) << 32 | facts[:, _CHOICES]
         pruned = sources[is_enabled & is_pruned], labels[is_enabled & is_pruned]
@@ -140,13 +157,18 @@ class Expander:
         )
 
     def action_of(self, label: int) -> Action:
+        """Return the `Action`, including its choices, for an item of `Steps.labels`."""
         action = self._numbered_actions[label >> 32]
         choices = self._choices.values_[label & 0xFFFFFFFF]
         step = self.surroundings.step_of(action)
         return self._source.reactions.branch_of(*step, choices) if step and choices else action
 
     def after_start(self, rows: Array, process: str, events: Sequence[Event]) -> Array:
-        """Return all results of an `initially` method, which has an event for each argument, in order."""
+        """Apply an `initially` method of `process` to each row, and return all resulting rows in order.
+
+        `events` has one call of the method for each of its arguments. Raises UnsupportedError if a call sends
+        a message or exceeds a bound, or if there are too many results.
+        """
         if len(rows) * len(events) > MAX_OUTCOMES:
             raise UnsupportedError
         sources, calls = _ranges(np.tile([0, len(events)], (len(rows), 1)))
@@ -159,7 +181,11 @@ class Expander:
         return self._patched(self.widened(rows).take(sources[order], axis=0), patches[order])
 
     def _runs(self, rows: Array, sources: Array, offers: Array, roots: Array) -> tuple[Array, Array, Array]:
-        """Follow some roots through all choices. Return the row, offer and patch of each result."""
+        """Look up the results of steps for every nondeterministic choice that they can make.
+
+        Step ``i`` is the tree ``roots[i]``, applied to ``rows[sources[i]]``. Return three arrays with an item
+        for each result: its step's items in `sources` and in `offers`, and the number of its patch.
+        """
         found = [(sources[:0], offers[:0], roots[:0])]
         while len(roots):
             leaves = self.trees.results([rows], sources, roots)
@@ -174,7 +200,10 @@ class Expander:
         return all_sources, all_offers, patches
 
     def _patched(self, rows: Array, patches: Array) -> Array:
-        """Return rows with the values of their patches, and with 0 for each path that no longer exists."""
+        """Return new rows in which ``patches[i]`` is applied to ``rows[i]``.
+
+        A column becomes 0 if its container no longer has its key.
+        """
         self._values = self.widened(self._values)
         values = self._values.take(patches, axis=0)
         result: Array = np.where(values != 0, values, rows)
@@ -194,7 +223,7 @@ class Expander:
         return result
 
     def _order(self, groups: Array, offers: Array, choices: Array) -> Array:
-        """Return the permutation that sorts steps by their group, their offer and their choices."""
+        """Return the indices that sort steps by `groups`, then `offers`, then their tuples of choices."""
         tuples = self._choices.values_
         ranks = np.argsort(sorted(range(len(tuples)), key=lambda number: order_of(tuples[number])))
         return np.lexsort((offers * len(tuples) + ranks[choices], groups))
@@ -202,6 +231,7 @@ class Expander:
     # Surroundings
 
     def _offers_of(self, settings: Array) -> Array:
+        """Return, for each setting, the start and the length of the range of its actions in `_offers`."""
         self._offer_ranges.resize(len(self.surroundings.settings))
         ranges = self._offer_ranges.array
         for setting in set(settings[ranges[settings, 0] < 0].tolist()):
@@ -212,6 +242,7 @@ class Expander:
         return ranges[settings]
 
     def _settings_after(self, settings: Array, sends: Array) -> Array:
+        """Add the tuple of messages numbered ``sends[i]`` to ``settings[i]``, in place. Return `settings`."""
         sending = np.flatnonzero(sends)
         keys = (settings[sending].astype(np.int64) << 32 | sends[sending]).tolist()
         known = self._after_sending
@@ -222,6 +253,7 @@ class Expander:
         return settings
 
     def _limits_of(self, settings: Array) -> Array:
+        """Return, for each setting, the number in `_exceeded` of its exceeded bounds, or 0 for none."""
         for names in self.surroundings.exceeded[self._setting_limits.size :]:
             self._setting_limits.append(self._exceeded[names])
         return self._setting_limits.array[settings]
@@ -247,6 +279,7 @@ class Expander:
         return self._roots[step, choices]
 
     def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
+        """Run the step of `root` on a row. Return its reads, and an index into `_entry_ranges`."""
         step, choices = self._root_keys[root]
         lesson = (
             Lesson([], [Patch((), {}, (), ())])
@@ -275,7 +308,7 @@ class Expander:
 
 
 def differ(before: Array, after: Array) -> Array:
-    """Return whether each pair of rows differs in a field."""
+    """Return a mask of the rows in which `before` and `after` differ, ignoring their settings."""
     return (before[:, RESERVED:] != after[:, RESERVED:]).any(axis=1)  # type: ignore[no-any-return]
 
 
@@ -286,7 +319,10 @@ def _any_by_row(count: int, sources: Array, flags: Array) -> Array:
 
 
 def _ranges(ranges: Array) -> tuple[Array, Array]:
-    """Expand pairs of a start and a length. Return the index of the pair, and the position, for each item."""
+    """Enumerate the integers in (start, length) ranges. Return the index of each one's range, and its value.
+
+    For example, ``[[5, 2], [9, 1]]`` gives ``[0, 0, 1]`` and ``[5, 6, 9]``.
+    """
     starts, lengths = ranges.T
     owners = np.repeat(np.arange(len(ranges)), lengths)
     shifts = starts - (np.cumsum(lengths) - lengths)
@@ -294,7 +330,10 @@ def _ranges(ranges: Array) -> tuple[Array, Array]:
 
 
 def fingerprints(rows: Array) -> tuple[Array, Array]:
-    """Return the fingerprint and the bucket of each row. Further columns of 0 change neither."""
+    """Return the fingerprint and the visited-set bucket of each row.
+
+    Padding a row with zeros changes neither, so they stay valid when the search discovers more columns.
+    """
     primary = np.zeros(len(rows), np.uint64)
     secondary = np.zeros(len(rows), np.uint64)
     for index, words in enumerate(rows.view(np.uint64).T, 1):
@@ -306,7 +345,7 @@ def fingerprints(rows: Array) -> tuple[Array, Array]:
 
 
 def _mixed(words: Array) -> Array:
-    """The finalizer of SplitMix64, in which every bit depends on every other."""
+    """Scramble 64-bit words with the finalizer of SplitMix64, in which every bit depends on every other."""
     words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
     words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
     words ^= words >> 31

@@ -15,7 +15,11 @@ from seatrial.core.system import Action, System
 
 
 def graph_of(system: System, expander: Expander, levels: Sequence[Array], starts: Array) -> Graph:
-    """`starts` has a row for each branch that leaves the placeholder, if the system has one."""
+    """Return the state graph of a complete leaf search, whose rows are in `levels`.
+
+    If the system has several initial states, state 0 is a placeholder, and `starts` has the target row of
+    each step from it. Otherwise `starts` is empty.
+    """
     rows = np.concatenate(levels)
     placeholders = int(system.start_kind is not None)
     keys = fingerprints(rows)[0]
@@ -58,7 +62,10 @@ def graph_of(system: System, expander: Expander, levels: Sequence[Array], starts
 
 
 def _local_states(system: System, expander: Expander, rows: Array) -> tuple[list[Local], Array]:
-    """Return the distinct local states, and for each state of the graph the index of each process's."""
+    """Decode rows to a list of distinct local states, and an array of indices into that list.
+
+    The array has a row for each state of the graph, including any placeholder, and a column for each process.
+    """
     local_states: list[Local] = []
     settings = expander.surroundings.settings
     ids = np.zeros((len(rows), len(system.processes)), np.int32)

@@ -32,11 +32,18 @@ from seatrial.objects.leaves.columns import UnsupportedError, Values
 
 FREE_RUNS = 3500
 RUNS_PER_LOOKUP = 0.15
-"""If the model runs more often than these allow, the ordinary search is faster, and takes over."""
+"""The search gives up after ``FREE_RUNS + RUNS_PER_LOOKUP * lookups`` runs of steps and properties.
+
+If the model runs that often, the ordinary search is faster.
+"""
 
 
 class LeafSearch:
-    """One search. Raises UnsupportedError, at any point, if the ordinary search must do the work."""
+    """A breadth-first search of a Python model, in which a state has a column for each value in its fields.
+
+    `source` is the Python model from which `system` was built. Any method may raise UnsupportedError, after
+    which the ordinary compiled search must do the work instead.
+    """
 
     def __init__(
         self,
@@ -81,6 +88,7 @@ class LeafSearch:
         return self._visited.states + self._placeholders
 
     def _poll(self) -> None:
+        """Raise UnsupportedError if the model has run so often that the ordinary search would be faster."""
         if (
             self._expander.trees.runs + self._checker.trees.runs
             > FREE_RUNS + RUNS_PER_LOOKUP * self._expander.trees.lookups
@@ -88,7 +96,10 @@ class LeafSearch:
             raise UnsupportedError
 
     def run(self, until: str | None, started: float) -> Result:
-        """Search to the end of the level that has a violation, or the witness `until`."""
+        """Run the search, and return its result. `started` is the `time.monotonic` value at its start.
+
+        The search ends early at a limit, or after the level that has a violation or the witness `until`.
+        """
         try:
             self._budget.call(lambda: self._search(until, started))
         except STOPPED as error:
@@ -142,13 +153,16 @@ class LeafSearch:
             self._stop = Stop(StopReason.OTHER, f"{until} was reached")
 
     def _batch_size(self) -> int:
-        """Batches shrink near the limit on states, so that the search ends at the row that reaches it."""
+        """Return the number of rows to expand next.
+
+        Batches shrink near the limit on states, so that the search ends at the row that reaches it.
+        """
         if self._limits.states is None:
             return BATCH
         return max(1, min(BATCH, (self._limits.states - self._states) // (2 * self._most_steps)))
 
     def _start(self) -> None:
-        """Add the initial states."""
+        """Create the first level from the initial states, and check the properties in them."""
         system = self._system
         first = system.initial()
         if self._placeholders:
@@ -189,7 +203,7 @@ class LeafSearch:
         self._add(targets, (first + sources).astype(np.int32))
 
     def _add(self, rows: Array, predecessors: Array) -> None:
-        """Add those rows to the last level that are new, and check them."""
+        """Append the unvisited `rows` to the last level, and check the properties in those states."""
         new = np.flatnonzero(self._visited.put(*fingerprints(rows)))
         if not len(new):
             return
@@ -211,7 +225,11 @@ class LeafSearch:
                     self._record(self._inspector.of_message(message), int(predecessors[index]))
 
     def _record(self, observations: Observations, source: int, expected: Property | None = None) -> None:
-        """Record what was found after a step from a row. If it lacks `expected`, a run was unusual."""
+        """Record the violations and witnesses that follow a step from row `source` of the expanded level.
+
+        `expected` is the property that a decision tree has flagged. Raises UnsupportedError if the
+        observations do not confirm it.
+        """
         if expected is not None and all(found.prop.name != expected.name for found in observations):
             raise UnsupportedError
         for observation in observations:
@@ -231,7 +249,7 @@ class LeafSearch:
     # The trace
 
     def _violation(self) -> Violation | None:
-        """Return the first violation, which the model itself confirms."""
+        """Return the first violation with its run, confirmed by running the model, or None."""
         if self._deadlocked is not None:
             return Violation(DEADLOCK, "no action is enabled", self._run_to(self._deadlocked)[0])
         if not self._bad_sources:
@@ -244,7 +262,10 @@ class LeafSearch:
         raise UnsupportedError
 
     def _run_to(self, index: int) -> tuple[tuple[Action, ...], GlobalState]:
-        """Return the first shortest run to a row of the level that was expanded last, and its state."""
+        """Return the actions that lead to row `index` of the level that was expanded last, and that state.
+
+        Of several shortest runs, this is the first in action order.
+        """
         if len(self._levels) < 2:
             raise UnsupportedError
         path = []

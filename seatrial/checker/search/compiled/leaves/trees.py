@@ -1,8 +1,19 @@
-"""Decision trees over the columns of rows, which grow on demand and are walked for many rows at once.
+"""Memoize steps and properties in decision trees over the columns of rows.
 
-A node that reads a large set branches on the members in its mask. For a scan, the mask lacks the members
-that some run has skipped. Another row would skip them too, provided that the path to the node has everything
-that the run read up to the end of its scan. So if a run reads more, the node is replaced by a deeper one.
+A deterministic function gives the same result for all rows that agree in the columns that it reads. Which
+columns it reads can depend on their values, so the memo is a tree. An inner node names a column, and has an
+edge for each value seen there. A leaf of the tree holds a result. A row that finds no edge makes the model
+run once, and the reads of that run extend the tree. NumPy walks the trees for many rows at once.
+
+For example, ``x > 0 and y > 0`` gives a node for x. Its edge for 0 leads straight to a result, which serves
+every value of y. Its edge for 1 leads to a node for y.
+
+The invariant is that the path to a result includes every read of the run that produced it.
+
+A *large set* is a field that is stored as one bit for each member. A node that reads one branches on the
+members in its mask. For a *scan*, which is a loop over the set, the mask lacks the members that some run has
+skipped. Another row would skip them too, provided that the path to the node has everything that the run read
+up to the end of its scan. So if a run reads more, the node is replaced by a deeper one.
 """
 
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
@@ -20,7 +31,11 @@ _LEAF = -1
 _SET = -1
 """The `_SIZE` of a node that reads a large set."""
 _COLUMN, _SIDE, _FIRST, _SIZE = range(4)
-"""A node reads a column on one side of a step, and has a range of edges. `_FIRST` is a leaf's result."""
+"""The columns of `Trees._nodes`.
+
+An inner node reads `_COLUMN` of the row on `_SIDE`, and has `_SIZE` edges from index `_FIRST` on. In a leaf,
+`_COLUMN` is `_LEAF`, and `_FIRST` is the result.
+"""
 
 Reads = Iterable[tuple[int, ColumnRead]]
 
@@ -29,7 +44,7 @@ Learn = Callable[[int, Sequence[list[int]]], tuple[Reads, int]]
 
 
 class _SetNode:
-    """The edges of a node that reads a large set, by the members in `mask`."""
+    """The edges of a node that reads a large set, keyed by which of the members in `mask` the set has."""
 
     __slots__ = ("children", "large", "mask", "name")
 
@@ -41,18 +56,20 @@ class _SetNode:
 
 
 def _name_of(side_and_read: tuple[int, ColumnRead]) -> Hashable:
-    """Return what is the same about a read in all runs. The mask of a scan is not."""
+    """Return a key that identifies a read across runs. It omits the mask of a scan, which varies."""
     side, read = side_and_read
     return side, (read._replace(mask=0) if isinstance(read, SetRead) and read.scan else read)
 
 
 class Trees:
-    """The path to a leaf has all the reads of one run, so its result holds for any row that gets there.
+    """Decision trees that memoize integer functions of rows by the columns that they read.
 
-    A root is a node with one edge. `poll` is called before each call of `learn`.
+    Each function has a root from `add_root`. Its argument has one row, or two *sides*: the rows before and
+    after a step. On a miss, `learn` runs the function. `poll` is called before that, and may raise an
+    exception to give up. `sets` has the large sets by column.
 
     Attributes:
-        runs: The number of those calls.
+        runs: The number of calls of `learn`.
         lookups: The number of results that were asked for.
     """
 
@@ -69,12 +86,16 @@ class Trees:
         self._edge_count = 1  # the first stays 0, for the values beyond a node's range
 
     def add_root(self) -> int:
+        """Create an empty tree, and return its root, which is a node with one edge."""
         root = self._add_node(0, 0)
         self._reserve(root, 0)
         return root
 
     def results(self, sides: Sequence[Array], indexes: Array, roots: Array) -> Array:
-        """Return the result of each root, for the row at each index in one or two `sides`."""
+        """Return an array whose item ``i`` is the result of the tree ``roots[i]`` for row ``indexes[i]``.
+
+        `sides` has one array of rows, or two for the states before and after steps. The trees grow as needed.
+        """
         rows = sides[0] if len(sides) == 1 else np.concatenate(sides)
         self.lookups += len(indexes)
         cells = rows.ravel()
@@ -116,6 +137,7 @@ class Trees:
         return results
 
     def _children(self, nodes: Array, found: Array, values: Array) -> Array:
+        """Return each node's child for its item in `values`, or 0. `found` has their rows of `_nodes`."""
         children: Array = self._edges.take((found[:, _FIRST] + values) * (values < found[:, _SIZE]))
         if self._sets:
             at_sets = np.flatnonzero(found[:, _SIZE] == _SET)
@@ -127,7 +149,7 @@ class Trees:
         return children
 
     def _grow(self, root: int, rows: Sequence[list[int]]) -> None:
-        """Run the model for a row that reaches no leaf, and add the reads that its path lacks."""
+        """Run the function of `root` on a row that has no result yet, and extend the tree to cover it."""
         if self._sets and self._reaches_leaf(root, rows):  # the row was at a node that has been replaced
             return
         self._poll()
@@ -159,7 +181,11 @@ class Trees:
         self._nodes[leaf, _FIRST] = result
 
     def _narrow(self, node: _SetNode, lacking: dict[Hashable, tuple[int, ColumnRead]]) -> bool:
-        """Take a node's read from those of a run. Return False if the node must be replaced instead."""
+        """Match a set node against `lacking`, the reads of a run that its path does not have yet.
+
+        If the node's read is among them, remove it, and intersect the node's mask with its mask. Return False
+        instead if it is a scan and earlier reads are still lacking, because the node must then be replaced.
+        """
         if node.name in lacking:
             _, read = lacking[node.name]
             assert isinstance(read, SetRead)
@@ -211,7 +237,10 @@ class Trees:
         return child
 
     def _reserve(self, node: int, value: int) -> None:
-        """Move the edges of a node to a range that includes a value."""
+        """Enlarge a node's range of edges so that it has one for `value`.
+
+        Raises UnsupportedError if the trees would exceed `MAX_EDGES`.
+        """
         _, _, old, old_size = self._nodes[node].tolist()
         first = self._edge_count
         size = 2 * value + 2
@@ -227,7 +256,7 @@ class Trees:
 
 
 def _distinct_misses(nodes: Array, values: Array, children: Array) -> Iterable[int]:
-    """Return one position for each edge that is missing."""
+    """Return one index for each distinct (node, value) pair whose item in `children` is 0, or missing."""
     misses = np.flatnonzero(children == 0)
     keys = nodes[misses].astype(np.int64) << 32 | values[misses]
     return dict(zip(keys.tolist(), misses.tolist(), strict=True)).values()

@@ -1,4 +1,9 @@
-"""Delayed duplicate detection, for a visited set that is partly on disk or on other machines."""
+"""Delayed duplicate detection, for a visited set that is partly on disk or on other machines.
+
+Looking up each successor in such a set would need a disk seek or a network round trip. So successors are
+collected in a hash table, and are compared with the visited set in bulk. Each keeps the smallest key of the
+steps that reach it. The new states therefore come out in the same order as with immediate lookups.
+"""
 
 from collections.abc import Callable
 
@@ -51,7 +56,10 @@ class Candidates:
         kernels.discard_pending(self.fingerprints, self.min_keys, fingerprints, buckets, DUPLICATE)
 
     def deduplicate(self, on_new: Callable[[Array, Array], None]) -> Array:
-        """Pass the remaining states to `on_new` in chunks, clear the table, and return their sorted keys."""
+        """Empty the table, and return the sorted step keys of the states that were not discarded.
+
+        `on_new` receives the fingerprints and the buckets of those states, in chunks.
+        """
         keys, new = self.min_keys.reshape(-1), 0
         for begin in range(0, BUCKETS, BATCH_SIZE):
             fingerprints, buckets, min_keys, count = self._chunk(begin)

@@ -203,7 +203,10 @@ class DiskStore(StateStore):
         return self._pending is None
 
     def _freeze_if_full(self, more: int) -> None:
-        """Freeze the visited set if `more` bytes would exceed its fraction of the memory limit."""
+        """Stop growing the in-memory visited set if `more` bytes would exceed its share of the limit.
+
+        From then on, successors wait in the pending table until `deduplicate`.
+        """
         if resident_bytes() + more > VISITED_FRACTION * self.memory:
             self._pending = Candidates()
 
@@ -278,12 +281,12 @@ class DiskStore(StateStore):
         return self._fingerprints.sync()
 
     def stored_hashes(self) -> list[HashPair]:
-        """Return the stored journal of `ValueHasher`."""
+        """Return the hashes of the stored search's values in order of discovery, for `ValueHasher.adopt`."""
         values = self._hashes.read(0, self._hashes.size).tolist()
         return [*zip(values[::2], values[1::2], strict=False)]
 
     def arguments(self) -> Iterator[int]:
-        """Yield the stored journal of `PropertyMonitor`."""
+        """Yield the stored record of the properties' arguments, as integers for `PropertyMonitor.replay`."""
         return chain.from_iterable(chunk.tolist() for chunk in self._arguments.chunks(0))
 
     def restore_level(self, record: Any, tables: Tables, done: int = 0) -> Level:

@@ -51,7 +51,7 @@ class StateStore:
         return self.visited.states
 
     def begin(self, fingerprints: Array, buckets: Array) -> None:
-        """Mark states as visited."""
+        """Add states to the visited set, given their fingerprints and buckets."""
         self.visited.put(fingerprints, buckets)
 
     def level(self, width: int) -> Level:
@@ -68,20 +68,32 @@ class StateStore:
         return True
 
     def deduplicate(self) -> Array:
-        """Return the sorted keys of the pending steps that reach new states."""
+        """Resolve the successors that `submit` has deferred. Return the sorted step keys of the new ones.
+
+        The in-memory store defers nothing, so its result is empty.
+        """
         return NO_KEYS
 
     def record_queries(self, keys: Array) -> None:
-        """Record a batch of model queries, as the keys that `Tables.fill` returns."""
+        """Record a batch of (local state, event) pairs on which the model was called, for a checkpoint.
+
+        `keys` is the result of `Tables.fill`. The in-memory store records nothing.
+        """
 
     def queries(self) -> Iterable[Array]:
         """Return the recorded batches of queries, in the form that `Tables.fill` takes."""
         return ()
 
     def attach(self, tables: Tables, monitor: PropertyMonitor) -> None:
-        """Start recording what a later run needs to verify the model."""
+        """Start recording the hashes of `tables` and the arguments of `monitor`, for verifying a checkpoint.
+
+        The in-memory store records nothing.
+        """
 
     def save_checkpoint(
         self, levels: Sequence[Level], search: Mapping[str, Json], progress: Mapping[str, Json]
     ) -> None:
-        """Write a checkpoint with the levels still needed. `progress` is the summary shown to the user."""
+        """Write a checkpoint with the `levels` that are still needed. The in-memory store writes nothing.
+
+        `search` has the counters to resume from, and `progress` is the summary for ``seatrial status``.
+        """
