@@ -47,27 +47,31 @@ def _help(parent: click.Context, name: str, described: Described) -> Iterator[st
     # Every command has --help. Click caches its spelling from the first context, so it is left out.
     text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
     text = re.sub(r"^Available examples:\n( .*\n)+\n", "", text, flags=re.MULTILINE)  # see models/examples.md
+    if context.command_path == "seatrial check":  # the page begins with a table of these
+        text = re.sub(r"^  Exit codes:\n( .*\n)+\n", "", text, flags=re.MULTILINE)
     text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
     yield f"### {context.command_path}\n\n```text\n{text}\n```\n"
-    for path, options in repeated.items():
-        yield f"As for [`{path}`](#{path.replace(' ', '-')}): {', '.join(options)}.\n"
+    if repeated:
+        yield f"Shared options: {', '.join(repeated)}.\n"
     if isinstance(command, click.Group):
         for subcommand in command.list_commands(context):
             yield from _help(context, subcommand, described)
 
 
-def _remove_repeated_options(context: click.Context, described: Described) -> dict[str, list[str]]:
-    """Remove the options whose help an earlier command has shown, and return them by that command."""
+def _remove_repeated_options(context: click.Context, described: Described) -> list[str]:
+    """Remove the options whose help an earlier command has shown, and return a link to that for each."""
     kept = []
-    repeated: dict[str, list[str]] = {}
+    links = []
     for parameter in context.command.params:
-        record = parameter.get_help_record(context)
+        # An argument must stay, or the usage line would lack it.
+        record = parameter.get_help_record(context) if isinstance(parameter, click.Option) else None
         if record is not None and described.setdefault(record, context.command_path) != context.command_path:
-            repeated.setdefault(described[record], []).append(f"`{max(parameter.opts, key=len)}`")
+            anchor = described[record].replace(" ", "-")
+            links.append(f"[`{max(parameter.opts, key=len)}`](#{anchor})")
         else:
             kept.append(parameter)
     context.command.params = kept
-    return repeated
+    return links
 
 
 def json_fields() -> list[str]:

@@ -2,12 +2,9 @@
 
 import ast
 import inspect
-import json
 import re
 from collections.abc import Callable, Iterable, Iterator
-from functools import cache
 from pathlib import Path
-from typing import Any
 
 from generator.api import api
 from generator.audit_fields import audit_fields
@@ -17,7 +14,7 @@ from generator.proof import story
 from seatrial.checker.mutation import zoo
 from seatrial.core import Description
 from seatrial.core.property import PropertyKind
-from seatrial.core.rule import Rule, description_of, rules_of
+from seatrial.core.rule import Mutant, Rule, description_of, rules_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
 from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
@@ -27,8 +24,7 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership, 
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
-from seatrial.registry.catalogue import find_scenario, lemmas
-from seatrial.scenarios.kubernetes.scenarios import SCENARIOS as KUBERNETES
+from seatrial.registry.catalogue import find_scenario
 
 ROOT = Path(__file__).parents[2]
 
@@ -68,13 +64,12 @@ def etcd_rules() -> Lines:
 
 
 def variants() -> Lines:
-    """Tabulate the Raft variants, with the rules that each overrides or adds."""
+    """Tabulate the Raft variants, with links to their source."""
     rows = []
     for protocol in VARIANTS:
         link = f"[`{protocol.__name__}`](../../{protocol.__module__.replace('.', '/')}.py)"
-        names = ", ".join(f"`{rule.name}`" for rule in _own_rules(protocol))
-        rows.append((link, description_of(protocol), names))
-    yield from _table(("variant", "description", "rules"), rows)
+        rows.append((link, description_of(protocol)))
+    yield from _table(("variant", "description"), rows)
 
 
 def invariants() -> Lines:
@@ -87,53 +82,26 @@ def invariants() -> Lines:
     yield from _table(("property", "description", "source"), rows)
 
 
-def cluster_scenarios() -> Lines:
-    """Tabulate the Kubernetes scenarios. The last column is written in the page, and preserved."""
-    page = (ROOT / "docs" / "models" / "kubernetes.md").read_text(encoding="utf-8")
-    shows = dict(re.findall(r"^\| `(kubernetes[\w-]*)` \|.*\| (.*) \|$", page, re.MULTILINE))
-    rows = (
-        (
-            f"`{scenario.name}`",
-            f"{_manifest()[scenario.name]['states']:,}",
-            shows.get(scenario.name, scenario.summary),
-        )
-        for scenario in KUBERNETES
-        if scenario.expected == "holds"
-    )
-    yield from _table(("scenario", "states", "what it shows"), rows)
-
-
 def mutant_sources() -> Lines:
     """Count the mutants that cite a bug report, and those that do not."""
-    entries = zoo.zoo_entries()
-    reported = sum(bool(BUG_REPORT.search(entry.test.mutant.cites)) for entry in entries)
+    total = len(zoo.zoo_entries())
+    reported = len(_reported_mutants())
     yield (
-        f"Of the {len(entries)} mutants, {reported} cite an issue, a pull request, an incident or a "
-        f"published account of bugs.\nThe other {len(entries) - reported}, marked †, cite only the paper, "
+        f"Of the {total} mutants, the {reported} below cite an issue, a pull request, an incident or a "
+        f"published account of bugs.\nThe other {total - reported} cite only the paper, "
         "documentation or code that defines the rule."
     )
 
 
-def lemma_table() -> Lines:
-    """Tabulate the lemmas and their expected outcomes."""
-    rows = ((f"`{lemma.name}`", lemma.description, lemma.expected, lemma.cites) for lemma in lemmas())
-    yield from _table(("lemma", "statement", "expected", "source"), rows)
+def reported_bugs() -> Lines:
+    """Tabulate the mutants that cite a bug report, with their sources."""
+    rows = ((f"`{mutant.name}`", mutant.cites) for mutant in _reported_mutants())
+    yield from _table(("mutant", "source"), rows)
 
 
-def mutation_tests() -> Lines:
-    """Tabulate the mutation tests, using the committed traces."""
-    rows = []
-    for entry in zoo.zoo_entries():
-        trace = json.loads(
-            (ROOT / "seatrial" / "traces" / "zoo" / f"{entry.name}.json").read_text(encoding="utf-8")
-        )
-        mutant, star = entry.test.mutant, "*" if "loop" in trace or not entry.is_exhaustible else ""
-        steps = f"{len(trace['actions'])}{star}"
-        name = f"`{entry.name}`" + ("" if BUG_REPORT.search(mutant.cites) else " †")
-        rows.append(
-            (name, mutant.description, entry.test.killed_by, f"`{entry.found_as}`", steps, mutant.cites)
-        )
-    yield from _table(("mutant", "bug", "violates", "scenario", "trace length", "source"), rows)
+def _reported_mutants() -> list[Mutant]:
+    mutants = (entry.test.mutant for entry in zoo.zoo_entries())
+    return [mutant for mutant in mutants if BUG_REPORT.search(mutant.cites)]
 
 
 def hooks() -> Lines:
@@ -192,25 +160,14 @@ TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "invariants": invariants,
     "commands": commands,
     "json fields": json_fields,
-    "cluster scenarios": cluster_scenarios,
     "mutant sources": mutant_sources,
-    "lemmas": lemma_table,
-    "mutants": mutation_tests,
+    "mutants": reported_bugs,
     "hooks": hooks,
     "systems": systems,
     "api": api,
 }
 
 SLOW_TABLES = {"story": story}
-
-
-@cache
-def _manifest() -> dict[str, dict[str, Any]]:
-    """Return the search results that the tests pin."""
-    manifest: dict[str, dict[str, Any]] = json.loads(
-        (ROOT / "tests/support/manifest.json").read_text(encoding="utf-8")
-    )
-    return manifest
 
 
 def _own_rules(protocol: type[Raft]) -> list[Rule]:
