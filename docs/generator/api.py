@@ -59,6 +59,13 @@ CONTRACT = {
 }
 """The names of `seatrial.core`."""
 
+SHOWN_IN_THE_MANUAL = {
+    *("Process", "Shared", "Durable", "may", "will", "require", "System", "choose", "initially", "scenario"),
+    *("UnorderedDict", "RecordedHistory", "check_history", "check", "Fuzz", "FuzzAsyncio", "operation"),
+    *("Rejected", "after_recovery", "lemma", "check_lemma", "Venn", "Cluster", "audit_cluster"),
+}
+"""The names of `seatrial` whose examples are left out, because another page has one."""
+
 SHOWN_IN_THE_GUIDE = {
     *("ProcessId", "Message", "Receive", "Outcome", "Action", "ActionKind", "Bound", "System"),
     *("always", "sometimes", "Shape", "leads_to", "Fairness", "Parameter", "Scenario"),
@@ -90,7 +97,7 @@ def _entry(module: ModuleType, name: str) -> Iterator[str]:
         return
     if not isinstance(value, type) or (hasattr(value, "__attrs_attrs__") and name != "Report"):
         yield f"`{name}({_parameters(value)})`\n"
-    has_example = module is seatrial or name not in SHOWN_IN_THE_GUIDE
+    has_example = name not in (SHOWN_IN_THE_MANUAL if module is seatrial else SHOWN_IN_THE_GUIDE)
     yield _markdown(inspect.getdoc(value) or "", has_example=has_example)
     for method in METHODS.get(name, ()) if module is seatrial else ():
         member = getattr(value, method)

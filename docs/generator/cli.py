@@ -47,6 +47,7 @@ def _help(parent: click.Context, name: str, described: Described) -> Iterator[st
     # Every command has --help. Click caches its spelling from the first context, so it is left out.
     text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
     text = re.sub(r"^Available examples:\n( .*\n)+\n", "", text, flags=re.MULTILINE)  # see models/examples.md
+    text = re.sub(r"^Examples:\n( .*\n?)+", "", text, flags=re.MULTILINE)  # the guides have examples
     if context.command_path == "seatrial check":  # the page begins with a table of these
         text = re.sub(r"^  Exit codes:\n( .*\n)+\n", "", text, flags=re.MULTILINE)
     text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
