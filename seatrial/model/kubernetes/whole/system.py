@@ -1,4 +1,20 @@
-"""Build the transition system of a whole cluster."""
+"""Build the transition system of a whole cluster.
+
+Its state consists of the messages in flight and one immutable record for each process:
+
+- ``n1``, ``n2``, …: a `Server` is the Raft server of one etcd member. An entry stands for a batch of requests.
+- ``etcd``: the `ReplicatedStore` has those batches, the unanswered requests, each member's data and the
+  backup. Pods, Nodes, leases and endpoints are objects in that data, and not processes.
+- ``apiserver-cp1``, …: an `Apiserver` has a watch cache.
+- ``scheduler-cp1``, ``replicaset-cp1``, …: a `Component` is a scheduler or a controller, which may lead.
+- ``kubelet-w1``, …: a `Kubelet` has the sandboxes that are really on its host.
+- ``proxy-w1``, …: a `ClusterProxy` has the routes of kube-proxy.
+- ``balancer``: the `Balancer` has the API servers that passed their health check.
+- ``user``, ``kubectl``, ``operator`` and the intruders: a `ClusterUser` has its requests and their results.
+- ``faults``: the `Network` has the dead hosts, the cut links, the zones and the budgets that were used.
+
+docs/models/whole-cluster.md links to each record.
+"""
 
 from collections.abc import Callable, Iterator
 from functools import partial
