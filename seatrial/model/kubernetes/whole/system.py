@@ -2,7 +2,7 @@
 
 Its state consists of the messages in flight and one immutable record for each process:
 
-- ``n1``, ``n2``, …: a `Server` is the Raft server of one etcd member. An entry stands for a batch of requests.
+- ``n1``, ``n2``, …: a `Server` is the Raft server of one etcd member. An entry stands for a request batch.
 - ``etcd``: the `ReplicatedStore` has those batches, the unanswered requests, each member's data and the
   backup. Pods, Nodes, leases and endpoints are objects in that data, and not processes.
 - ``apiserver-cp1``, …: an `Apiserver` has a watch cache.
