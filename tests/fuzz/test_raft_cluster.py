@@ -14,6 +14,7 @@ class TestRaft(Fuzz):
     scenario = "raft"
     parameters = {"servers": st.integers(3, 5), "crashes": 2, "losses": 2, "duplicates": 2, "cuts": 2}
     recovery_steps = 5000
+    # A few short runs keep seatrial's own suite quick. In your test, omit this line to get 100 longer ones.
     settings = settings(max_examples=4, stateful_step_count=20)
 
     @invariant()

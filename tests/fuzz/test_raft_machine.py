@@ -94,6 +94,7 @@ class RaftMachine(RuleBasedStateMachine):
 
 
 TestRaftMachine = RaftMachine.TestCase
+# These few short runs keep seatrial's own suite quick. In your test, raise both numbers to find rarer bugs.
 # The explain phase repeats a failing run hundreds of times, and adds nothing to a story.
 TestRaftMachine.settings = settings(
     deadline=None, max_examples=25, stateful_step_count=12, phases=set(Phase) - {Phase.explain}

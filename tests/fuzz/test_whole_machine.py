@@ -1,7 +1,7 @@
 """A Kubernetes cluster as a plain Hypothesis state machine, compared with an oracle that only counts hosts.
 
-`Cluster` also checks the cluster's safety properties after each step. Set ``mutant = "stop-when-cut-off"``
-to see a failure shrink to a few lines that you can paste.
+`Cluster` also checks the cluster's safety properties after each step. To see a failure as a few lines that
+you can paste, set ``mutant = "suspect-at-first-sight"``.
 """
 
 from hypothesis import Phase, settings
@@ -86,6 +86,7 @@ class WholeMachine(RuleBasedStateMachine):
 
 
 TestWholeMachine = WholeMachine.TestCase
+# These few short runs keep seatrial's own suite quick. In your test, raise both numbers to find rarer bugs.
 # The explain phase repeats a failing run hundreds of times, and adds nothing to a story.
 TestWholeMachine.settings = settings(
     deadline=None, max_examples=12, stateful_step_count=12, phases=set(Phase) - {Phase.explain}

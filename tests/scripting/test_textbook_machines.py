@@ -1,5 +1,6 @@
-"""Each claim of the state machines in tests/fuzz can fail, and a failure shrinks to a story."""
+"""The tests in tests/fuzz fail as their docstrings promise, and a machine's failure shrinks to a story."""
 
+import re
 import runpy
 from pathlib import Path
 
@@ -8,10 +9,13 @@ from attrs import evolve
 from hypothesis import Phase, seed, settings
 from hypothesis.stateful import run_state_machine_as_test
 
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario
 
+DIRECTORY = Path(__file__).parents[1] / "fuzz"
 FILES = {"RaftMachine": "test_raft_machine.py", "WholeMachine": "test_whole_machine.py"}
 
 
@@ -32,7 +36,7 @@ class ForwardsNothing(WholeCluster):
 
 def machine_with(name, mutant):
     """Return a machine without the built-in properties, so that only its oracle can fail."""
-    machine = runpy.run_path(str(Path(__file__).parents[1] / "fuzz" / FILES[name]))[name]
+    machine = runpy.run_path(str(DIRECTORY / FILES[name]))[name]
     scenario = find_scenario(machine.scenario)
     machine.scenario = evolve(
         scenario, properties=tuple(prop for prop in scenario.properties if prop.is_witness)
@@ -62,6 +66,40 @@ def test_a_mutant_breaks_a_claim_in_a_story_that_can_be_pasted(name, mutant, cla
     with pytest.raises(AssertionError):
         exec("\n".join(lines), {name: machine})  # noqa: S102  # as if pasted
     exec("\n".join(lines), {name: machine_with(name, None)})  # noqa: S102
+
+
+def with_advertised_mutant(file, name):
+    """Return a class of a file, with the mutant that the file's docstring tells the reader to try."""
+    module = runpy.run_path(str(DIRECTORY / file))
+    (module[name].mutant,) = re.findall(r'``mutant = "(.+)"``', module["__doc__"])
+    return module[name]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", range(3))
+@pytest.mark.parametrize("name", FILES)
+def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name, number):
+    machine = with_advertised_mutant(FILES[name], name)
+    options = settings(machine.TestCase.settings, phases=[Phase.generate], report_multiple_bugs=False)
+    with pytest.raises(Violated):
+        run_state_machine_as_test(seed(number)(machine), settings=options)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("number", range(3))
+@pytest.mark.parametrize(
+    ("file", "name"),
+    [
+        ("test_raft_cluster.py", "TestRaft"),
+        ("test_etcd_raft.py", "TestEtcdRaft"),
+        ("test_stacked_cluster.py", "TestStackedCluster"),
+    ],
+)
+def test_the_advertised_mutant_fails_a_fuzz_test_with_its_own_settings(file, name, number, monkeypatch):
+    monkeypatch.setattr("seatrial.testing.fuzz.explain", lambda *_: None)  # shrinking takes the most time
+    test = seed(number)(with_advertised_mutant(file, name))
+    with pytest.raises((Violated, NotRecovered)):
+        test().test_keeps_its_properties()
 
 
 def test_the_clusters_oracle_notices_a_lost_write():

@@ -1,4 +1,8 @@
-"""Run these tests first, and give each plain state machine a share of ``--fuzz-time`` and a row."""
+"""A pytest plugin that runs ``tests/fuzz`` first, and treats its plain state machines like `Fuzz` tests.
+
+seatrial's own plugin knows only `Fuzz` classes. This one gives each ``RuleBasedStateMachine`` in that
+directory a share of ``--fuzz-time`` and a row in the summary, so that the files need no code for either.
+"""
 
 from pathlib import Path
 from time import monotonic
@@ -10,18 +14,21 @@ from hypothesis.stateful import run_state_machine_as_test
 from seatrial.testing._summary import ROW, Row
 from seatrial.testing.pytest_workers import is_fuzz_test
 
+DIRECTORY = Path(__file__).parents[1] / "fuzz"
+
 MACHINE_SECONDS = pytest.StashKey[float]()
 
 
 def is_machine(item):
-    return item.path.parent == Path(__file__).parent and not is_fuzz_test(item)
+    return item.path.parent == DIRECTORY and not is_fuzz_test(item)
 
 
 def pytest_collection_modifyitems(items):
-    items.sort(key=lambda item: item.path.parent != Path(__file__).parent)
+    items.sort(key=lambda item: item.path.parent != DIRECTORY)
 
 
 def pytest_collection_finish(session):
+    """Take the time for the machines out of the total that the `Fuzz` tests share."""
     option = session.config.option
     machines = sum(map(is_machine, session.items))
     if option.seatrial_fuzz_time and machines:
@@ -32,6 +39,7 @@ def pytest_collection_finish(session):
 
 @pytest.hookimpl(wrapper=True)
 def pytest_runtest_call(item):
+    """Repeat a machine until its time is up, run its test, and count the steps of all those runs."""
     if not is_machine(item):
         return (yield)
     machine = getattr(item.module, item.parent.name.removeprefix("Test"))
