@@ -1,4 +1,4 @@
-"""Collect the runs that the Hypothesis state machine generates for a system."""
+"""Collect the runs that the state machine behind `Fuzz` generates for a system."""
 
 from collections.abc import Sequence
 
@@ -6,7 +6,8 @@ import hypothesis
 from hypothesis import HealthCheck, Phase
 from hypothesis.stateful import run_state_machine_as_test
 
-from seatrial.checker.fuzzing.state_machine import Run, make_state_machine
+from seatrial.checker.fuzzing.state_machine import Machine, Run, Target, combined_weights
+from seatrial.checker.fuzzing.table import Table
 from seatrial.core.property import Property
 from seatrial.core.system import System
 
@@ -20,9 +21,14 @@ def sample(system: System, properties: Sequence[Property], *, runs: int, steps: 
         Violated: If a run violates a property.
     """
     sampled: list[Run] = []
-    machine = make_state_machine(system, properties, on_run_end=sampled.append)
+    target = Target(Table(system, properties), combined_weights(system, rests={}, bursts={}, weights={}))
+
+    class Sampling(Machine):
+        select = staticmethod(lambda _: target)
+        on_run_end = staticmethod(sampled.append)
+
     run_state_machine_as_test(
-        hypothesis.seed(seed)(machine),
+        hypothesis.seed(seed)(Sampling),
         settings=hypothesis.settings(
             max_examples=runs,
             stateful_step_count=steps,
