@@ -64,6 +64,18 @@ def pytest_pycollect_makeitem(collector: pytest.Module, name: str, obj: object) 
     return pytest.Function.from_parent(collector, name=name, callobj=check)
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_collectreport(report: pytest.CollectReport) -> None:
+    """Add the remedy to Hypothesis's error for ``@settings`` on a class, which no base class can prevent."""
+    if "seatrial" in sys.modules and "@settings(...) can only be used" in report.longreprtext:
+        remedy = (
+            "A Fuzz or FuzzAsyncio class takes its settings as an attribute. Replace the decorator:\n\n"
+            "    class TestMine(Fuzz):\n"
+            "        settings = settings(max_examples=10)"
+        )
+        report.sections.append(("seatrial", remedy))
+
+
 class _Loader:
     """Registers `seatrial.testing.pytest_plugin` at the first sign that a run uses seatrial."""
 
@@ -77,6 +89,8 @@ class _Loader:
     def pytest_collection_finish(self) -> None:
         if "seatrial" in sys.modules:
             self._load()
+
+    pytest_collectstart = pytest_collection_finish  # in time for the marks of a class
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if any(name == PROPERTY for name, _ in report.user_properties):  # xdist's controller collects nothing

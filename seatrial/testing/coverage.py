@@ -86,11 +86,11 @@ class Coverage:
         """The number of runs at each size."""
         return self.first.sizes + self.wide.sizes + self.steered.sizes
 
-    def progress(self, series: Series, planned: int | None) -> str:
+    def progress(self, series: Series, planned: int) -> str:
         """Describe how far the current series is."""
-        runs = (
-            f"run {series.sizes.total():,} of {planned:,}" if planned else plural(self.sizes.total(), "run")
-        )
+        done = series.sizes.total()
+        # Stored examples and those that Hypothesis abandons are extra, so a series can exceed its plan.
+        runs = f"run {done:,} of {planned:,}" if done <= planned else plural(self.sizes.total(), "run")
         stage = "" if series is self.first else " (wide bounds)"
         return f"{runs}{stage}, {plural(self._taken.total(), 'step')}"
 

@@ -198,6 +198,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
     check_internals()
     check_spelling(test, SETTINGS)
     gather_settings(test, SETTINGS)
+    _add_marked_parameters(test)
     fuzz = FuzzSettings.of(test)
     if fuzz.scenario is None:
         raise WrongUsage(
@@ -227,6 +228,20 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         raise WrongUsage(str(usage_error)) from None
 
 
+def _add_marked_parameters(test: Any) -> None:
+    """Add the arguments of ``@pytest.mark.parametrize`` that are not settings to the test's `parameters`."""
+    __tracebackhide__ = True
+    for name in test._mark_arguments:  # noqa: SLF001  # private only to the user's subclass
+        if name in SETTINGS:
+            continue
+        if not isinstance(test.parameters, Mapping):
+            raise WrongUsage(
+                f"parametrize cannot set {name}, because parameters is not a dictionary; "
+                'write @pytest.mark.parametrize("parameters", [...])'
+            )
+        test.parameters = {**test.parameters, name: getattr(test, name)}
+
+
 class _Runner:
     """Runs the examples of a test: with the default bounds, with wide ones, and steered to deep states."""
 
@@ -241,7 +256,7 @@ class _Runner:
         self._started = clock.now()
         self._series = self._coverage.first
         self._max_runs = inf
-        self._planned: int | None = None
+        self._planned = 0
         self._failed: dict[BaseException, Model] = {}
         self._has_wide_values: dict[Size, bool] = {}
         self._sizes_with_messages: set[Size] = set()
@@ -368,7 +383,7 @@ class _Runner:
     def _run_series(self, models: Models, settings: Settings, effort: int = 0) -> None:
         """Run a series. With an `effort`, it is steered by searches of that many states."""
         __tracebackhide__ = True
-        self._planned = settings.max_examples if self._seconds == inf else None
+        self._planned = settings.max_examples if self._seconds == inf else 0
         strategy = models.sizes.strategy
         members: dict[str, object] = {
             # Hypothesis derives a derandomized seed, and the keys of releases up to 0.7, from this.
@@ -486,7 +501,9 @@ def _database_name(test: Fuzz) -> str:
     name = f"{type(test).__module__}.{type(test).__qualname__}"
     case = parameter_key(Fuzz.test_keeps_its_properties).decode()
     # Hypothesis deletes a stored example that passes, so cases with different models must not share them.
-    return name + case if vars(test).keys() & {"scenario", "parameters", "mutant"} else name
+    return (
+        name + case if vars(test).keys() & {"scenario", "parameters", "mutant", "_mark_arguments"} else name
+    )
 
 
 def _find_exceptions(kind: type[E], failure: BaseException) -> Iterator[E]:

@@ -43,6 +43,9 @@ _UNREPORTED = pytest.StashKey[list[Any]]()
 _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
 
+_MARK_ARGUMENTS = pytest.StashKey[list[str]]()
+"""On the node of a test class, the arguments of its ``parametrize`` marks that no fixture takes."""
+
 
 class _Test(NamedTuple):
     name: str
@@ -61,6 +64,27 @@ def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
 def pytest_configure(config: pytest.Config) -> None:
     if config.getoption(OPTION) is not None:
         config.pluginmanager.register(pytest_workers)
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Let a fuzz test accept ``@pytest.mark.parametrize``, although its method takes no arguments.
+
+    pytest refuses a mark with an argument that neither the test nor a fixture takes. This hook declares such
+    arguments before pytest applies the mark, and `pytest_runtest_call` sets them as attributes of the test.
+    An argument that a fixture takes is left to that fixture.
+    """
+    test: Any = metafunc.definition
+    if not is_fuzz_test(test):
+        return
+    unused = test.parent.stash[_MARK_ARGUMENTS] = []
+    for mark in test.iter_markers("parametrize"):
+        names = mark.kwargs.get("argnames") or mark.args[0]
+        if isinstance(names, str):
+            names = names.replace(",", " ").split()
+        if not mark.kwargs.get("indirect"):
+            unused += [name for name in names if name not in metafunc.fixturenames]
+    metafunc.fixturenames += unused
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -96,8 +120,8 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Non
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
-    """Show the progress of a `Fuzz` test, and attach its statistics to its report."""
+def pytest_runtest_call(item: Any) -> Iterator[None]:
+    """Complete a fuzz test's attributes, show its progress, and attach its statistics to its report."""
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
     if reporter is not None and reporter.isatty:
         width = FAILURE_WIDTH.set(_columns(item.config) - MARGIN)
@@ -110,6 +134,10 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     stash = item.config.stash
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))
+    if is_fuzz_test(item):
+        for name in item.parent.stash.get(_MARK_ARGUMENTS, ()):
+            setattr(test, name, item.callspec.params[name])
+            test._mark_arguments += (name,)  # noqa: SLF001  # private only to the user's subclass
     earlier = test.fuzzed
     line = _progress_line(item)
     token = PROGRESS_LINE.set(line)
@@ -156,8 +184,12 @@ def pytest_runtest_makereport(item: pytest.Item) -> None:
     item.config.stash[_UNREPORTED] = []
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details."""
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterator[None]:
+    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details.
+
+    This wraps pytest's own hook, so that the failures follow the table and stay on the screen.
+    """
     reports = (report for group in terminalreporter.stats.values() for report in group)
     tests = [
         _Test(name_of(report.nodeid), report.failed, dict(report.user_properties))
@@ -174,6 +206,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         )
         for line in (*details, *_table(tests)):
             terminalreporter.write_line(printable(line))
+    yield
 
 
 def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Iterator[str]:

@@ -22,6 +22,9 @@ class FuzzTest:
 
     fuzzed: ClassVar[Any] = None
 
+    _mark_arguments: tuple[str, ...] = ()
+    """The names of the attributes that the plugin has set from ``@pytest.mark.parametrize``."""
+
 
 def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:
     """Return the time for the next of `tests` tests, in a process that has `started` some of them.

@@ -23,7 +23,7 @@ def summary_of(*reports, is_terminal=True, verbosity=0):
         stats.setdefault(report.outcome, []).append(report)
     reporter = Mock(stats=stats, isatty=is_terminal, verbosity=verbosity)
     reporter.config.stash = pytest.Stash()
-    pytest_terminal_summary(reporter)
+    list(pytest_terminal_summary(reporter))
     return [call.args[0] for call in reporter.write_line.call_args_list]
 
 

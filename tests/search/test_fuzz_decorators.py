@@ -1,0 +1,161 @@
+"""``parametrize`` and ``@settings`` on a fuzz class, and the order of a failed test's output."""
+
+import re
+
+import pytest
+from hypothesis import settings
+from hypothesis.database import InMemoryExampleDatabase
+from prerequisites import required_module
+from test_pytest_plugin import run
+
+from seatrial import Fuzz
+from seatrial.checker.fuzzing.execution import Violated
+
+HEADER = """
+import pytest
+from hypothesis import Phase, settings, strategies as st
+from hypothesis.database import DirectoryBasedExampleDatabase
+from hypothesis.stateful import invariant
+from seatrial import Fuzz, FuzzAsyncio, operation
+
+class Brief(Fuzz):
+    scenario = "raft"
+    recovery_steps = 0
+    settings = settings(max_examples=2, stateful_step_count=5, derandomize=True)
+"""
+
+MARKED = """
+class Mixin:
+    parameters = {"crashes": 1, "servers": st.integers(4, 5)}
+
+@pytest.mark.parametrize("servers, quorum_size", [(2, 2), (3, 2)])
+class TestParameter(Brief, Mixin):
+    @pytest.fixture(autouse=True)
+    def remember(self, quorum_size):
+        self.expected = quorum_size
+
+    @invariant()
+    def has_that_size(self):
+        assert len(self.cluster.servers) == self.servers
+        assert not hasattr(self, "quorum_size")
+
+    def teardown_method(self):
+        assert self.expected == 2
+        assert self.parameters == {"crashes": 1, "servers": self.servers}
+        assert self.fuzzed["steps"]
+
+@pytest.mark.parametrize(argnames=["mutant"], argvalues=[["quorum-half"], [None]])
+@pytest.mark.parametrize("parameters", [{"servers": 2}], ids=["two"])
+class TestSetting(Brief):
+    pass
+
+@pytest.mark.parametrize("sevrers", [2])
+class TestMisspelt(Brief):
+    pass
+
+@pytest.mark.parametrize("servers", [2])
+class TestStrategy(Brief):
+    parameters = st.just({"servers": 3})
+
+@pytest.mark.parametrize("hosts", [1, 2])
+class TestProgram(FuzzAsyncio):
+    settings = settings(max_examples=2, derandomize=True)
+
+    async def boot(self, host):
+        pass
+
+    @operation
+    async def read(self, host):
+        assert len(self.cluster) == 1
+"""
+
+
+def outcomes(output):
+    """Return the outcome of each case in the output of ``pytest -v``."""
+    found = re.findall(r"::(\w+)::test_keeps_its_properties(\[.*\]) (PASSED|FAILED|ERROR)", output)
+    return [f"{name}{case} {outcome}" for name, case, outcome in found]
+
+
+def test_a_mark_sets_settings_and_parameters(tmp_path):
+    output = run(tmp_path, {"test_mine.py": HEADER + MARKED}, "-v", code=1)
+    assert outcomes(output) == [
+        "TestParameter[2-2] PASSED",
+        "TestParameter[3-2] PASSED",
+        "TestSetting[two-quorum-half] FAILED",
+        "TestSetting[two-None] PASSED",
+        "TestMisspelt[2] FAILED",
+        "TestStrategy[2] FAILED",
+        "TestProgram[1] PASSED",
+        "TestProgram[2] FAILED",
+    ]
+    assert "Violated: election-safety" in output
+    assert "raft has no parameter 'sevrers'; did you mean servers" in output
+    assert 'write @pytest.mark.parametrize("parameters", [...])' in output
+
+
+def test_an_indirect_argument_still_needs_its_fixture(tmp_path):
+    test = "@pytest.mark.parametrize('mutant', ['x'], indirect=True)\nclass TestMine(Brief): pass"
+    assert "uses no fixture 'mutant'" in run(tmp_path, {"test_mine.py": HEADER + test}, code=2)
+
+
+STORED = """
+def nobody_leads(cluster):
+    return not cluster.leaders
+
+def anything_goes(cluster):
+    return True
+
+@pytest.mark.parametrize("properties", [[nobody_leads], [anything_goes]], ids=["bad", "good"])
+class TestMine(Brief):
+    settings = settings(
+        max_examples=5, derandomize=False, database=DirectoryBasedExampleDatabase("examples"), phases={phases}
+    )
+"""
+
+
+def test_a_passing_case_leaves_the_stored_failure_of_another(tmp_path):
+    first = HEADER + STORED.format(phases="list(Phase)")
+    output = run(tmp_path, {"test_mine.py": first}, "-v", code=1)
+    assert outcomes(output) == ["TestMine[bad] FAILED", "TestMine[good] PASSED"]
+    replaying = HEADER + STORED.format(phases="[Phase.reuse]")
+    assert "Violated: nobody-leads" in run(tmp_path, {"test_mine.py": replaying}, "-k", "bad", code=1)
+
+
+@pytest.mark.parametrize(("base", "arguments"), [("Fuzz", []), ("FuzzAsyncio", ["-n", "1"])])
+def test_the_error_for_the_settings_decorator_shows_the_attribute(base, arguments, tmp_path):
+    if arguments:
+        required_module("xdist")
+    test = f"@settings(max_examples=5)\nclass TestMine({base}): pass"
+    output = run(tmp_path, {"test_mine.py": HEADER + test}, *arguments, code=1 if arguments else 2)
+    assert "settings = settings(max_examples=10)" in output
+
+
+@pytest.mark.parametrize("arguments", [[], ["-q"], ["-n", "1"], ["-p", "seatrial.testing.pytest_plugin"]])
+def test_the_counterexample_follows_the_coverage(arguments, tmp_path):
+    if "-n" in arguments:
+        required_module("xdist")
+    test = "class TestMine(Brief): mutant = 'quorum-half'"
+    output = run(tmp_path, {"test_mine.py": HEADER + test}, *arguments, code=1)
+    before, _, failures = output.partition("= FAILURES =")
+    assert "TestMine FAILED" in before
+    after_the_trace = failures.partition("To replay it")[2].partition("= short test summary info =")[0]
+    assert 1 <= len(after_the_trace.splitlines()) <= 3
+
+
+def test_progress_never_exceeds_its_total(monkeypatch, tmp_path):
+    """The stored failure of a bug that has been fixed is one run more than the series has planned."""
+    members = {
+        "scenario": "raft",
+        "recovery_steps": 0,
+        "traces": tmp_path,
+        "settings": settings(max_examples=3, derandomize=False, database=InMemoryExampleDatabase()),
+    }
+    with pytest.raises(Violated):
+        type("TestMine", (Fuzz,), {**members, "mutant": "quorum-half"})().test_keeps_its_properties()
+    lines = []
+    monkeypatch.setattr("seatrial.testing.fuzz.show_progress", lines.append)
+    fixed = type("TestMine", (Fuzz,), members)
+    fixed().test_keeps_its_properties()
+    assert fixed.fuzzed["runs"] > 3
+    counts = re.findall(r"run (\d+) of 3", "\n".join(lines))
+    assert set(counts) == {"1", "2", "3"}
