@@ -128,10 +128,13 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
         parts = [f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"]
         parts += _describe_sizes(group)
         own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
-        parts += [f"own properties: {', '.join(own)}"] if own else []
-        parts += [f"witnesses reached: {', '.join(sorted(reached))}"] if reached else []
-        parts += [f"not reached: {', '.join(sorted(missed))}"] if missed else []
-        parts += [f"never taken: {', '.join(sorted(never_taken))}"] if never_taken else []
+        lists = {
+            "own properties": list(own),
+            "witnesses reached": sorted(reached),
+            "not reached": sorted(missed),
+            "never taken": sorted(never_taken),
+        }
+        parts += [f"{label}: {', '.join(names)}" for label, names in lists.items() if names]
         checks, unclear = (
             sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
         )

@@ -199,20 +199,19 @@ def _is_violated(report: Report, target: str) -> bool:
 
 def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any]) -> None:
     """Warn the caller of `check` if a pass covers less than it seems to."""
+    name = report.case.name
     if not report.case.scenario.has_property:
-        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
+        warnings.warn(f"{name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
     if extent is Extent.REQUESTED_DEEPENING and report.deepened is None:
-        warn_without_raising(
-            f"{report.case.name}: deepen=True found nothing to deepen; set other parameters yourself", 4
-        )
+        warn_without_raising(f"{name}: deepen=True found nothing to deepen; set other parameters yourself", 4)
     if report.survival and parameters.get("zones") == 1:
         warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
     for lapse in report.survival.lapses if report.survival else ():
-        warn_without_raising(f"{report.case.name}: {lapse}", 4)
+        warn_without_raising(f"{name}: {lapse}", 4)
     if gap := sampling_warning(report):
-        warn_without_raising(f"{report.case.name}: {gap}", 4)
+        warn_without_raising(f"{name}: {gap}", 4)
     if report.samples and report.samples.finding:
-        warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
+        warn_without_raising(f"{name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):
         alternative = "first_nodes" if report.survival else "deepen=False"
         warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)

@@ -19,7 +19,7 @@ class _DictPerClass:
         return self._values.setdefault(owner, {})
 
     def __get__(self, instance: object, owner: type) -> dict[str, Any]:
-        own = self._values.setdefault(owner, {})
+        own = self.own_items(owner)
         if not own:
             own.update(next(filter(None, map(self._values.get, owner.__mro__)), {}))
         return own

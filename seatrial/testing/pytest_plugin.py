@@ -124,7 +124,8 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
     """Complete a fuzz test's attributes, show its progress, and attach its statistics to its report."""
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
     if reporter is not None and reporter.isatty:
-        width = FAILURE_WIDTH.set(_columns(item.config) - MARGIN)
+        with _uncaptured(item.config):
+            width = FAILURE_WIDTH.set(max(MIN_COLUMNS, get_terminal_size().columns) - MARGIN)
         item.addfinalizer(lambda: FAILURE_WIDTH.reset(width))
     test = getattr(item, "instance", None)
     if not isinstance(test, FuzzTest):
@@ -157,20 +158,19 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
         stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
 
 
-def _columns(config: pytest.Config) -> int:
+def _uncaptured(config: pytest.Config) -> Any:
+    """Return a context manager that suspends pytest's capturing of output."""
     capture = config.pluginmanager.get_plugin("capturemanager")
-    with nullcontext() if capture is None else capture.global_and_fixture_disabled():
-        return max(MIN_COLUMNS, get_terminal_size().columns)
+    return nullcontext() if capture is None else capture.global_and_fixture_disabled()
 
 
 def _progress_line(item: pytest.Item) -> ProgressLine:
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
-    capture = item.config.pluginmanager.get_plugin("capturemanager")
     is_terminal = reporter is not None and reporter.isatty and environ.get("TERM") != "dumb"
 
     def write(text: str) -> None:
         # The reporter would count the text towards the width of its line.
-        with nullcontext() if capture is None else capture.global_and_fixture_disabled():
+        with _uncaptured(item.config):
             stream = sys.stdout if is_terminal else sys.stderr
             stream.write(text)
             stream.flush()

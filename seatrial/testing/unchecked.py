@@ -77,7 +77,7 @@ def refuse_unchecked(
     for name, items in _members(test).items():
         if name in settings or is_invariant(test, name):
             continue
-        marks = [mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)]
+        marks = _decorators_of(items)
         suspects = [item for item in items if name not in used and _is_suspect(name, item)]
         if marks or (suspects and not _are_checked(suspects, listed, scenario())):
             unchecked.append(f"{name} ({marks[0]})" if marks else name)
@@ -92,12 +92,17 @@ def ignored_methods(test: object, entry_points: Collection[str]) -> tuple[list[s
     """Return the members that look like checks or operations but that nothing runs, and the names in use."""
     used, ignored = used_names(test, entry_points), []
     for name, items in _members(test).items():
-        marks = {mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)}
+        marks = _decorators_of(items)
         if marks and "@invariant" not in marks:
             ignored.append(f"{name} ({min(marks)})")
         elif name not in used and any(_is_suspect(name, item) or iscoroutinefunction(item) for item in items):
             ignored.append(name)
     return ignored, used
+
+
+def _decorators_of(items: list[object]) -> list[str]:
+    """Return the Hypothesis decorators, such as ``"@rule"``, that any of the items has."""
+    return [mark for key, mark in _DECORATORS.items() if any(_has(item, key) for item in items)]
 
 
 def _members(test: object) -> dict[str, list[object]]:

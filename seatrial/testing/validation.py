@@ -27,6 +27,13 @@ SYNONYMS = {"params": "parameters", "bounds": "parameters", "mutation": "mutant"
 
 HYPOTHESIS_SETTINGS = ("max_examples", "stateful_step_count", "derandomize", "database", "phases")
 
+_REMEDIES = {
+    **{name: f"write settings = hypothesis.settings({name}=…)" for name in HYPOTHESIS_SETTINGS},
+    "deadlock": "add an invariant, or use check(…, deadlock=True)",
+    "seed": "decorate the class with @hypothesis.seed(…)",
+}
+"""For each name that is a setting elsewhere but not in a fuzz class, what to write instead."""
+
 NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from")
 """Names that resemble these only get a warning, because subclasses for earlier releases may use them."""
 
@@ -37,7 +44,8 @@ def check_spelling(test: object, settings: Collection[str]) -> None:
     fuzz = type(test)
     known = [name for name in settings if name != "properties"]  # `unchecked` finds misspellings of that
     for name, value in own_attributes(test).items():
-        _check_hypothesis_setting(test, name, value)
+        if name in _REMEDIES and _is_unread(test, name, value):
+            warn(f"{fuzz.__name__}.{name} has no effect; {_REMEDIES[name]}", ModelWarning, stacklevel=1)
         if name in settings or is_invariant(test, name):
             continue
         suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
@@ -62,19 +70,6 @@ def check_spelling(test: object, settings: Collection[str]) -> None:
         )
         if not is_helper:
             warn(message, ModelWarning, stacklevel=1)
-
-
-def _check_hypothesis_setting(test: object, name: str, value: object) -> None:
-    fuzz = type(test)
-    if name in HYPOTHESIS_SETTINGS and _is_unread(test, name, value):
-        message = f"{fuzz.__name__}.{name} has no effect; write settings = hypothesis.settings({name}=…)"
-        warn(message, ModelWarning, stacklevel=1)
-    if name == "deadlock" and _is_unread(test, name, value):
-        message = f"{fuzz.__name__}.deadlock has no effect; add an invariant, or use check(…, deadlock=True)"
-        warn(message, ModelWarning, stacklevel=1)
-    if name == "seed" and _is_unread(test, name, value):
-        message = f"{fuzz.__name__}.seed has no effect; decorate the class with @hypothesis.seed(…)"
-        warn(message, ModelWarning, stacklevel=1)
 
 
 def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
