@@ -11,11 +11,11 @@ HYPOTHESIS_DEFAULT = 100
 
 
 class _Unchosen(int):
-    """A number of examples that nobody has asked for."""
+    """An integer whose type marks it as Hypothesis's default ``max_examples``, which the user did not set."""
 
 
 def mark_default() -> None:
-    """Mark the number in the active profile, if that is one of Hypothesis's own."""
+    """Mark ``max_examples`` of the active Hypothesis profile as not chosen, if that profile is built in."""
     for name in ("default", "ci"):
         profile = Settings.get_profile(name)
         is_built_in = profile.max_examples == HYPOTHESIS_DEFAULT and profile.derandomize == (name == "ci")

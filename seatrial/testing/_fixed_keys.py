@@ -24,7 +24,7 @@ def with_fixed_keys(settings: Settings, keys: Sequence[bytes]) -> Settings:
 
 
 class FixedKeyDatabase(ExampleDatabase):
-    """One test's part of a database. It saves under the first of its keys.
+    """Wraps a Hypothesis database, and saves one test's examples under the first of some fixed keys.
 
     It reads and deletes under all of them, and under the key that Hypothesis asks for, which `Fuzz` used up
     to release 0.7. Hypothesis saves an example again when it fails again, which copies it to the first key.

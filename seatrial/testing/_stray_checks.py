@@ -16,7 +16,7 @@ Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 
 def warn_of_stray_checks(test: object) -> None:
-    """Inspect the module of a test."""
+    """Warn of each check in the test's source file that is outside a class, or replaced by a later method."""
     file = getattr(sys.modules.get(type(test).__module__), "__file__", None) or ""
     for line, problem in _problems(syntax_of(file)):
         warn(f"{Path(file).name}:{line}: {problem}", ModelWarning, stacklevel=1)
@@ -24,6 +24,7 @@ def warn_of_stray_checks(test: object) -> None:
 
 @lru_cache(16)
 def _problems(tree: ast.Module) -> list[tuple[int, str]]:
+    """Return the line number and a warning for each decorated check in a module that no test can run."""
     used = _free_names(tree)
     problems = []
     for parent in ast.walk(tree):
@@ -54,7 +55,7 @@ def _statements(parent: ast.AST) -> Iterator[ast.stmt]:
 
 
 def _free_names(node: ast.AST) -> set[str]:
-    """Return the names that some code mentions, apart from the variables that its functions assign."""
+    """Return the names that a syntax tree mentions, except the local variables that its functions assign."""
     if isinstance(node, ast.Name):
         return {node.id}
     names = {name for child in ast.iter_child_nodes(node) for name in _free_names(child)}
@@ -65,6 +66,7 @@ def _free_names(node: ast.AST) -> set[str]:
 
 
 def _is_check(function: Function) -> bool:
+    """Return whether a function has one of the `DECORATORS`, such as ``@invariant()``."""
     decorators = (item.func if isinstance(item, ast.Call) else item for item in function.decorator_list)
     names = (
         ast.unparse(decorator).removeprefix("hypothesis.").removeprefix("stateful.")

@@ -1,4 +1,8 @@
-"""What pytest's summary says of the fuzz tests: a table, and labelled details that programs may read."""
+"""Format the fuzz tests for pytest's terminal summary: a table, and labelled details that programs may read.
+
+The *statistics* of a `Fuzz` test are the dictionary that `Coverage.statistics` returns. Those of a
+`FuzzAsyncio` test are text. A *group* holds the statistics of all tests of one scenario.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from math import inf
@@ -13,18 +17,20 @@ ROW = "seatrial row"
 
 WIDTH = 100
 MAX_GAPS = 2
+"""The number of uncovered items that a row of the table names. It only counts the others."""
 
 MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
 
 
 class Row(TypedDict):
-    """A test's row. pytest-xdist sends only built-in types.
+    """A test's row in the summary table. It is a dictionary, since pytest-xdist sends only built-in types.
 
     Attributes:
-        situations: How many witnesses were reached, and how many there are.
-        gaps: The witnesses, actions and goals that no run has covered.
-        notes: What else qualifies a pass.
+        situations: The number of witnesses that were reached, and the number of all witnesses.
+        gaps: The witnesses, action kinds and goals that no run has covered.
+        faults_off: The faults that the test's settings allowed in no run.
+        notes: Other caveats to print with the table, such as inconclusive recovery checks.
     """
 
     runs: int
@@ -61,14 +67,14 @@ def row_of(stats: Mapping[str, Any]) -> Row:
 
 
 def name_of(test: str) -> str:
-    """Shorten a test's id to its class, with any parameters."""
+    """Shorten a pytest node id to the name of its class, followed by the id of a parametrized case."""
     path, bracket, parameters = test.partition("[")
     name = path.removesuffix("::test_keeps_its_properties").removesuffix("::runTest").rpartition("::")[2]
     return f"{name}{bracket}{parameters}"
 
 
 def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
-    """Yield a table with a row for each named test."""
+    """Yield the lines of the summary table: a heading, and a line for each test's name and row."""
     cells = [("test", "runs", "steps", "situations", "not covered")]
     for name, row in rows:
         reached, total = row["situations"]
@@ -88,11 +94,15 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
 
 
 def wrapped(line: str) -> list[str]:
+    """Wrap a line at `WIDTH` columns, and indent its continuation lines."""
     return wrap(line, WIDTH, subsequent_indent="    ", break_long_words=False, break_on_hyphens=False)
 
 
 def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
-    """Yield all that some tests have covered. A long line is broken before each label, to keep that whole."""
+    """Yield the detailed coverage report for the statistics of some tests.
+
+    A long line is broken before each label, such as ``not reached:``, so that programs still find the label.
+    """
     scenarios = [value for value in fuzzed if isinstance(value, dict)]
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
     for text in (*summary(scenarios), *programs):
@@ -101,7 +111,7 @@ def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
 
 
 def _with_repeated_label(line: str) -> list[str]:
-    """Break a labelled list between its items, so that a search for the label finds every item."""
+    """Wrap a line of the form ``label: a, b, c``. Each line repeats the label, so grep finds each item."""
     label, colon, items = line.partition(": ")
     if not colon or len(label) > WIDTH // 2:
         return wrapped(line)
@@ -116,7 +126,7 @@ def _with_repeated_label(line: str) -> list[str]:
 
 
 def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
-    """Merge the statistics of each scenario into one line and its details, in order of first appearance."""
+    """Yield one line of merged statistics for each scenario, each followed by indented lines of details."""
     by_scenario: dict[str, list[Mapping[str, Any]]] = {}
     for stats in fuzzed:
         by_scenario.setdefault(stats["scenario"], []).append(stats)
@@ -146,7 +156,7 @@ def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
 
 
 def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield the bounds of the runs, the faults that none allowed, and why a mutant survived."""
+    """Yield lines on the limits of a group's runs: bounds, faults that were off, and other caveats."""
     if bounds := _describe_bounds(group):
         yield f"bounds: {bounds}"
     for key, label in (("wide", "wide bounds"), ("steered", "steered to deep states")):
@@ -167,7 +177,7 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
 
 
 def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield what the recovery checks could not judge, and what the sampled searches found."""
+    """Yield a line for each finding of a sampled search, and for each caveat of the recovery checks."""
     failed = {name for stats in group for name in stats.get("violated", ())}
 
     def names(key: str) -> set[str]:
@@ -184,7 +194,7 @@ def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
 
 
 def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
-    """Return the value or the range of each size bound."""
+    """Return the value or range of each bound in a group's runs, as in ``terms 2 to 5, entries 3``."""
     bounds: dict[str, list[float]] = {}
     for stats in group:
         for name, values in stats.get("bounds", {}).items():
@@ -197,7 +207,7 @@ def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
 
 
 def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
-    """Yield the values of the drawn parameters, and the number of invalid combinations."""
+    """Yield a phrase with the values of the drawn parameters, and one with the number of invalid draws."""
     sizes: dict[str, list[Any]] = {}
     for stats in group:
         for name, values in stats.get("sizes", {}).items():

@@ -45,7 +45,7 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 
 
 class _Default(int):
-    """A number that the caller did not pass."""
+    """An integer whose type marks it as a default, to tell it from the same number that a caller passes."""
 
 
 FIRST_SECONDS = _Default(60)
@@ -181,6 +181,7 @@ def _pop_event_options(
 
 
 def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
+    """Return which searches `check` runs for its `deepen` argument. `has_one_search` overrides that."""
     if has_one_search:
         if deepen:
             warn_without_raising("deepen=True has no effect with events or start_from; remove it", 4)
@@ -191,6 +192,7 @@ def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
 
 
 def _is_violated(report: Report, target: str) -> bool:
+    """Return whether a report shows a violation of the property or goal with the name `target`."""
     statuses = report.property_statuses()
     is_goal = report.survival is not None and target in report.survival.goals
     names = [target] if is_goal else [prop.name for prop in find_properties(report.case.scenario, target)]
@@ -218,6 +220,7 @@ def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any])
 
 
 def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
+    """Raise WrongUsage for ``parameters=``, or if a parameter is named like an argument of `check`."""
     __tracebackhide__ = True
     for parameter in resolved.parameters:
         if parameter.name in RESERVED_ARGUMENTS:
@@ -241,6 +244,7 @@ def _resolve(scenario: Any, seconds: float) -> Scenario:
 
 
 def _failure_message(report: Report) -> str:
+    """Format a report for an exception, wrapped to the width that pytest leaves for the message."""
     with fitting_failure():
         return format_report(report)
 

@@ -15,7 +15,7 @@ from typing import Any
 from seatrial.support.annotations import class_annotations
 
 _TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"})
-"""The last name in an expression for a test or its class, such as ``request.cls`` or ``type(self)``."""
+"""The last name in an expression for a test or its class, as in ``request.cls`` or ``type(self)``."""
 
 
 def own_classes(cls: type) -> list[type]:
@@ -33,9 +33,9 @@ def own_attributes(test: object) -> dict[str, Any]:
 
 
 def is_read(cls: type, name: str, *, by_siblings: bool = True) -> bool:
-    """Return whether a test class or a function beside it reads an attribute.
+    """Return whether the source of a test class, or other code in its module, reads the attribute `name`.
 
-    With `by_siblings`, the other classes that inherit the attribute count too.
+    With `by_siblings`, a read in another class that inherits the attribute counts too.
     """
     classes = own_classes(cls)
     owner = next((base for base in classes if name in vars(base)), cls)
@@ -67,7 +67,10 @@ def is_requested(cls: type, fixture: str) -> bool:
 
 
 def annotated_values(cls: type) -> dict[str, object]:
-    """Return the annotations without an assignment, in which a colon may be a typo for an equals sign."""
+    """Return a class's annotations that assign no value, by name.
+
+    In ``mutant: "vote-twice"``, for example, the colon is probably a typo for an equals sign.
+    """
     return {
         name: _resolve(annotation, base) if isinstance(annotation, str) else annotation
         for base in reversed(own_classes(cls))
@@ -90,7 +93,7 @@ def _resolve(annotation: str, cls: type) -> object:
 
 
 def assigned_in(cls: type, method: str) -> list[str]:
-    """Return the attributes of the test that a method assigns, if there is such a method."""
+    """Return the names of the attributes that a method assigns on the test or its class, if it exists."""
     return [
         node.attr
         for tree in _parse(getattr(cls, method, None))
@@ -102,7 +105,7 @@ def assigned_in(cls: type, method: str) -> list[str]:
 
 
 def _parse(definition: Any) -> list[ast.stmt]:
-    """Return the statements of a module, or the one that defines a class or function; none without source."""
+    """Return the statements in the source of a module, class or function, or none if it has no source."""
     try:
         source = getsource(definition)
         # Dedenting would fail on a multi-line string.
@@ -114,7 +117,7 @@ def _parse(definition: Any) -> list[ast.stmt]:
 
 
 def _reads(tree: ast.AST, objects: set[str]) -> Iterator[object]:
-    """Yield the attributes that are read from objects with these names."""
+    """Yield the name of each attribute that a syntax tree reads from an object that is named in `objects`."""
     for node in ast.walk(tree):
         match node:
             case (
@@ -140,6 +143,7 @@ def _class_body_reads(tree: ast.stmt) -> Iterator[str]:
 
 
 def _last_name(node: ast.expr) -> str | None:
+    """Return the name that ends an expression: ``b`` for ``a.b``, ``f`` for ``f(x)``, or else None."""
     match node:
         case ast.Name(id=name) | ast.Attribute(attr=name) | ast.Call(func=ast.Name(id=name)):
             return name

@@ -35,10 +35,13 @@ from seatrial.testing.sizes import Size, describe
 
 
 def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size]) -> None:
-    """Replace a failure's run by a shrunk one, and Hypothesis's notes by a description of that."""
-    blobs = re.findall(
-        r"@reproduce_failure\(.*\)", "\n".join(getattr(failure, "__notes__", ()))
-    )  # print_blob
+    """Shrink a failure's run and parameters in place, save its trace, and describe it in its notes.
+
+    Those notes replace Hypothesis's, which show only seeds. `model` is the model that failed, and `tried`
+    lists the sizes that the test has run.
+    """
+    # With the setting print_blob, Hypothesis's notes have a decorator that is worth keeping.
+    blobs = re.findall(r"@reproduce_failure\(.*\)", "\n".join(getattr(failure, "__notes__", ())))
     repetition = "".join(f"To repeat only this example, put this above the class: {blob}\n" for blob in blobs)
     shrink_run(model, failure)
     found = model.size
@@ -58,7 +61,7 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
 
 
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:
-    """Like `explain`, for the failure that a sampled search has found."""
+    """Describe the finding of a sampled search in a failure's notes, and save any trace in `directory`."""
     case = finding.case
     assert case is not None
     bounds = format_bounds(labelled(case, case.scenario.display_values(case.parameters)))
@@ -70,6 +73,7 @@ def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None
 
 
 def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
+    """Return a failing run as text. If it has a trace that can be replayed, save that and attach it too."""
     case = model.case
     violation = failure.violation
     if isinstance(failure, Violated):
@@ -86,7 +90,10 @@ def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
 
 
 def _attach_trace(case: Case, failure: Failure, trace: Trace, directory: Path) -> str:
-    """Give a failure its trace and the user's exception. Return the trace as text, and how to replay it."""
+    """Save a trace, and attach it to a failure, with any exception of the user's property as the cause.
+
+    Return the trace as text, followed by the command that replays it.
+    """
     failure.trace = trace
     failure.__cause__ = cause_of(case.scenario, case.system, failure.violation)
     hint = save_trace(case, trace, directory)
@@ -125,14 +132,14 @@ def save_trace(case: Case, trace: Trace, directory: Path) -> str:
 
 
 def _replays_without_the_test(trace: Trace) -> bool:
-    """Return whether a trace reproduces with a property that is looked up by its name, as from a file."""
+    """Return whether a trace still fails when its property is imported by name, without fixtures."""
     with suppress(WrongUsage):
         return replay(evolve(trace, property_source=str(trace.property_source))).finding == trace.finding
     return False
 
 
 def _file_of(module: str) -> str | None:
-    """Return the path of a module's file, if ``--import`` would give the file that module name."""
+    """Return the path of a module's file, or None if ``--import`` would load that file under another name."""
     file = Path(getattr(sys.modules.get(module), "__file__", None) or "")
     packages = [
         parent for parent in file.parents[: module.count(".") + 1] if (parent / "__init__.py").is_file()

@@ -1,4 +1,4 @@
-"""What the runs of a `Fuzz` test have covered, and whether that is enough for it to pass."""
+"""Record what the runs of a `Fuzz` test have covered, and fail the test if that is too little."""
 
 from collections import Counter
 from collections.abc import Mapping
@@ -21,14 +21,15 @@ from seatrial.testing.shrink_size import Failure
 from seatrial.testing.sizes import Size, rank, weight
 
 MAX_SEARCHED_SIZES = 3
-"""At how many of the largest sizes a search looks for what no run has exercised."""
+"""The number of sizes, largest first, at which the vacuity check searches for items that no run exercised."""
 
 
 class Series:
-    """Adds up one series of runs.
+    """The totals of one series of runs, such as all those with wide bounds.
 
     Attributes:
-        sizes: The number of runs at each size.
+        sizes: The number of runs for each combination of drawn parameters.
+        steps: The number of steps in all runs.
         bounds: The values that each bound had.
     """
 
@@ -38,7 +39,7 @@ class Series:
         self.bounds: dict[str, set[int | None]] = {}
 
     def add(self, model: Model, run: Run) -> None:
-        """Count an example."""
+        """Add a finished run to the totals."""
         self.sizes[model.size] += 1
         self.steps += run.taken.total()
         for name, value in all_bounds(model.case).items():
@@ -53,13 +54,14 @@ class Series:
 
 
 class Coverage:
-    """Adds up the runs at all sizes.
+    """The witnesses, action kinds and recovery goals that all runs of one `Fuzz` test have covered.
 
     Attributes:
         first: The runs with the default bounds.
         wide: The runs with wide bounds.
         steered: The runs that were steered by a reduced search.
-        samples: The sampled searches at other sizes.
+        samples: The results of the sampled searches, which try other sizes.
+        sampled_scenarios: The names of the scenarios that those searches ran.
         survivor: The calls of the mutated rule, if all runs passed.
     """
 
@@ -83,11 +85,15 @@ class Coverage:
 
     @property
     def sizes(self) -> Counter[Size]:
-        """The number of runs at each size."""
+        """The number of runs in all series, for each combination of drawn parameters."""
         return self.first.sizes + self.wide.sizes + self.steered.sizes
 
     def progress(self, series: Series, planned: int) -> str:
-        """Describe how far the current series is."""
+        """Return a progress text, such as ``run 3 of 16 (wide bounds), 900 steps``.
+
+        `planned` is the number of runs in the series, or 0 if it runs for a time. Beyond that number, the
+        text counts all runs of the test instead.
+        """
         done = series.sizes.total()
         # Stored examples and those that Hypothesis abandons are extra, so a series can exceed its plan.
         runs = f"run {done:,} of {planned:,}" if done <= planned else plural(self.sizes.total(), "run")
@@ -95,7 +101,7 @@ class Coverage:
         return f"{runs}{stage}, {plural(self._taken.total(), 'step')}"
 
     def add(self, model: Model, run: Run, series: Series) -> None:
-        """Count an example."""
+        """Record the coverage of a finished run, and add it to the totals of its series."""
         case = model.case
         if model.size not in series.sizes:
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
@@ -115,12 +121,20 @@ class Coverage:
                     self._goals.setdefault(key, set()).add(prop.name)
 
     def add_failure(self, failure: Failure) -> None:
-        """Count the reported run, whose steps may come from a recovery, a search or shrinking."""
+        """Record the violated property and the steps of a counterexample.
+
+        `add` may not have seen these steps, since they can come from a recovery, a search or shrinking.
+        """
         self._violated.add(str(failure.violation.property))
         self._taken.update(action.kind for action in failure.violation.actions)
 
     def assert_not_vacuous(self) -> None:
-        """Fail if a required event cannot occur, or if searching for it finds a violation."""
+        """Raise CheckFailed if the test was vacuous.
+
+        It was if no run took a step or evaluated one of the user's properties, or if a short search shows
+        that a required witness, property or action cannot occur. If that search finds a violation, `Violated`
+        is raised.
+        """
         __tracebackhide__ = True
         models, missing, excused = self._models, list[str](), set[str]()
         sizes = sorted(self.sizes, key=weight, reverse=True) or ([] if models.sizes.strategy else [()])
@@ -151,6 +165,7 @@ class Coverage:
             )
 
     def _how_to_allow(self, names: list[str]) -> str:
+        """Return the advice to add these names to the test's ``never`` setting."""
         never = [*self._models.fuzz.never, *names]
         return f"if that is intended, set never = {never}"
 
@@ -165,7 +180,7 @@ class Coverage:
             )
 
     def statistics(self) -> Mapping[str, Json] | None:
-        """Return the counts as JSON values, for the pytest plugin."""
+        """Return the coverage as JSON values, for ``Fuzz.fuzzed``, or None if no model was built."""
         models = self._models
         if models.current is None:
             return None

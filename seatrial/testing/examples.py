@@ -1,4 +1,4 @@
-"""How Hypothesis generates the examples of a `Fuzz` or `FuzzAsyncio` test."""
+"""Adapt a test's Hypothesis settings and decorators for the examples of `Fuzz` and `FuzzAsyncio`."""
 
 import sys
 from collections.abc import Callable, Iterable
@@ -20,11 +20,11 @@ SKIPPED_PHASES = (Phase.shrink, Phase.explain)
 
 
 class OutOfTime(BaseException):
-    """Ends a test at its time budget. Hypothesis would take an `Exception` for a failure."""
+    """Ends a series of examples early. It is no `Exception`, which Hypothesis would take for a failure."""
 
 
 def decoration(test: Any, name: str) -> Any:
-    """Return the mark that a decorator of Hypothesis has left on a test's method or class, or else None."""
+    """Return the attribute `name` that a Hypothesis decorator set on a test's method or class, or None."""
     return getattr(test.test_keeps_its_properties, name, getattr(type(test), name, None))
 
 
@@ -44,7 +44,11 @@ def with_decorators(test: object, target: F) -> F:
 def example_settings(
     own: Settings | None, seconds: float | None, suppressed: Iterable[HealthCheck] = ()
 ) -> Settings:
-    """Return a test's settings, or the active profile, adapted to a time budget if there is one."""
+    """Return the Hypothesis settings for a test's examples, based on `own` or else on the active profile.
+
+    They have no deadline and no shrinking, and suppress some health checks besides those in `suppressed`.
+    With a time budget of `seconds`, the number of examples is unlimited and they are never derandomized.
+    """
     current = own or Settings()
     return Settings(
         current,

@@ -1,7 +1,23 @@
 """`Fuzz`, a pytest base class that fuzzes a scenario with Hypothesis.
 
-`seatrial.checker.fuzzing.state_machine` generates the runs, and `seatrial.testing.counterexample`
-reports one that fails.
+`seatrial.checker.fuzzing.state_machine` generates the runs, and `seatrial.testing.counterexample` reports one
+that fails.
+
+No single kind of random run finds every bug. Small bounds give short counterexamples, but hide a bug that
+needs many terms or entries, and some states are too rare to reach by chance. So a test runs several *series*
+of examples, each as a Hypothesis state machine of its own. A default test of ``raft`` runs:
+
+1. a prelude of 3 examples with the default bounds, which finds the shallow bugs;
+2. 16 examples with wide bounds;
+3. 20 examples that a search steers to deep states;
+4. 100 examples with the default bounds.
+
+The search for rare states, the check for vacuity and the sampled searches follow. The first failure ends the
+test.
+
+Hypothesis deletes a stored example once it passes, and the same example means another run in another series.
+The default, wide and steered series must therefore each have their own database key. The keys must not change
+between releases, or users would lose their stored failures.
 """
 
 import sys
@@ -73,35 +89,44 @@ if TYPE_CHECKING:
 E = TypeVar("E", bound=BaseException)
 
 WIDE_SHARE = 0.16
-"""The examples with wide bounds, as a share of ``max_examples``. Each takes several times as long."""
+"""The number of examples with wide bounds, as a share of ``max_examples``. Each is several times slower."""
 
 RARE_STATES_SHARE = 0.1
 """The time that a search for rare states may add, as a share of the time budget."""
 
 MIN_WIDE_EXAMPLES = 5
-"""Hypothesis's first examples are very simple. A test with fewer than this still gets only its own number."""
+"""The minimum number of examples with wide bounds, because Hypothesis's first examples are very simple.
+
+A test with a lower ``max_examples`` gets that number instead.
+"""
 
 MIN_STEERED = 30
-"""A test with fewer examples only replays stored steered ones, since its searches would stay shallow."""
+"""The ``max_examples`` from which a test generates steered examples. With fewer, searches stay shallow.
+
+A shorter test still replays the steered examples that are stored.
+"""
 
 STEERED_SHARE = 0.2
-"""The steered examples, as a share of ``max_examples``."""
+"""The number of steered examples, as a share of ``max_examples``."""
 
 STEERED_RULES = 3
-"""The rules in each steered example, including ``start``."""
+"""The ``stateful_step_count`` of a steered example, which includes the ``start`` rule."""
 
 STATES_PER_EXAMPLE = 18
 MAX_STATES = 10_000
-"""The effort of the searches that steer. It is not a time, so that every machine agrees."""
+"""The searches that steer visit `STATES_PER_EXAMPLE` states per example of the test, up to this many.
+
+The limit is not a time, so that a seed gives the same runs on every computer.
+"""
 
 EXAMPLES_PER_SECOND = 2
-"""With a time budget, the steering is that of a test with so many examples."""
+"""Converts a time budget to a number of examples, which decides how much steering a test gets."""
 
 DEFAULT_SECONDS = 60
-"""The time budget that gets the sampled searches of a default test. They add about a tenth to it."""
+"""With this time budget, the sampled searches are as long as in a default test. They add about a tenth."""
 
 PRELUDE = 3
-"""The examples before the wide and steered ones. They find shallow bugs with the default bounds."""
+"""The number of examples with the default bounds that precede the wide and steered ones."""
 
 MIN_RULES = 2
 """Hypothesis counts ``start`` as a rule, so an example with fewer would take no step."""
@@ -193,7 +218,10 @@ SETTINGS = tuple(Fuzz.__annotations__)
 
 @with_cleanup
 def _fuzz(test: Fuzz, seconds: float | None) -> None:
-    """Validate a test and run it. Usage errors are re-raised without Hypothesis's notes."""
+    """Validate a test's settings and run it, for `seconds` or else for its number of examples.
+
+    A usage error is raised again without the notes that Hypothesis has added to it.
+    """
     __tracebackhide__ = True
     check_internals()
     check_spelling(test, SETTINGS)
@@ -243,7 +271,7 @@ def _add_marked_parameters(test: Any) -> None:
 
 
 class _Runner:
-    """Runs the examples of a test: with the default bounds, with wide ones, and steered to deep states."""
+    """Runs all series of examples of one `Fuzz` test, and the searches that follow them."""
 
     def __init__(self, test: Fuzz, models: Models, seconds: float | None, shrinking: Shrinking) -> None:
         self._test = test
@@ -263,7 +291,7 @@ class _Runner:
         self._no_example: Exception | None = None
 
     def run(self) -> None:
-        """Run the test, and leave its statistics in the class."""
+        """Run the test, and store its statistics in the class's ``fuzzed`` attribute, even if it fails."""
         __tracebackhide__ = True
         models = self._models
         wide = models.widened()
@@ -286,13 +314,13 @@ class _Runner:
         self._coverage.assert_reached()
 
     def _effort(self) -> float:
-        """Return the length of this test, relative to a default one."""
+        """Return this test's time budget or number of examples, as a multiple of the default."""
         if self._seconds < inf:
             return self._seconds / DEFAULT_SECONDS
         return self._settings.max_examples / self._models.sizes.scenario.fuzz_runs
 
     def _run_all_series(self, wide: Models) -> None:
-        """Run the series in their one order, and leave out those that do not apply.
+        """Run the default, wide and steered series of examples, except those that do not apply.
 
         The wide and the steered examples find more bugs in less time than the default ones. A test that is
         long enough to steer therefore runs them first, after a prelude that finds the shallow bugs.
@@ -338,6 +366,7 @@ class _Runner:
         self._coverage.first = Series()
 
     def _run_wide_series(self, wide: Models) -> None:
+        """Run the examples with wide bounds, unless the test has no bound that can be widened."""
         __tracebackhide__ = True
         if not self._can_widen():
             return
@@ -353,7 +382,11 @@ class _Runner:
             raise
 
     def _search_rare_states(self, models: Models, series: Series) -> None:
-        """Give each size an effort in proportion to its runs, unless Hypothesis only replays examples."""
+        """Search for a violation in states where unusual sets of actions are enabled, at each size.
+
+        Each size gets a share of the series' steps in proportion to its runs. Models that send messages are
+        skipped, and so is the whole search if Hypothesis only replays examples.
+        """
         __tracebackhide__ = True
         if Phase.generate not in self._settings.phases:
             return
@@ -367,7 +400,11 @@ class _Runner:
                 search_rare_states(target.table, target.weights, steps, lambda: clock.now() >= deadline)
 
     def _can_steer(self) -> bool:
-        """With drawn parameters, the defaults decide. A main search alone may only say that it cannot run."""
+        """Return whether the scenario has a reduced search to guide runs, and there is no `start_from`.
+
+        Until parameters have been drawn, their defaults decide. A reduction that is the scenario's main
+        search does not count, because it may be listed only to report that it cannot run.
+        """
         sizes = self._models.sizes
         model = self._models.current
         values = sizes.scenario.with_defaults(model.case.parameters if model else {})
@@ -375,13 +412,17 @@ class _Runner:
         return any(search.reduction and not search.reduction.is_main for search in searches)
 
     def _can_widen(self) -> bool:
+        """Return whether the test leaves a bound unset for which the scenario has a wide value."""
         if self._has_wide_values:
             return any(self._has_wide_values.values())
         # No example has run, as when Hypothesis only replays its database.
         return any(parameter.wide != 0 for parameter in self._models.sizes.scenario.parameters)
 
     def _run_series(self, models: Models, settings: Settings, effort: int = 0) -> None:
-        """Run a series. With an `effort`, it is steered by searches of that many states."""
+        """Build a Hypothesis state machine for one series of examples, and run it.
+
+        If `effort` is not 0, the examples are steered by searches of that many states.
+        """
         __tracebackhide__ = True
         self._planned = settings.max_examples if self._seconds == inf else 0
         strategy = models.sizes.strategy
@@ -421,7 +462,11 @@ class _Runner:
             models.check_fitted()
 
     def _run_examples(self, machine: Any, settings: Settings, effort: int) -> None:
-        """Replay the stored examples, which may include the simplest one. Then generate others."""
+        """Replay the examples in Hypothesis's database, and then generate new ones.
+
+        These are separate calls, because only the second may reject Hypothesis's simplest example. That
+        example is the same for every seed, so generating it wastes a run, but it may be a stored failure.
+        """
         __tracebackhide__ = True
         if self._generates(settings):
             phases = set(settings.phases)
@@ -433,9 +478,11 @@ class _Runner:
         run_state_machine_as_test(machine, settings=settings)
 
     def _generates(self, settings: Settings) -> bool:
+        """Return whether Hypothesis will generate new examples, rather than only replay given ones."""
         return Phase.generate in settings.phases and decoration(self._test, REPRODUCE_FAILURE) is None
 
     def _on_run_end(self, models: Models, run: Run) -> None:
+        """Record a finished example and show the progress. Raises `OutOfTime` to end the series early."""
         model = models.current
         assert model is not None
         self._coverage.add(model, run, self._series)
@@ -459,7 +506,7 @@ class _Runner:
 
     @contextmanager
     def _explaining(self, models: Models) -> Iterator[None]:
-        """Attach a shrunk trace to each violation that a block raises."""
+        """Attach a shrunk trace to each violation that the block raises, and refuse an impure mutant."""
         __tracebackhide__ = True
         try:
             try:
@@ -492,6 +539,7 @@ def _settings_of(models: Models) -> Settings:
 
 
 def _steered_runs(models: Models, guide: Guide, effort: int, random: Random) -> Iterator[Sequence[Action]]:
+    """Return the action sequences that `guide` proposes for the current model, to reach deep states."""
     assert models.current is not None
     return guide.runs(models.current.case, dict(models.current.size), effort, random)
 
@@ -501,6 +549,7 @@ def _database_name(test: Fuzz) -> str:
     name = f"{type(test).__module__}.{type(test).__qualname__}"
     case = parameter_key(Fuzz.test_keeps_its_properties).decode()
     # Hypothesis deletes a stored example that passes, so cases with different models must not share them.
+    # Cases whose fixtures set only other attributes keep one name, under which their failures are stored.
     return (
         name + case if vars(test).keys() & {"scenario", "parameters", "mutant", "_mark_arguments"} else name
     )

@@ -1,4 +1,8 @@
-"""Keep a setting that one test changes in place from reaching other tests."""
+"""Keep a setting that one test changes in place from reaching other tests.
+
+A fixture may run ``self.parameters["crashes"] = 2``. That changes a class attribute, which other tests share.
+So each class gets its own default dictionaries, and the plugin restores all mutable settings afterwards.
+"""
 
 from collections.abc import Callable
 from inspect import getattr_static
@@ -9,7 +13,7 @@ from seatrial.testing.time_budget import FuzzTest
 
 
 class _DictPerClass:
-    """A class attribute that is another dictionary in each subclass. An empty one inherits its items."""
+    """A descriptor that gives each subclass its own dictionary. An empty one inherits a base's items."""
 
     def __init__(self) -> None:
         self._values = WeakKeyDictionary[type, dict[str, Any]]()
@@ -26,12 +30,12 @@ class _DictPerClass:
 
 
 def dict_per_class() -> Any:
-    """Return the default for a setting that is an empty dictionary."""
+    """Return a default for a dictionary setting: it starts empty, and each subclass gets its own copy."""
     return _DictPerClass()
 
 
 def save_settings(cls: type[FuzzTest]) -> Callable[[], None]:
-    """Return a function that restores the contents of a class's mutable settings.
+    """Copy the contents of a class's mutable settings, and return a function that restores them in place.
 
     Giving the test copies instead would hide what a fixture adds to the original, such as a global variable.
     """

@@ -21,7 +21,7 @@ from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
 
 
 def listed_properties(test: object) -> list[AddedProperty]:
-    """Return the items of ``properties``, or nothing if it holds no property."""
+    """Return the items of a test's ``properties``, or an empty list if none looks like a property."""
     value: object = ()
     with suppress(Exception):  # a Python property that serves another purpose
         value = getattr(test, "properties", ())
@@ -32,6 +32,7 @@ def listed_properties(test: object) -> list[AddedProperty]:
 
 
 def _is_property(item: object) -> bool:
+    """Return whether an item is a function, a liveness property, or text such as ``module:function``."""
     if isinstance(item, str):
         module, _, path = item.rpartition(":")
         return bool(module) and " " not in item and all(map(str.isidentifier, path.split(".")))
@@ -53,7 +54,11 @@ def own_properties(test: object) -> list[AddedProperty]:
 
 
 def starting_run(test: object) -> Any:
-    """Return the trace or `Cluster` of ``start_from``, calling it if it is a function, or else None."""
+    """Return the trace or `Cluster` that a test's ``start_from`` gives, or None if it has none.
+
+    A function is called, and a file or id is loaded. Any other value causes a warning, or WrongUsage if it is
+    clearly meant as the setting.
+    """
     __tracebackhide__ = True
     given = getattr_static(test, "start_from", None)
     if given is None or is_fixture(given):
@@ -79,6 +84,7 @@ def starting_run(test: object) -> Any:
 
 
 def _takes_nothing(function: Callable[..., Any]) -> bool:
+    """Return whether a function can be called without arguments."""
     try:
         signature(function).bind()
     except (TypeError, ValueError):

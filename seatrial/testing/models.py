@@ -1,4 +1,8 @@
-"""The models of a `Fuzz` test: one for each size, of which only the latest stay in memory."""
+"""Build and cache the models of a `Fuzz` test, one for each combination of drawn parameters.
+
+A model memoizes the steps that its runs take, so reusing it makes later examples faster. That takes memory,
+so only the most recently used models are kept.
+"""
 
 from collections import Counter
 from typing import Any
@@ -18,19 +22,25 @@ from seatrial.testing.sizes import InvalidCombination, Size, Sizes, describe
 from seatrial.testing.validation import check_fits
 
 MAX_MODELS = 8
-"""The number of sizes whose models are kept. Together, their tables are limited like a single one."""
+"""The number of models to cache. Together, their tables of memoized steps may be as large as a single one."""
 
 MAX_REJECTIONS = 200
 """The number of draws after which a test gives up, if none was valid."""
 
 
 class NoValidSize(BaseException):
-    """Ends a test whose draws were all rejected. Hypothesis would take an `Exception` for a failure."""
+    """Ends a test that draws only invalid parameters. Hypothesis would take an `Exception` for a failure."""
 
 
 @frozen
 class Model:
-    """A case, and what the state machine needs to run it."""
+    """A scenario built for one combination of drawn parameters.
+
+    Attributes:
+        size: The drawn values.
+        case: The scenario with those values, its mutant and its properties.
+        target: The table of memoized steps, the weights and the recovery settings for the state machine.
+    """
 
     size: Size
     case: Case
@@ -49,7 +59,7 @@ class Model:
 
 
 class Models:
-    """Selects the model for each example.
+    """A cache of a test's models, from which each example selects the one for its drawn parameters.
 
     Attributes:
         current: The model of the latest example.
@@ -72,13 +82,13 @@ class Models:
         self._has_fitted = False
 
     def widened(self) -> "Models":
-        """Return the models with wide bounds."""
+        """Return a new cache for the same test, whose models have wide bounds. It shares `evaluated`."""
         wide = Models(self.fuzz, self.sizes, is_wide=True)
         wide.evaluated = self.evaluated
         return wide
 
     def draw(self, drawn: Any) -> Target | None:
-        """Select the model for a value of the strategy, if any. Return None for an invalid combination."""
+        """Select the model for drawn parameters and return its target, or None if they are invalid."""
         size = () if self.sizes.strategy is None else self.sizes.size_of(drawn)
         try:
             return self.select(size).target
@@ -89,7 +99,7 @@ class Models:
             return None
 
     def select(self, size: Size) -> Model:
-        """Make the model for a size the current one."""
+        """Return the model for a size, building it if it is not cached, and make it the current one."""
         model = self._kept.pop(size, None)
         if model is None:
             model = self.build(size)
@@ -107,12 +117,12 @@ class Models:
         return model
 
     def release(self) -> None:
-        """Free the tables at the end of a test. Hypothesis keeps its state machines, and so this object."""
+        """Free the memoized steps after a test, because Hypothesis keeps this object alive."""
         for model in self._kept.values():
             model.release()
 
     def build(self, size: Size) -> Model:
-        """Return a new model. Its runs do not count towards the coverage of the test."""
+        """Return a new model for a size, without caching it. Its runs do not count as coverage."""
         case = self.sizes.wide_case(size) if self.is_wide else self.sizes.case(size)
         fuzz = self.fuzz
         check_weights(case.whole_system, fuzz.weights, case.name)
@@ -120,9 +130,8 @@ class Models:
         table = Table(case.system, case.checked)
         steps = case.scenario.recovery_steps if fuzz.recovery_steps is None else fuzz.recovery_steps
         recovery = recovery_check(case, steps, fuzz.never, disabled_kinds(fuzz.weights))
-        liveness = (
-            () if self.is_wide else case.liveness
-        )  # the length of a fair schedule suits the first bounds
+        # The length of a fair schedule suits only the default bounds.
+        liveness = () if self.is_wide else case.liveness
         return Model(
             size,
             case,
@@ -137,7 +146,10 @@ class Models:
         )
 
     def _check_fits(self, case: Case) -> None:
-        """Check the names in the settings. It is enough that one size has them."""
+        """Check that the names in ``never``, ``reaches`` and ``weights`` exist in a case.
+
+        With drawn parameters, it is enough that one size has them, so the error is kept for `check_fitted`.
+        """
         try:
             if not self._has_fitted and not self.is_wide:
                 check_fits(self.fuzz, case)
@@ -148,7 +160,7 @@ class Models:
             self._misfit = error
 
     def check_fitted(self) -> None:
-        """Raise WrongUsage if no size was valid, or none fitted the settings."""
+        """Raise WrongUsage if no drawn size was valid, or if none has all the names that the settings use."""
         if self.current is None and self.rejected:
             raise WrongUsage(f"no valid parameters were drawn; the first were {next(iter(self.rejected))}")
         if self._misfit is not None and not self._has_fitted:
@@ -160,6 +172,7 @@ class Models:
             self._inspect_rule(model)
 
     def _inspect_rule(self, model: Model) -> None:
+        """Raise WrongUsage if a model's mutated rule was not pure, and otherwise update `rule_calls`."""
         for case in (model.case, model.recovery.run.case) if model.recovery else (model.case,):
             if case.rule_monitor is not None:
                 case.rule_monitor.check_determinism()

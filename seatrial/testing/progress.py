@@ -8,13 +8,14 @@ DELAY = 2.0
 """The seconds for which a test runs before it shows anything."""
 
 INTERVAL = 0.5
-"""The least seconds between two updates."""
+"""The minimum number of seconds between two updates in a terminal."""
 
 LOG_INTERVAL = 15.0
+"""The minimum number of seconds between two lines in a pipe."""
 
 
 class ProgressLine:
-    """A text to the right of the cursor, which stays where pytest will write the test's outcome."""
+    """Shows a test's progress in a terminal, leaving the cursor where pytest will write the outcome."""
 
     def __init__(self, write: Callable[[str], None]) -> None:
         self._write = write
@@ -23,7 +24,7 @@ class ProgressLine:
         self._is_shown = False
 
     def update(self, text: str) -> None:
-        """Replace the text, unless it is too soon."""
+        """Show new text and the elapsed time, unless the start or the last update is too recent."""
         now = monotonic()
         if now >= self._due:
             self._due = now + INTERVAL
@@ -38,7 +39,7 @@ class ProgressLine:
 
 
 class ProgressLog(ProgressLine):
-    """Whole lines at long intervals, for a pipe."""
+    """Shows a test's progress in a pipe, as whole lines at long intervals."""
 
     def __init__(self, write: Callable[[str], None], test: str) -> None:
         super().__init__(write)
@@ -53,10 +54,10 @@ class ProgressLog(ProgressLine):
 
 
 PROGRESS_LINE: ContextVar[ProgressLine | None] = ContextVar("progress line", default=None)
-"""The line of the current test, under pytest."""
+"""The progress display of the current test, or None outside pytest."""
 
 
 def show_progress(text: str) -> None:
-    """Show how far the current test is, if anybody is watching."""
+    """Update the current test's progress display. Outside pytest, do nothing."""
     if line := PROGRESS_LINE.get():
         line.update(text)

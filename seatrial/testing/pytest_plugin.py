@@ -38,7 +38,7 @@ _STARTED = pytest.StashKey[int]()
 """The number of `Fuzz` tests that this process has started."""
 
 _UNREPORTED = pytest.StashKey[list[Any]]()
-"""The statistics of a test that has no report yet. After Ctrl-C, it never gets one."""
+"""The statistics of a test that pytest has not reported yet. They keep an interrupted test in the summary."""
 
 _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
@@ -48,6 +48,8 @@ _MARK_ARGUMENTS = pytest.StashKey[list[str]]()
 
 
 class _Test(NamedTuple):
+    """A test's short name, its outcome, and the user properties of its report, which hold its statistics."""
+
     name: str
     has_failed: bool
     properties: Mapping[str, Any]
@@ -62,6 +64,7 @@ def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    """With ``--fuzz-time``, register the plugin that lets every pytest-xdist worker run every fuzz test."""
     if config.getoption(OPTION) is not None:
         config.pluginmanager.register(pytest_workers)
 
@@ -89,7 +92,7 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """Give a `Fuzz` test its share of ``--fuzz-time``, and any other test none."""
+    """Set the time budget before each test: a share of ``--fuzz-time`` for a fuzz test, or else None."""
     seconds, stash = item.config.getoption(OPTION), item.config.stash
     if seconds is None:
         return
@@ -102,7 +105,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:
-    """Leave no budget behind for a later call of ``pytest.main``."""
+    """Clear the time budget, so that a later call of ``pytest.main`` does not inherit it."""
     if _STARTED in config.stash:
         TIME_BUDGET.set(None)
 
@@ -165,6 +168,7 @@ def _uncaptured(config: pytest.Config) -> Any:
 
 
 def _progress_line(item: pytest.Item) -> ProgressLine:
+    """Return a test's progress display: a status line in a terminal, or else lines on standard error."""
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
     is_terminal = reporter is not None and reporter.isatty and environ.get("TERM") != "dumb"
 
@@ -180,7 +184,7 @@ def _progress_line(item: pytest.Item) -> ProgressLine:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item) -> None:
-    """Note that the statistics have reached a report."""
+    """Forget the unreported statistics, since the test's report carries them from here on."""
     item.config.stash[_UNREPORTED] = []
 
 
@@ -210,6 +214,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterat
 
 
 def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Iterator[str]:
+    """Yield the lines above the table: all coverage in a pipe or with ``-v``, or else only the caveats."""
     described = [test for test in tests if PROPERTY in test.properties]
     if not is_terminal:  # programs may read the labels
         yield from detail_lines([test.properties[PROPERTY] for test in described])
@@ -225,6 +230,7 @@ def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Ite
 
 
 def _table(tests: Sequence[_Test]) -> Iterator[str]:
+    """Yield the lines of the summary table, and the advice that follows it."""
     rows = [
         (f"{test.name} FAILED" if test.has_failed else test.name, test.properties[ROW])
         for test in tests

@@ -19,6 +19,7 @@ _LAST_FAILED = "cache/lastfailed"
 
 
 def is_fuzz_test(item: pytest.Item) -> bool:
+    """Return whether an item is the built-in test method of a `Fuzz` or `FuzzAsyncio` class."""
     cls = getattr(item, "cls", None)
     is_fuzz_class = cls is not None and issubclass(cls, FuzzTest)
     return is_fuzz_class and getattr(item, "originalname", None) == "test_keeps_its_properties"
@@ -26,6 +27,7 @@ def is_fuzz_test(item: pytest.Item) -> bool:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_sessionstart(session: pytest.Session) -> None:
+    """Make every worker run every fuzz test, with ``--dist each``, unless the user has chosen a mode."""
     config = session.config
     given = config.known_args_namespace
     divides = config.getoption("dist", "no") == "load" and given.dist == "no" and not given.distload
@@ -37,6 +39,7 @@ def pytest_sessionstart(session: pytest.Session) -> None:
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> Iterator[None]:
+    """On a worker, record its number, and keep the fuzz tests and only its share of the other tests."""
     yield  # other plugins, such as that of --last-failed, must select among all tests
     worker = getattr(config, "workerinput", {})
     number, divides = worker.get(_ASSIGNMENT, (0, False))
@@ -52,7 +55,11 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 class _Controller:
-    """Numbers the workers, and corrects what pytest concludes from their different results."""
+    """A plugin for pytest-xdist's controller that numbers the workers, and merges their results.
+
+    With ``--dist each``, pytest would otherwise report a wrong number of tests, and would forget a failure
+    once the same test passes on another worker.
+    """
 
     def __init__(self, session: pytest.Session, *, divides: bool) -> None:
         self._session = session

@@ -50,4 +50,5 @@ def fits_parameter(parameter: Parameter, value: object) -> bool:
 
 
 def _are_names(value: object) -> bool:
+    """Return whether a value is a collection of strings."""
     return isinstance(value, Collection) and all(isinstance(item, str) for item in value)

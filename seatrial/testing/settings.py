@@ -1,4 +1,4 @@
-"""Read the settings of a test, wherever pytest lets a user put them."""
+"""Read the settings of a test from its class, its base classes and mixins, and its instance."""
 
 from collections.abc import Collection, Mapping
 from functools import cached_property
@@ -17,12 +17,15 @@ from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import is_fixture
 
 NOT_RUN_BY_PYTEST = ("setup", "setUp", "setUpClass", "setupClass", "setup_function")
-"""Names of setup methods in other frameworks."""
+"""Names of setup methods that other frameworks run, but that pytest ignores in a plain class."""
 
 
 @frozen
 class FuzzSettings:
-    """The attributes of a `Fuzz` test when it starts, except those that `members` reads."""
+    """The settings of a `Fuzz` test when it starts, except ``properties`` and ``start_from``.
+
+    `Fuzz` documents each attribute. The module `members` reads the other two.
+    """
 
     scenario: Scenario | str | None
     parameters: Any
@@ -38,12 +41,16 @@ class FuzzSettings:
 
     @classmethod
     def of(cls, test: object) -> "FuzzSettings":
-        """Read the instance, since fixtures and ``setup_method`` set attributes there."""
+        """Return the settings of a test instance, including those from fixtures and ``setup_method``."""
         return cls(**{field.name: _read(test, field.name) for field in fields(cls)})
 
 
 def _read(test: object, name: str) -> Any:
-    """Return a setting. An instance attribute of another type serves another purpose."""
+    """Return the value of a test's setting.
+
+    An instance attribute of an unsuitable type may serve another purpose, so the class's value is used
+    instead.
+    """
     if name in vars(test) and not fits_setting(name, vars(test)[name]):
         if name in {"mutant", "recovery_steps"}:  # these names have no other use, so let validation refuse it
             return vars(test)[name]
@@ -53,6 +60,7 @@ def _read(test: object, name: str) -> Any:
 
 
 def _warn_if_unread(cls: type, name: str, value: object) -> None:
+    """Warn that an attribute has the wrong type for its setting, unless the test's own code reads it."""
     if not is_read(cls, name):
         message = (
             f"{cls.__name__}.{name} has no effect, because that setting cannot be {value!r}; "
@@ -62,6 +70,7 @@ def _warn_if_unread(cls: type, name: str, value: object) -> None:
 
 
 def _check_annotations(cls: type, settings: Collection[str]) -> None:
+    """Warn of each setting that is written with a colon instead of an equals sign, as in ``mutant: "x"``."""
     for name, value in annotated_values(cls).items():
         if isinstance(value, type):
             is_value = name in {"mutant", "specification"} and value.__module__ not in {"builtins", "typing"}
@@ -73,7 +82,10 @@ def _check_annotations(cls: type, settings: Collection[str]) -> None:
 
 
 def _check_fixture(cls: type, owner: type, name: str) -> None:
-    """Object to a fixture that has the name of a setting."""
+    """Raise WrongUsage for a fixture with a setting's name; only warn for the two newer settings.
+
+    Those are ``properties`` and ``start_from``.
+    """
     problem = (
         f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
         f"give it autouse=True, and set self.{name} in it"
@@ -85,7 +97,11 @@ def _check_fixture(cls: type, owner: type, name: str) -> None:
 
 
 def gather_settings(test: object, settings: Collection[str]) -> None:
-    """Make every setting visible as an attribute of `test`. Raises WrongUsage for one that cannot be."""
+    """Copy the settings of mixins to a test's class, where a default of the base class would hide them.
+
+    Raises WrongUsage for a setting that the test cannot get: one that is defined as a fixture, or assigned in
+    a setup method that pytest does not run.
+    """
     __tracebackhide__ = True
     cls = type(test)
     _check_annotations(cls, settings)

@@ -1,7 +1,11 @@
-"""Move a failure to smaller values of the drawn parameters.
+"""Shrink the drawn parameters of a failure, for example from five servers to three.
 
-A run is first replayed on a smaller model. That is enough for a bound that it does not use up. But a smaller
-group has other majorities, and needs another run, so the model is then fuzzed briefly.
+Hypothesis's own shrinking is off, because it could only shrink seeds. So the parameters are lowered here, one
+at a time. The failing run is first replayed on the smaller model, which is enough for a bound that the run
+does not use up. A smaller group has other majorities and needs another run, so the model is then fuzzed
+briefly.
+
+A smaller size is accepted only if a run fails in it, and only if the user's strategies can draw it.
 """
 
 from collections.abc import Sequence
@@ -23,7 +27,7 @@ from seatrial.testing.models import Model, Models
 from seatrial.testing.sizes import Size
 
 MAX_SIZES = 60
-"""The number of smaller models to build."""
+"""The maximum number of smaller models to try."""
 
 STEPS_PER_SIZE, TOTAL_STEPS = 15_000, 60_000
 """The effort of fuzzing them. It is not a time, so that the result is the same on every machine."""
@@ -36,7 +40,7 @@ Failure = Violated | NotRecovered
 
 
 def shrink_run(model: Model, failure: Failure) -> None:
-    """Shrink the run of a safety violation or a failed recovery. A lasso is already shrunk."""
+    """Remove steps from a failure's run, in place. A lasso is left alone, because it is already shrunk."""
     if (
         isinstance(failure, NotRecovered)
         and model.recovery
@@ -51,7 +55,10 @@ def shrink_run(model: Model, failure: Failure) -> None:
 def shrink_size(
     models: Models, model: Model, failure: Failure, tried: Sequence[Size]
 ) -> tuple[Model, Failure]:
-    """Return the smallest model that is found to fail in the same way, and its shrunk failure."""
+    """Return the smallest model that is found to have the same kind of failure, and its shrunk failure.
+
+    If no smaller model fails, these are the arguments. `tried` lists the sizes that the test has run.
+    """
     shrinker = _SizeShrinker(models, model, failure, tried)
     with until_interrupted():
         while any([shrinker.lower(name) for name, _ in shrinker.model.size]):  # noqa: C419  # try each
@@ -60,13 +67,15 @@ def shrink_size(
 
 
 class _SizeShrinker:
+    """Lowers the drawn parameters of a failure. `model` and `failure` hold the smallest result so far."""
+
     def __init__(self, models: Models, model: Model, failure: Failure, tried: Sequence[Size]) -> None:
         self._models, self.model, self.failure, self._tried = models, model, failure, tried
         self._visited: set[Size] = set()
         self._steps_left = TOTAL_STEPS
 
     def lower(self, name: str) -> bool:
-        """Try to lower one parameter. Return whether that worked."""
+        """Try lower values of one parameter, keeping the first that fails. Return whether one did."""
         if name not in dict(self.model.size):
             return False
         for size in self._models.sizes.smaller(self.model.size, self._tried, name):
@@ -83,6 +92,7 @@ class _SizeShrinker:
         return False
 
     def _replay(self, model: Model) -> Violated | None:
+        """Replay the failing run on a smaller model. Return the violation that it causes there, or None."""
         if isinstance(self.failure, NotRecovered):
             return None
         system = model.case.system
@@ -92,6 +102,7 @@ class _SizeShrinker:
         return None if violation is None else Violated(violation)
 
     def _fuzz(self, model: Model) -> Failure | None:
+        """Fuzz a smaller model briefly, with a fixed seed. Return a failure of the same kind, or None."""
         random, target = Random(0), model.target  # noqa: S311  # not for secrets
         last = max(0, self._steps_left - STEPS_PER_SIZE)
         try:

@@ -1,4 +1,8 @@
-"""The parameters of a `Fuzz` class, of which some may be drawn from Hypothesis strategies."""
+"""The parameters of a `Fuzz` class, of which some may be drawn from Hypothesis strategies.
+
+A *size* is one combination of drawn values. With ``{"servers": st.integers(3, 5), "crashes": 2}``, one size
+is ``(("servers", 4),)``. A test without strategies has only the empty size.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
@@ -26,22 +30,23 @@ from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import reference_name
 
 Size = tuple[tuple[str, Any], ...]
-"""The drawn values, under the user's names, in the order of the scenario's parameters. Empty without any."""
+"""Pairs of a drawn parameter's name, as the user spelt it, and its value, in the scenario's order."""
 
 SAMPLES = 200
-"""The number of draws that stand for the domain of the strategies, when a size is shrunk."""
+"""The number of draws from which the shrinker learns the values that the strategies can give."""
 
 
 class InvalidCombination(WrongUsage):
-    """Each value is in range, but they contradict each other or the starting run."""
+    """Drawn parameter values are each in range, but contradict each other or the run in ``start_from``."""
 
 
 class Sizes:
-    """Builds the case for each size.
+    """Holds a test's fixed parameters and strategies, and builds the case for each set of drawn values.
 
     Attributes:
         settings: The scenario and the mutant, with the scenarios that the mutant selects.
-        strategy: Draws the values that are not fixed, or None if all are.
+        start: The trace that every run continues, or None.
+        strategy: Draws a dictionary of the values that are not fixed, or is None if all are fixed.
     """
 
     def __init__(
@@ -72,13 +77,14 @@ class Sizes:
         self.strategy = st.fixed_dictionaries(drawn) if drawn else None
 
     def _check_names(self, values: Any) -> None:
+        """Raise WrongUsage unless `values` is a dictionary whose keys are parameters that `Fuzz` can use."""
         if not isinstance(values, Mapping):
             raise WrongUsage(f"invalid parameters: {values!r}; use a dictionary from names to values")
         with parameter_values(self.scenario, values):
             refuse_without_events(self.scenario.parameters, values)
 
     def size_of(self, drawn: Any) -> Size:
-        """Return the size for a value of `strategy`."""
+        """Convert a dictionary drawn from `strategy` to a `Size`. Raises WrongUsage if it is malformed."""
         self._check_names(drawn)
         spellings = (name for p in self.scenario.parameters for name in (p.name, p.label) if name)
         order = [name.replace("_", "-") for name in spellings]
@@ -98,12 +104,16 @@ class Sizes:
         return wide_values(case, {*self.given(size), *given_parameters(self._origin)})
 
     def wide_case(self, size: Size) -> Case:
-        """Like `case`, with the `wide_values`."""
+        """Build the case for a size, with wide values for the bounds that the user did not set."""
         case = self.case(size)
         return case.rebuilt(self.wide_values(size, case))
 
     def case(self, size: Size = ()) -> Case:
-        """Build a case. Raises WrongUsage, which for drawn values may be an `InvalidCombination`."""
+        """Build the case for the fixed parameters and the drawn values in `size`.
+
+        Raises WrongUsage if they are invalid. If only their combination is, the error is an
+        `InvalidCombination`.
+        """
         with parameter_values(self.scenario, {**self._fixed, **dict(size)}) as values:
             if self.strategy is not None:
                 self._check_values(values)
@@ -117,10 +127,11 @@ class Sizes:
                 raise InvalidCombination(str(error)) from None
 
     def build(self, values: Mapping[str, Any], start: Any = None) -> Case:
-        """Build a case with any parameter values."""
+        """Build a case of the test's scenario, mutant and properties, with `values` as its parameters."""
         return build_case(evolve(self.settings, given=values, properties=self._properties, start_from=start))
 
     def _check_values(self, values: Mapping[str, Any]) -> None:
+        """Raise WrongUsage for a value that is out of range, or `InvalidCombination` if values conflict."""
         for parameter in self.scenario.parameters:
             # The ranges of other kinds of parameter depend on the preceding values.
             if parameter.name in values and type(parameter).validate is Parameter.validate:
@@ -155,7 +166,7 @@ class Sizes:
 
     @cached_property
     def _samples(self) -> list[Size]:
-        """Hypothesis cannot list the values of a strategy, so draw some: the same ones each time."""
+        """Sizes drawn from `strategy` with a fixed seed, since Hypothesis cannot list its values."""
         assert self.strategy is not None
         samples: list[Size] = []
 
@@ -177,17 +188,17 @@ class Sizes:
 
 
 def rank(value: Any) -> tuple[float, str]:
-    """Order the values of a parameter. None is no limit, and text is a list of names or sizes."""
+    """Return the sort key of a parameter's value. None means unlimited and is last; text sorts by length."""
     if isinstance(value, str):
         return 0 if value == "none" else len(value), value
     return inf if value is None else value, ""
 
 
 def weight(size: Size) -> list[tuple[float, str]]:
-    """Order sizes. Earlier parameters count more."""
+    """Return the sort key of a size, which compares the values in the order of the scenario's parameters."""
     return [rank(value) for _, value in size]
 
 
 def describe(size: Size) -> str:
-    """Return drawn values as keyword arguments."""
+    """Format drawn values like keyword arguments, as in ``servers=3, crashes=1``."""
     return ", ".join(f"{name}={value!r}" for name, value in size)

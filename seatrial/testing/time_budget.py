@@ -8,13 +8,19 @@ TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 
 
 class ExtraWorker(NamedTuple):
-    """A worker with the same fuzz tests as the first. `default_seed` is that of ``--hypothesis-seed``."""
+    """A pytest-xdist worker other than the first, which runs the same fuzz tests and so needs other seeds.
+
+    Attributes:
+        number: The worker's number, from 1.
+        default_seed: The value of ``--hypothesis-seed``, or None.
+    """
 
     number: int
     default_seed: str | None
 
 
 EXTRA_WORKER: ContextVar[ExtraWorker | None] = ContextVar("extra worker", default=None)
+"""This process, if it is an extra worker during ``--fuzz-time``, and otherwise None."""
 
 
 class FuzzTest:
@@ -27,9 +33,10 @@ class FuzzTest:
 
 
 def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:
-    """Return the time for the next of `tests` tests, in a process that has `started` some of them.
+    """Return the part of a total of `seconds` that the next fuzz test gets.
 
-    A pytest-xdist worker does not know in advance which tests it will get, and may get all of them. So it
-    gives each an equal share, and what is left to the last test that it runs.
+    There are `tests` fuzz tests, of which this process has `started` some. A pytest-xdist worker does not
+    know in advance which tests it will get, and may get all of them. So it gives each an equal share, and
+    what is left to the last test that it runs.
     """
     return seconds / tests * (max(1, tests - started) if is_last else 1)

@@ -1,4 +1,17 @@
-"""Refuse members of a `Fuzz` class that look like checks, but that no run would evaluate."""
+"""Refuse members of a `Fuzz` class that look like checks, but that no run would evaluate.
+
+A user may write a method with an assertion, and forget ``@invariant()``. The test would then pass without
+checking it. But a test class may also have helpers, which must stay legal.
+
+A member is therefore refused if it has a Hypothesis decorator that `Fuzz` does not run, such as ``@rule``, or
+if all of these hold:
+
+- It looks like a check: it is a property, contains an assertion, or has a name such as ``invariants``.
+- No test, fixture or invariant uses it, directly or through other members.
+- It is not checked anyway, as a property of the scenario or an item of ``properties``.
+
+For example, ``def logs_match(self): assert ...`` is refused, unless an invariant calls it.
+"""
 
 import re
 from collections import deque
@@ -45,7 +58,7 @@ _REMEDY = (
 
 
 def is_invariant(test: object, name: str) -> bool:
-    """Return whether a member is a method with ``@invariant``, which pytest would not take for a test."""
+    """Return whether a test's member is an ``@invariant`` method whose name does not start with ``test``."""
     value = getattr_static(test, name, None)
     is_method = isfunction(value) and name not in vars(test)
     return is_method and _has(value, INVARIANT) and not name.startswith("test")
@@ -57,7 +70,10 @@ def is_fixture(value: object) -> bool:
 
 
 def refuse_state_machine(cls: type) -> None:
-    """Raise WrongUsage for a Hypothesis state machine, which pytest would skip because of its constructor."""
+    """Raise WrongUsage if a test class also inherits from Hypothesis's ``RuleBasedStateMachine``.
+
+    pytest would skip such a class, because it has a constructor.
+    """
     if issubclass(cls, RuleBasedStateMachine):
         raise WrongUsage(
             f"{cls.__name__} is also a RuleBasedStateMachine, whose rules Fuzz does not run; "
@@ -68,9 +84,13 @@ def refuse_state_machine(cls: type) -> None:
 def refuse_unchecked(
     test: object, settings: Collection[str], listed: Collection[object], scenario: Callable[[], Scenario]
 ) -> None:
-    """Raise WrongUsage if a test, or a class that it inherits from, has a property that no run checks.
+    """Raise WrongUsage if a test has a member that looks like a check, but that no run evaluates.
 
-    `settings` are the members that the test reads, and `listed` the items of its ``properties``.
+    Args:
+        test: An instance of the test class.
+        settings: The names of the members that `Fuzz` reads as settings.
+        listed: The items of the test's ``properties``.
+        scenario: Returns the test's scenario. It is called only if a member is suspect.
     """
     __tracebackhide__ = True
     used, unchecked = used_names(test), []
@@ -89,7 +109,10 @@ def refuse_unchecked(
 
 
 def ignored_methods(test: object, entry_points: Collection[str]) -> tuple[list[str], set[str]]:
-    """Return the members that look like checks or operations but that nothing runs, and the names in use."""
+    """Return the members of a `FuzzAsyncio` test that look like checks or operations, but that nothing runs.
+
+    The second result is the set from `used_names`. `entry_points` names the members that the fuzzer calls.
+    """
     used, ignored = used_names(test, entry_points), []
     for name, items in _members(test).items():
         marks = _decorators_of(items)
@@ -106,11 +129,16 @@ def _decorators_of(items: list[object]) -> list[str]:
 
 
 def _members(test: object) -> dict[str, list[object]]:
+    """Return a test's members by name, each as the list of its `_contents`, without evaluating properties."""
     return {name: [*_contents(getattr_static(test, name))] for name in dir(test) if not name.startswith("__")}
 
 
 def used_names(test: object, entry_points: Collection[str] = ()) -> set[str]:
-    """Return the members that pytest or the fuzzer runs, and the names that those or related tests use."""
+    """Return the names of a test's members that may be in use.
+
+    These are the test methods, fixtures, invariants and `entry_points`, and every attribute name that their
+    code mentions, directly or through other members. The test methods of sibling classes count too.
+    """
     cls, members = type(test), _members(test)
     names = [
         name for name, items in members.items() if _RUN_BY_PYTEST.match(name) or any(map(is_fixture, items))
@@ -163,7 +191,7 @@ def _asserts(function: object) -> bool:
 
 
 def _is_suspect(name: str, item: object) -> bool:
-    """Return whether an item of a member that no test uses looks like a property."""
+    """Return whether a value looks like a check, by its type, its assertions, or the `name` of its member."""
     name = name.lower().strip("_")
     if isinstance(item, Property | LivenessProperty) or _has(item, "witness_") or _asserts(item):
         return True

@@ -24,6 +24,7 @@ from seatrial.testing.settings import FuzzSettings
 from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
 
 SYNONYMS = {"params": "parameters", "bounds": "parameters", "mutation": "mutant", "protocol": "mutant"}
+"""Names that users may guess for a setting, and the setting that each stands for."""
 
 HYPOTHESIS_SETTINGS = ("max_examples", "stateful_step_count", "derandomize", "database", "phases")
 
@@ -39,7 +40,10 @@ NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from")
 
 
 def check_spelling(test: object, settings: Collection[str]) -> None:
-    """Report attributes that are meant as settings, but would have no effect."""
+    """Raise WrongUsage or warn if a test's attribute seems meant as one of the `settings`, but has no effect.
+
+    It only warns if the attribute may have another purpose.
+    """
     __tracebackhide__ = True
     fuzz = type(test)
     known = [name for name in settings if name != "properties"]  # `unchecked` finds misspellings of that
@@ -73,7 +77,7 @@ def check_spelling(test: object, settings: Collection[str]) -> None:
 
 
 def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
-    """Return whether an attribute with a similar name holds a value for a setting, or several."""
+    """Return whether the value of a similarly named attribute suits `setting`, as after a misspelling."""
     if name == "protocol":  # it may just describe the test
         return _is_mutant(test, value)
     if setting in {"mutant", "scenario"} and isinstance(value, list | tuple):
@@ -82,6 +86,7 @@ def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
 
 
 def _is_mutant(test: object, value: object) -> bool:
+    """Return whether a value subclasses the protocol of a test's scenario, or names one of its mutants."""
     with suppress(WrongUsage):
         scenario = resolve_scenario(getattr(test, "scenario", None))
         if isinstance(value, type):
@@ -93,9 +98,10 @@ def _is_mutant(test: object, value: object) -> bool:
 def check_stray_parameters(
     test: object, scenario: Scenario, parameters: object, settings: Collection[str]
 ) -> None:
-    """Report a parameter of the scenario that is written as an attribute, to no effect.
+    """Report a parameter of the scenario that is written as an attribute, instead of in ``parameters``.
 
-    It is an error if the name is exact and no class reads it, and otherwise a warning.
+    An example is ``servers = 5`` in the class, which has no effect. It raises WrongUsage if the name is exact
+    and no class reads it, and otherwise warns.
     """
     __tracebackhide__ = True
     known = {name.replace("-", "_"): p for p in scenario.parameters for name in (p.name, p.label) if name}
@@ -115,18 +121,22 @@ def check_stray_parameters(
 
 
 def _similar_parameter(name: str, known: Collection[str]) -> str | None:
+    """Return the parameter that a name resembles, such as ``servers`` for ``num_servers``, or None."""
     stem = name if name in known else re.sub(r"^(n|num|max)_|_count$", "", name.lower())
     return next(iter(get_close_matches(stem, known, n=1, cutoff=0.8)), None)
 
 
 def _is_unread(test: object, name: str, value: object, *, by_siblings: bool = True) -> bool:
-    """Return whether an attribute is a value that nothing reads, rather than a helper."""
+    """Return whether an attribute is neither a method nor a fixture, and the test's source never reads it."""
     is_method = (isroutine(value) and not _is_script(value)) or is_fixture(value)
     return not is_method and not is_read(type(test), name, by_siblings=by_siblings)
 
 
 def _is_script(value: object) -> bool:
-    """Return whether a value is a `Cluster`, or a function that creates one. No earlier release had them."""
+    """Return whether a value is a `Cluster`, or a function without arguments that mentions that class.
+
+    Such a value is newer than ``start_from``, so it cannot be the helper of a test that predates the setting.
+    """
     code = getattr(getattr(value, "__func__", value), "__code__", None)
     return isinstance(value, Cluster) or (
         code is not None and not code.co_argcount and "Cluster" in code.co_names
@@ -134,7 +144,7 @@ def _is_script(value: object) -> bool:
 
 
 def check_types(fuzz: FuzzSettings) -> None:
-    """Raise WrongUsage if a setting is invalid for any scenario."""
+    """Raise WrongUsage if ``settings``, ``traces``, ``reaches`` or ``recovery_steps`` is invalid."""
     if not isinstance(cast("object", fuzz.settings), Settings | None):
         raise WrongUsage(f"invalid settings: {fuzz.settings!r}; write settings = hypothesis.settings(…)")
     if not fits_setting("traces", fuzz.traces):
@@ -150,7 +160,7 @@ def check_types(fuzz: FuzzSettings) -> None:
 
 
 def check_fits(fuzz: FuzzSettings, case: Case) -> None:
-    """Raise WrongUsage if a setting names something that the scenario lacks at this size."""
+    """Raise WrongUsage if a setting needs a witness, property, goal or action kind that a case lacks."""
     check_exemptions(case, fuzz.never)
     check_weights(case.whole_system, fuzz.weights, case.name)
     witnesses = [prop.name for prop in case.checked if prop.is_witness]
