@@ -11,6 +11,8 @@ from test_pytest_plugin import run
 from seatrial import Fuzz
 from seatrial.checker.fuzzing.execution import Violated
 
+pytestmark = pytest.mark.slow
+
 HEADER = """
 import pytest
 from hypothesis import Phase, settings, strategies as st
