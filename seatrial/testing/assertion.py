@@ -45,7 +45,7 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 
 
 class _Default(int):
-    """A number that the caller did not pass."""
+    """An integer whose type marks it as a default, to tell it from the same number that a caller passes."""
 
 
 FIRST_SECONDS = _Default(60)
@@ -181,6 +181,7 @@ def _pop_event_options(
 
 
 def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
+    """Return which searches `check` runs for its `deepen` argument. `has_one_search` overrides that."""
     if has_one_search:
         if deepen:
             warn_without_raising("deepen=True has no effect with events or start_from; remove it", 4)
@@ -191,6 +192,7 @@ def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
 
 
 def _is_violated(report: Report, target: str) -> bool:
+    """Return whether a report shows a violation of the property or goal with the name `target`."""
     statuses = report.property_statuses()
     is_goal = report.survival is not None and target in report.survival.goals
     names = [target] if is_goal else [prop.name for prop in find_properties(report.case.scenario, target)]
@@ -199,26 +201,26 @@ def _is_violated(report: Report, target: str) -> bool:
 
 def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any]) -> None:
     """Warn the caller of `check` if a pass covers less than it seems to."""
+    name = report.case.name
     if not report.case.scenario.has_property:
-        warnings.warn(f"{report.case.name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
+        warnings.warn(f"{name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
     if extent is Extent.REQUESTED_DEEPENING and report.deepened is None:
-        warn_without_raising(
-            f"{report.case.name}: deepen=True found nothing to deepen; set other parameters yourself", 4
-        )
+        warn_without_raising(f"{name}: deepen=True found nothing to deepen; set other parameters yourself", 4)
     if report.survival and parameters.get("zones") == 1:
         warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
     for lapse in report.survival.lapses if report.survival else ():
-        warn_without_raising(f"{report.case.name}: {lapse}", 4)
+        warn_without_raising(f"{name}: {lapse}", 4)
     if gap := sampling_warning(report):
-        warn_without_raising(f"{report.case.name}: {gap}", 4)
+        warn_without_raising(f"{name}: {gap}", 4)
     if report.samples and report.samples.finding:
-        warn_without_raising(f"{report.case.name}: {' '.join(report.case.warnings)}", 4)
+        warn_without_raising(f"{name}: {' '.join(report.case.warnings)}", 4)
     if warning := cut_short_warning(report):
         alternative = "first_nodes" if report.survival else "deepen=False"
         warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)
 
 
 def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
+    """Raise WrongUsage for ``parameters=``, or if a parameter is named like an argument of `check`."""
     __tracebackhide__ = True
     for parameter in resolved.parameters:
         if parameter.name in RESERVED_ARGUMENTS:
@@ -242,6 +244,7 @@ def _resolve(scenario: Any, seconds: float) -> Scenario:
 
 
 def _failure_message(report: Report) -> str:
+    """Format a report for an exception, wrapped to the width that pytest leaves for the message."""
     with fitting_failure():
         return format_report(report)
 

@@ -38,13 +38,18 @@ _STARTED = pytest.StashKey[int]()
 """The number of `Fuzz` tests that this process has started."""
 
 _UNREPORTED = pytest.StashKey[list[Any]]()
-"""The statistics of a test that has no report yet. After Ctrl-C, it never gets one."""
+"""The statistics of a test that pytest has not reported yet. They keep an interrupted test in the summary."""
 
 _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
 
+_MARK_ARGUMENTS = pytest.StashKey[list[str]]()
+"""On the node of a test class, the arguments of its ``parametrize`` marks that no fixture takes."""
+
 
 class _Test(NamedTuple):
+    """A test's short name, its outcome, and the user properties of its report, which hold its statistics."""
+
     name: str
     has_failed: bool
     properties: Mapping[str, Any]
@@ -59,13 +64,35 @@ def pytest_addoption(pluginmanager: pytest.PytestPluginManager) -> None:
 
 
 def pytest_configure(config: pytest.Config) -> None:
+    """With ``--fuzz-time``, register the plugin that lets every pytest-xdist worker run every fuzz test."""
     if config.getoption(OPTION) is not None:
         config.pluginmanager.register(pytest_workers)
 
 
 @pytest.hookimpl(tryfirst=True)
+def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
+    """Let a fuzz test accept ``@pytest.mark.parametrize``, although its method takes no arguments.
+
+    pytest refuses a mark with an argument that neither the test nor a fixture takes. This hook declares such
+    arguments before pytest applies the mark, and `pytest_runtest_call` sets them as attributes of the test.
+    An argument that a fixture takes is left to that fixture.
+    """
+    test: Any = metafunc.definition
+    if not is_fuzz_test(test):
+        return
+    unused = test.parent.stash[_MARK_ARGUMENTS] = []
+    for mark in test.iter_markers("parametrize"):
+        names = mark.kwargs.get("argnames") or mark.args[0]
+        if isinstance(names, str):
+            names = names.replace(",", " ").split()
+        if not mark.kwargs.get("indirect"):
+            unused += [name for name in names if name not in metafunc.fixturenames]
+    metafunc.fixturenames += unused
+
+
+@pytest.hookimpl(tryfirst=True)
 def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """Give a `Fuzz` test its share of ``--fuzz-time``, and any other test none."""
+    """Set the time budget before each test: a share of ``--fuzz-time`` for a fuzz test, or else None."""
     seconds, stash = item.config.getoption(OPTION), item.config.stash
     if seconds is None:
         return
@@ -78,7 +105,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 
 def pytest_unconfigure(config: pytest.Config) -> None:
-    """Leave no budget behind for a later call of ``pytest.main``."""
+    """Clear the time budget, so that a later call of ``pytest.main`` does not inherit it."""
     if _STARTED in config.stash:
         TIME_BUDGET.set(None)
 
@@ -96,11 +123,12 @@ def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Non
 
 
 @pytest.hookimpl(hookwrapper=True)
-def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
-    """Show the progress of a `Fuzz` test, and attach its statistics to its report."""
+def pytest_runtest_call(item: Any) -> Iterator[None]:
+    """Complete a fuzz test's attributes, show its progress, and attach its statistics to its report."""
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
     if reporter is not None and reporter.isatty:
-        width = FAILURE_WIDTH.set(_columns(item.config) - MARGIN)
+        with _uncaptured(item.config):
+            width = FAILURE_WIDTH.set(max(MIN_COLUMNS, get_terminal_size().columns) - MARGIN)
         item.addfinalizer(lambda: FAILURE_WIDTH.reset(width))
     test = getattr(item, "instance", None)
     if not isinstance(test, FuzzTest):
@@ -110,6 +138,10 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
     stash = item.config.stash
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))
+    if is_fuzz_test(item):
+        for name in item.parent.stash.get(_MARK_ARGUMENTS, ()):
+            setattr(test, name, item.callspec.params[name])
+            test._mark_arguments += (name,)  # noqa: SLF001  # private only to the user's subclass
     earlier = test.fuzzed
     line = _progress_line(item)
     token = PROGRESS_LINE.set(line)
@@ -129,20 +161,20 @@ def pytest_runtest_call(item: pytest.Item) -> Iterator[None]:
         stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
 
 
-def _columns(config: pytest.Config) -> int:
+def _uncaptured(config: pytest.Config) -> Any:
+    """Return a context manager that suspends pytest's capturing of output."""
     capture = config.pluginmanager.get_plugin("capturemanager")
-    with nullcontext() if capture is None else capture.global_and_fixture_disabled():
-        return max(MIN_COLUMNS, get_terminal_size().columns)
+    return nullcontext() if capture is None else capture.global_and_fixture_disabled()
 
 
 def _progress_line(item: pytest.Item) -> ProgressLine:
+    """Return a test's progress display: a status line in a terminal, or else lines on standard error."""
     reporter = item.config.pluginmanager.get_plugin("terminalreporter")
-    capture = item.config.pluginmanager.get_plugin("capturemanager")
     is_terminal = reporter is not None and reporter.isatty and environ.get("TERM") != "dumb"
 
     def write(text: str) -> None:
         # The reporter would count the text towards the width of its line.
-        with nullcontext() if capture is None else capture.global_and_fixture_disabled():
+        with _uncaptured(item.config):
             stream = sys.stdout if is_terminal else sys.stderr
             stream.write(text)
             stream.flush()
@@ -152,12 +184,16 @@ def _progress_line(item: pytest.Item) -> ProgressLine:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_makereport(item: pytest.Item) -> None:
-    """Note that the statistics have reached a report."""
+    """Forget the unreported statistics, since the test's report carries them from here on."""
     item.config.stash[_UNREPORTED] = []
 
 
-def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
-    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details."""
+@pytest.hookimpl(hookwrapper=True, tryfirst=True)
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterator[None]:
+    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details.
+
+    This wraps pytest's own hook, so that the failures follow the table and stay on the screen.
+    """
     reports = (report for group in terminalreporter.stats.values() for report in group)
     tests = [
         _Test(name_of(report.nodeid), report.failed, dict(report.user_properties))
@@ -174,9 +210,11 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> None:
         )
         for line in (*details, *_table(tests)):
             terminalreporter.write_line(printable(line))
+    yield
 
 
 def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Iterator[str]:
+    """Yield the lines above the table: all coverage in a pipe or with ``-v``, or else only the caveats."""
     described = [test for test in tests if PROPERTY in test.properties]
     if not is_terminal:  # programs may read the labels
         yield from detail_lines([test.properties[PROPERTY] for test in described])
@@ -192,6 +230,7 @@ def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Ite
 
 
 def _table(tests: Sequence[_Test]) -> Iterator[str]:
+    """Yield the lines of the summary table, and the advice that follows it."""
     rows = [
         (f"{test.name} FAILED" if test.has_failed else test.name, test.properties[ROW])
         for test in tests
