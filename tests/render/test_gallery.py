@@ -178,7 +178,7 @@ def test_missing_and_malformed_captions(tmp_path: Path) -> None:
     shutil.copy(TRACES / "claims" / "must-be-odd.json", tmp_path / "claims")
     page = build_gallery(tmp_path)["must-be-odd.html"]
     assert 'class="verdict' not in page
-    assert '<body class="claim">' not in page
+    assert '<body class="player">' in page
     for malformed in ("[]", "{", '{"claims/must-be-odd.json": {"verdict": "perhaps"}}'):
         (tmp_path / CAPTIONS).write_text(malformed, encoding="utf-8")
         with pytest.raises(WrongUsage, match=f"{CAPTIONS} is damaged"):
