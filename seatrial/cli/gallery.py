@@ -91,10 +91,11 @@ def gallery(
         pages, play_urls = build_play_pages(
             traces, drivers=drivers, on_page=on_page, paths=paths if play else ()
         )
-        urls = NOT_LIVE
-        if live:
-            urls = write_live(directory, python, {path: replay(path, driver=drivers) for path in paths})
-        files = gallery_files(traces, paths, courses, play_urls, drivers, on_page=on_page, live=urls)
+        replays = {path: replay(path, driver=drivers) for path in paths if live}
+        urls = write_live(directory, python, replays) if live else NOT_LIVE
+        files = gallery_files(
+            traces, paths, courses, play_urls, drivers, on_page=on_page, live=urls, replays=replays
+        )
         for name, text in chain(pages.items(), files):
             directory.mkdir(exist_ok=True)
             write_text(directory / name, f"{text}\n")

@@ -24,7 +24,7 @@ from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
-from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
+from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
@@ -176,8 +176,12 @@ def gallery_files(
     *,
     on_page: Callable[[], None],
     live: Live = NOT_LIVE,
+    replays: Mapping[Path, Replay] = {},
 ) -> Iterator[tuple[str, str]]:
-    """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index."""
+    """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index.
+
+    `replays` has the results of `replay` for any paths that the caller has replayed already.
+    """
     _check_page_names(traces, paths)
     captions = load_captions(traces)
     files = {_trace_name(path, traces): path for path in paths}
@@ -186,7 +190,9 @@ def gallery_files(
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
         for name in names:
             if name not in entries:
-                entry = _load_entry(files[name], traces, captions, play_urls, drivers)
+                path = files[name]
+                replayed = replays.get(path) or replay(path, driver=drivers)
+                entry = _entry_of(replayed, path, traces, captions, play_urls)
                 if entry.narrative.id in live.players:
                     entry = evolve(entry, play=(live.players[entry.narrative.id], None))
                 entries[name] = entry
@@ -436,15 +442,10 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
         ) from error
 
 
-def _load_entry(
-    path: Path,
-    traces: Path,
-    captions: Mapping[str, Caption],
-    play_urls: Mapping[str, str],
-    drivers: Collection[str],
+def _entry_of(
+    replayed: Replay, path: Path, traces: Path, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
 ) -> GalleryEntry:
-    """Replay a trace file and return its gallery entry."""
-    replayed = replay(path, driver=drivers)
+    """Return the gallery entry of a replayed trace file."""
     trace = replayed.trace
     if replayed.finding is None and trace.property != SCRIPTED:
         raise WrongUsage(
@@ -454,7 +455,9 @@ def _load_entry(
         )
     caption = captions.get(path.relative_to(traces).as_posix())
     play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
-    return GalleryEntry(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
+    # `replay` has checked every property along a script. A mutant's narrative also has a second run.
+    narrative = narrate(replayed, is_safe=trace.property == SCRIPTED and trace.mutant is None)
+    return GalleryEntry(_topic(trace, path, traces), path.stem, narrative, caption, play)
 
 
 def _topic(trace: Trace, path: Path, traces: Path) -> str:

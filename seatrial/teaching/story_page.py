@@ -77,9 +77,9 @@ class LiveStory:
         self._places: dict[tuple[Story, str], _Place] = {}
 
     @classmethod
-    def of(cls, scenario: str) -> Self:
+    def of(cls, scenario: str, trace: Replay | None = None) -> Self:
         """Return the page that ``seatrial play`` opens for a scenario without options."""
-        return cls(make_case(scenario, find_scenario(scenario).play_parameters))
+        return cls(make_case(scenario, find_scenario(scenario).play_parameters), trace)
 
     def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
         """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""

@@ -33,7 +33,7 @@ class TransitionTable(ReactionTable):
     def combinations(self, classes: Array, processes: Sequence[int]) -> Array:
         """Return the combinations of local state classes that occur at these processes, one per row."""
         if self.rows is not None:
-            return np.unique(classes[self.rows[:, processes]], axis=0)
+            return _distinct(classes[self.rows[:, processes]])
         return np.array([*product(*(np.unique(classes[self.bounded_locals[index]]) for index in processes))])
 
 
@@ -96,7 +96,13 @@ def _search(system: System, limits: Limits, on_progress: ProgressCallback) -> tu
         return None
     blocks = (block[:used] for level in search.levels for _, block, used in level.blocks())
     rows = np.concatenate([block[:, : len(system.processes)] for block in blocks])
-    return search.tables, np.unique(rows, axis=0)
+    return search.tables, _distinct(rows)
+
+
+def _distinct(rows: Array) -> Array:
+    """Return the same as ``np.unique(rows, axis=0)``, which sorts many times more slowly."""
+    ordered = rows[np.lexsort(np.flipud(rows.T))]
+    return ordered[np.diff(ordered, axis=0, prepend=-2).any(axis=1)]  # no id or class is -2
 
 
 def _is_enumerable(prop: Property, table: TransitionTable) -> bool:

@@ -32,8 +32,11 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.support.text import say
 
 
-def narrate(replayed: Replay, *, has_pictures: bool = True) -> Narrative:
-    """Return the narrative of a replayed trace. Text needs no pictures, which are slow to make."""
+def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = False) -> Narrative:
+    """Return the narrative of a replayed trace. Text needs no pictures, which are slow to make.
+
+    With `is_safe`, the caller has checked that the run violates no property, so only witnesses are evaluated.
+    """
     trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
     parameters = replayed.parameters
     prop = next(
@@ -41,7 +44,7 @@ def narrate(replayed: Replay, *, has_pictures: bool = True) -> Narrative:
     )
     describer = Describer(scenario)
     liveness = prop if isinstance(prop, LivenessProperty) else None
-    narrator = Narrator(describer, scenario.properties, liveness, has_pictures)
+    narrator = Narrator(describer, scenario.properties, liveness, has_pictures, is_safe)
     states, mutant_fields = states_of(replayed.system, replayed.run), dict[str, Any]()
     if trace.mutant is None:
         moments, flights = narrator.describe_run(replayed.system, replayed.run)
@@ -151,6 +154,7 @@ class Narrator:
     properties: tuple[Property, ...]
     liveness: LivenessProperty | None = None
     has_pictures: bool = True
+    is_safe: bool = False
 
     def describe_run(
         self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
@@ -227,7 +231,7 @@ class Narrator:
 
     def _statuses(self, states: Sequence[GlobalState]) -> Iterator[tuple[PropertyStatus, ...]]:
         """Yield the status of the properties in each state of a run."""
-        inspector = Inspector(self.properties)
+        inspector = Inspector([prop for prop in self.properties if prop.is_witness or not self.is_safe])
         by_name = {
             prop.name: PropertyStatus(prop.name, prop.kind, not prop.is_witness) for prop in self.properties
         }

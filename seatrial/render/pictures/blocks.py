@@ -4,6 +4,7 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
+from xml.sax.saxutils import quoteattr
 
 from attrs import evolve, field, frozen
 
@@ -229,16 +230,21 @@ def document(content: Block, title: str, language: str, *, has_classes: bool = T
     name = svg_element("title", "", printable(title))
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
-    if not has_classes:
-        root.set("font-size", str(SMALL))
-        root[:] = [leaf for child in root for leaf in _flattened(child, 0, 0)]
-    indent(root, space="")
-    return tostring(root, encoding="unicode")
+    if has_classes:
+        return _serialized(root)
+    attributes = " ".join(f"{name}={quoteattr(value)}" for name, value in root.items())
+    shapes = "".join(_flattened(child, 0, 0) for child in root)
+    return f'<svg {attributes} font-size="{SMALL}">\n{shapes}</svg>'
+
+
+def _serialized(element: Element) -> str:
+    indent(element, space="")
+    return tostring(element, encoding="unicode")
 
 
 @lru_cache(maxsize=4096)  # successive pictures share most elements
-def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
-    """Return the shapes in an element at their final positions, without classes and default values."""
+def _flattened(element: Element, x: float, y: float) -> str:
+    """Serialize the shapes in an element at their final positions, without classes and default values."""
     attributes = {
         name: value
         for name, value in element.items()
@@ -246,7 +252,7 @@ def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
     }
     if element.tag == "g" and attributes.keys() <= {"transform"}:
         right, down = map(float, re.findall(r"[-\d.]+", attributes.get("transform", "0 0")))
-        return tuple(leaf for child in element for leaf in _flattened(child, x + right, y + down))
+        return "".join(_flattened(child, x + right, y + down) for child in element)
     for name in COORDINATES.get(element.tag, ()):
         attributes[name] = _number(float(attributes.get(name, 0)) + (x if "x" in name else y))
     if element.tag not in COORDINATES:
@@ -254,4 +260,4 @@ def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
     leaf = Element(element.tag, attributes)
     leaf.text = element.text
     leaf.extend(element)
-    return (leaf,)
+    return _serialized(leaf) + "\n"

@@ -23,7 +23,7 @@ from seatrial.render.pictures.blocks import (
     text,
 )
 from seatrial.render.pictures.measure import text_width
-from seatrial.render.pictures.routes import arrow, draw_routes
+from seatrial.render.pictures.routes import arrow, with_routes
 from seatrial.render.pictures.states import LogGrid, draw_box, labelled
 from seatrial.render.pictures.zones import PADDING, Column, ZoneGrid
 from seatrial.support.text import Identifier, clauses, say
@@ -140,9 +140,7 @@ class _Painter:
         body = self._in_zones(stack(blocks)) if self.picture.zones else stack(blocks)
         if self.picture.client and self.picture.client not in body.areas:
             body = stack((self._client().named("row -1").at(INSET, 0), body), GAP)
-        bands = [area for name, area in body.areas.items() if name.startswith("row ")]
-        arrows = overlay(*draw_routes(self.picture.routes, body.areas, bands))
-        body = evolve(body, elements=(*body.elements, *arrows.elements))
+        body = with_routes(body, self.picture.routes)
         facts = stack(map(self._fact, self.picture.facts), 2)
         return overlay(stack((body, self._logs(), facts), GAP), Block(self.width)).grouped("picture")
 

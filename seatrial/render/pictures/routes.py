@@ -3,6 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
+from attrs import evolve
+
 from seatrial.core.picture import Route
 from seatrial.render.pictures.blocks import SMALL, Area, Block, circle, overlay, rectangle, svg_element, text
 
@@ -13,6 +15,13 @@ BADGE = 8.5
 """The radius of the circle around the number of a hop."""
 
 Point = tuple[float, float]
+
+
+def with_routes(hosts: Block, routes: Sequence[Route]) -> Block:
+    """Draw routes over the rows of a picture, without changing its size."""
+    rows = [area for name, area in hosts.areas.items() if name.startswith("row ")]
+    arrows = overlay(*draw_routes(routes, hosts.areas, rows))
+    return evolve(hosts, elements=(*hosts.elements, *arrows.elements))
 
 
 def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequence[Area]) -> Iterator[Block]:

@@ -1,7 +1,7 @@
 """Draw the `Picture` of one state, or a strip of captioned states in the proportions of a slide."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import partial
+from functools import cache, partial
 
 from attrs import evolve, frozen
 
@@ -23,7 +23,8 @@ from seatrial.render.pictures.blocks import (
     text,
 )
 from seatrial.render.pictures.detail import only_changes
-from seatrial.render.pictures.hosts import draw_changes, draw_pictures, picture_legend, picture_width
+from seatrial.render.pictures.hosts import draw_changes, picture_legend, picture_width
+from seatrial.render.pictures.routes import with_routes
 from seatrial.support.text import say
 
 PADDING = 6
@@ -60,7 +61,12 @@ def picture_series(
     """Return SVG files of one size, for pictures that are each paired with the one before."""
     pictures = [picture for pair in changes for picture in pair if picture]
     width = max([width, *map(picture_width, pictures)])
-    blocks = [draw_pictures([picture], previous, language, width)[0] for picture, previous in changes]
+
+    @cache  # most steps of a run change only the routes
+    def hosts(picture: Picture, previous: Picture | None) -> Block:
+        return draw_changes([(evolve(picture, routes=()), previous)], language, width)[0]
+
+    blocks = [with_routes(hosts(picture, previous), picture.routes) for picture, previous in changes]
     area = Block(width, max(block.height for block in blocks))
     legend = draw_legend(picture_legend(pictures, language), width) if has_legend else Block()
     titles = ("; ".join(localize(fact.text, language) for fact in picture.facts) for picture, _ in changes)
