@@ -16,7 +16,7 @@ from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
-from seatrial.teaching.course import find_course, load_courses
+from seatrial.teaching.course import Course, find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
     NOT_LIVE,
@@ -42,6 +42,7 @@ ZOO = "zoo"
     help="Read traces from DIR. [default: ./traces if it exists, else the built-in traces]",
 )
 @click.option("--course", metavar="NAME", help="Build only the course with this name.")
+@click.option("--homework", is_flag=True, help="Build only the lessons, without their solutions.")
 @click.option("--regenerate", is_flag=True, help="Run every mutation test first and save its counterexample.")
 @click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
 @click.option(
@@ -65,6 +66,7 @@ def gallery(
     course: str | None = None,
     live: bool = False,
     pyodide: Path | None = None,
+    homework: bool = False,
 ) -> int:
     """Build a static site of traces in DIRECTORY.
 
@@ -73,34 +75,43 @@ def gallery(
     """
     if pyodide is not None and not live:
         raise WrongUsage("--pyodide applies only to the pages of --live; add --live, or remove --pyodide")
+    if homework and play:
+        raise WrongUsage("the pages of --play show solutions; remove --play or --homework")
     python = pyodide_files(pyodide) if live else {}
     if traces is None:
         traces = Path("traces") if regenerate or Path("traces").is_dir() else SHIPPED
     if regenerate:
         Output(is_directory=True).check(traces, "--traces")
         _write_counterexamples(traces / ZOO)
-    if course is None:
-        paths = trace_files(traces)
-        courses = load_courses(traces, drivers)
-    else:
-        courses = (find_course(traces, course, drivers),)
-        paths = course_trace_files(traces, courses[0])
-    lessons = [lesson for item in courses for lesson in item.lesson]
+    courses = load_courses(traces, drivers) if course is None else (find_course(traces, course, drivers),)
+    lessons = tuple(lesson for item in courses for lesson in item.lesson)
+    # The shortest counterexample of a mutant would solve an exercise, so homework has no other traces.
+    paths = course_trace_files(traces, Course(lessons)) if course or homework else trace_files(traces)
+    if homework and not lessons:
+        raise WrongUsage(f"{traces} has no lessons for --homework; add a course.toml, or remove --homework")
     pages_per_trace = 2 if play else 1
     with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
         pages, play_urls = build_play_pages(
             traces, drivers=drivers, on_page=on_page, paths=paths if play else ()
         )
         replays = {path: replay(path, driver=drivers) for path in paths if live}
-        urls = write_live(directory, python, replays) if live else NOT_LIVE
+        urls = write_live(directory, python, replays, is_homework=homework) if live else NOT_LIVE
         files = gallery_files(
-            traces, paths, courses, play_urls, drivers, on_page=on_page, live=urls, replays=replays
+            traces,
+            paths,
+            courses,
+            play_urls,
+            drivers,
+            on_page=on_page,
+            live=urls,
+            replays=replays,
+            is_homework=homework,
         )
         for name, text in chain(pages.items(), files):
             directory.mkdir(exist_ok=True)
             write_text(directory / name, f"{text}\n")
         for lesson in lessons:
-            write_text(directory / lesson.exercise_page, f"{exercise_html(lesson)}\n")
+            write_text(directory / lesson.exercise_page, f"{exercise_html(lesson, is_homework=homework)}\n")
             on_page()
     print_result(f"{plural(len(paths), 'trace')}: {directory / INDEX}")
     if live:

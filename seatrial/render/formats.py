@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING
+from xml.etree.ElementTree import fromstring
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
@@ -96,8 +97,15 @@ def trace_text(trace: Trace) -> str:
 
 
 def notebook_svg(run: Trace | Replay) -> str:
-    """Return the figure of a trace or a replay: a panel for each captioned phase, or else every step."""
+    """Return the figure of a trace or a replay: every step, or a summary if it has phases or is too wide."""
+    # Imported late, as above.
+    from seatrial.checker.narration.summary import summarize  # noqa: PLC0415
+    from seatrial.render.pictures.blocks import NOTEBOOK_WIDTH  # noqa: PLC0415
+    from seatrial.render.svg.panels import summary_svg  # noqa: PLC0415
+
     replayed = run if isinstance(run, Replay) else replay(run)
-    if replayed.trace.captions:
-        return render_summary(replayed, ["svg"])[0]
-    return render_in_format(replayed, "svg")
+    if not replayed.trace.captions:
+        svg = render_in_format(replayed, "svg")
+        if int(fromstring(svg).attrib["width"]) <= NOTEBOOK_WIDTH:  # noqa: S314  # our own output
+            return svg
+    return summary_svg(summarize(replayed), narrate(replayed), max_width=NOTEBOOK_WIDTH)

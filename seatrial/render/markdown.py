@@ -130,14 +130,14 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
         if state.process in hidden:
             continue
         if state.summary != before.state(state.process).summary:
-            yield say("{}: {}", Identifier(state.process), state.summary)
+            yield say("{}: {}", Identifier(narrative.name(state.process)), state.summary)
         elif state.changed:
             changed = [
                 say("{field} {value}", field=item.name, value=item.value)
                 for item in state.fields
                 if item.changed
             ]
-            yield say("{}: {}", Identifier(state.process), joined(", ", changed))
+            yield say("{}: {}", Identifier(narrative.name(state.process)), joined(", ", changed))
     yield from (say("sent: {}", message) for message in step.sent)
     yield from map(phrases.describe_deviation, moment.deviations)
     yield from filter(None, [moment.nonconformance])

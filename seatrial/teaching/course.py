@@ -20,13 +20,14 @@ from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.bilingual import Bilingual, to_bilingual
+from seatrial.scenarios.kubernetes.whole.goals import GOALS
 from seatrial.support.files import read_text
 from seatrial.teaching.course_errors import describe_invalid
 
 COURSE = "course.toml"
 
 OUTAGE = "outage"
-"""The goal of an exercise in which students choose the failures."""
+"""The goal of an exercise in which any outage of the cluster counts."""
 
 
 @frozen
@@ -60,8 +61,8 @@ class Walkthrough:
 class Task:
     """An exercise: violate the property or reach the witness named by `goal`.
 
-    With `events`, the goal is `OUTAGE`: stop a cluster with at most so many failures. Those are failures of
-    hosts, unless `categories` names others.
+    With `events`, students stop a cluster with at most so many failures. Those are failures of hosts, unless
+    `categories` names others. The settled cluster must then fail the `goal`, or any goal if that is `OUTAGE`.
     """
 
     text: Bilingual
@@ -217,8 +218,8 @@ def _check_task(task: Task, source: str) -> None:
             raise WrongUsage(f"{source} has categories of failures; add their number, such as events = 2")
     elif task.events < 1:
         raise WrongUsage(f"{source} has {task.events} events; use 1 or more")
-    elif task.goal != OUTAGE:
-        raise WrongUsage(f'{source} has events, so any outage solves it; set goal = "{OUTAGE}"')
+    elif task.goal not in (goals := [OUTAGE, *GOALS]):
+        raise WrongUsage(f"{source} has events, so its goal must be one of: {', '.join(goals)}")
 
 
 _CONVERTER = Converter(forbid_extra_keys=True)

@@ -177,6 +177,7 @@ def gallery_files(
     on_page: Callable[[], None],
     live: Live = NOT_LIVE,
     replays: Mapping[Path, Replay] = {},
+    is_homework: bool = False,
 ) -> Iterator[tuple[str, str]]:
     """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index.
 
@@ -203,7 +204,10 @@ def gallery_files(
         for lesson in course.lesson:
             _require_traces(lesson, files)
             yield from trace_pages(lesson.traces)
-            yield lesson.page, lesson_html(lesson, course.lesson, entries, course.title)
+            yield (
+                lesson.page,
+                lesson_html(lesson, course.lesson, entries, course.title, is_homework=is_homework),
+            )
             yield from _lesson_figures(lesson, entries).items()
             if lesson.recording is not None:
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
@@ -288,8 +292,10 @@ def lesson_html(
     lessons: Sequence[Lesson],
     entries: Mapping[str, GalleryEntry],
     course_title: Bilingual | None = None,
+    *,
+    is_homework: bool = False,
 ) -> str:
-    """Render a lesson. `entries` is keyed by relative path.
+    """Render a lesson. `entries` is keyed by relative path. Homework has no answer to the question.
 
     Raises WrongUsage if one of its traces is missing or does not match the lesson.
     """
@@ -319,6 +325,7 @@ def lesson_html(
         choices=quiz_choices(lesson, quiz.narrative),
         answer=answer,
         explanation=explanation,
+        is_homework=is_homework,
     )
 
 
@@ -350,10 +357,12 @@ def build_play_pages(
     return pages, play_urls
 
 
-def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progress) -> str:
-    """Render a lesson's exercise page."""
+def exercise_html(
+    lesson: Lesson, on_progress: ProgressCallback = ignore_progress, *, is_homework: bool = False
+) -> str:
+    """Render a lesson's exercise page. Homework has no hints."""
     task = lesson.task
-    goal = Goal(task.goal, task.text, lesson.title, lesson.page)
+    goal = Goal(task.goal, task.text, lesson.title, lesson.page, is_homework)
     case = make_case(task.scenario, task.parameters, task.mutant)
     if task.events is None:
         return play_html(case, on_progress=on_progress, goal=goal)

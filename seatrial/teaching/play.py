@@ -53,12 +53,16 @@ SCRIPTS = (
 
 @frozen
 class Goal:
-    """The property to violate or witness to reach, the instructions, and the lesson's title and URL."""
+    """The property to violate or witness to reach, the instructions, and the lesson's title and URL.
+
+    The page of a goal that `is_homework` searches for no solution.
+    """
 
     property: str
     text: Bilingual
     title: Bilingual
     lesson_url: str
+    is_homework: bool = False
 
 
 def play_html(

@@ -24,6 +24,7 @@ from seatrial.core.incidents import Incident
 from seatrial.core.picture import Route, requests_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
+from seatrial.scenarios.kubernetes.whole.goals import GOALS
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_scene
@@ -205,7 +206,8 @@ def story_html(
 ) -> str:
     """Render an offline page with every sequence of up to `depth` failures and repairs.
 
-    With a `goal`, the player is to find a smallest outage. Raises WrongUsage if there is none.
+    With a `goal`, the player is to find a smallest outage, and only one that fails the goal counts. Raises
+    WrongUsage if there is none.
     """
     from seatrial.checker.sequences import graph_of  # noqa: PLC0415  # a live page needs no search
 
@@ -218,7 +220,8 @@ def story_html(
     states = []
     for state, console in zip(graph.states, consoles, strict=True):
         encoded = _encode_state(console, is_exact=False)
-        states.append({**encoded, "controls": [], "outage": state.outage and text_pair(state.outage)})
+        unmet = state.failures.get(goal.property) if goal and goal.property in GOALS else state.unmet
+        states.append({**encoded, "controls": [], "outage": unmet and text_pair(unmet.message)})
     for source, incident, target, _ in graph.edges:
         states[source]["controls"].extend(
             {

@@ -74,7 +74,10 @@ def test_a_run_without_fairness_is_given_no_cause():
         # The control plane is down here, but that is not the cause.
         ("leave-what-failed", "the kubelet on w1 is up, but does not restart p1"),
         ("keep-what-is-marked", "the kubelet on w1 reaches the API, but does not stop p1"),
-        ("keep-old-backends", "the Service no longer lists the address w1/1, but proxy-w3 keeps its rule"),
+        (
+            "keep-old-backends",
+            "the Service no longer lists the address w1/1, but kube-proxy-w3 keeps its rule",
+        ),
         ("trust-cache-after-restart", "w1 started the old db-0 after its Pod object was removed"),
         ("remove-without-kubelet", "the Pod object db-0 was removed while its containers were still on w1"),
     ],

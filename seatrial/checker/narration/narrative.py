@@ -161,16 +161,21 @@ class Moment:
 
 def picture_after(steps: Sequence[Moment]) -> Picture | None:
     """Return the picture after some steps, with their requests since the last failure or repair."""
+    last = steps[-1].picture if steps else None
+    return last and attrs.evolve(last, routes=main_routes(routes_since_failure(steps)))
+
+
+def routes_since_failure(steps: Sequence[Moment]) -> list[Route]:
+    """Return the routes of the steps since a host last failed, was cut off or was repaired."""
     routes, faults = list[Route](), None
     for step in steps:
         if step.picture is None:
-            return None
+            return []
         current = [(host.is_down, host.is_cut_off) for row in step.picture.rows for host in row]
         if current != faults:
             routes, faults = [], current
         routes += step.picture.routes
-    last = steps[-1].picture if steps else None
-    return last and attrs.evolve(last, routes=main_routes(routes))
+    return routes
 
 
 @frozen

@@ -121,8 +121,8 @@ def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[Globa
             length = len(replayed.run) - trace.loop
             cause = describer.explain_stall(trace.property, states[len(run) - length :])
     return {
-        "explanation": explanation or cause,
-        "cause": cause,
+        "explanation": describer.reword(explanation or cause),
+        "cause": describer.reword(cause),
         "headline": describer.reword(trace.finding),
         "initial_faults": describer.initial_faults(replayed.system),
         "named": describer.named_in(trace.finding, replayed.system.processes),

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
+from math import inf
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
 from xml.sax.saxutils import quoteattr
 
@@ -20,6 +21,9 @@ MARGIN = 16
 
 PAPER_WIDTH = 608
 """With its margins, a figure of this width has `SMALL` text of 7 pt in a LaTeX line of 345 pt."""
+
+NOTEBOOK_WIDTH = 1444
+"""The widest figure whose `SMALL` text keeps 9 px when a notebook shrinks it to a column of 1,000 px."""
 
 MAX_COLUMNS = 8
 
@@ -187,18 +191,24 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
 
 
 def best_layout(
-    levels: Iterable[Iterable[Block]], frame: Callable[[Block], Block], *, for_paper: bool = False
+    levels: Iterable[Iterable[Block]],
+    frame: Callable[[Block], Block],
+    *,
+    for_paper: bool = False,
+    max_width: float = inf,
 ) -> Block:
     """Return the most legible of some layouts, which are grouped from the most to the least detailed.
 
     Detail is given up only until the text, with its `frame`, has 11 px at 1280 by 720, or `for_paper` 7 pt
-    on a page of 345 by 550 pt.
+    on a page of 345 by 550 pt. A figure that is wider than `max_width` is chosen only if all are.
     """
     width, height, target = (345, 550, 7) if for_paper else (1280, 720, 11)
 
     def legibility(block: Block) -> tuple[float, ...]:
         whole = frame(block).at(2 * MARGIN, 2 * MARGIN)
         size = SMALL * min(width / round(whole.width), height / round(whole.height))
+        if whole.width > max_width:
+            size = -whole.width
         return min(size, target), -max(round(block.width), PAPER_WIDTH), size
 
     best = []

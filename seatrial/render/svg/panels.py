@@ -2,13 +2,20 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
-from math import fsum
+from math import fsum, inf
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Moment, Narrative, StateView, picture_after
+from seatrial.checker.narration.narrative import (
+    Moment,
+    Narrative,
+    StateView,
+    picture_after,
+    routes_since_failure,
+)
 from seatrial.checker.narration.summary import Phase, Summary
-from seatrial.core.picture import requests_in
+from seatrial.checker.trace.file import SCRIPTED
+from seatrial.core.picture import Picture, requests_in
 from seatrial.render import phrases
 from seatrial.render._outage import is_outage
 from seatrial.render.language import ENGLISH, localize
@@ -51,6 +58,7 @@ def summary_svg(
     *,
     for_paper: bool = False,
     has_classes: bool = True,
+    max_width: float = inf,
 ) -> str:
     """Return the summary of a trace as an SVG file. `narrative` is that of the full trace."""
     draw = _pictures if narrative.moments[0].picture else _processes
@@ -65,7 +73,7 @@ def summary_svg(
         body = stack((panels, text(remark, max(panels.width, MIN_WIDTH), SMALL, "quiet")), PADDING)
         return draw_frame(narrative, body, legend, extent, language)
 
-    figure = frame(best_layout(layouts, frame, for_paper=for_paper))
+    figure = frame(best_layout(layouts, frame, for_paper=for_paper, max_width=max_width))
     return document(figure, narrative.id, language, has_classes=has_classes)
 
 
@@ -94,12 +102,25 @@ def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
 
 
 def with_requests(narrative: Narrative, moments: Sequence[Moment]) -> list[Moment]:
-    """Return chosen states of a trace, each with the requests since the one before in its picture."""
+    """Return chosen states of a trace, each with one request since the one before in its picture."""
     starts = [0, *(moment.number + 1 for moment in moments)]
     return [
-        evolve(moment, picture=picture_after([*narrative.moments[start : moment.number], moment]))
+        evolve(moment, picture=_with_one_request([*narrative.moments[start : moment.number], moment]))
         for start, moment in zip(starts, moments, strict=False)
     ]
+
+
+def _with_one_request(steps: Sequence[Moment]) -> Picture | None:
+    """Return the picture after some steps, with the numbered hops of the user's last request.
+
+    Without one, it has the last request of a component. Steps without any request keep their routes.
+    """
+    picture = picture_after(steps)
+    requests = requests_in(routes_since_failure(steps))
+    if picture is None or not requests:
+        return picture
+    own = [hops for hops in requests if hops[0].stops[0] == picture.client]
+    return evolve(picture, routes=(own or requests)[-1])
 
 
 def moments_svg(
@@ -155,7 +176,11 @@ def _pictures(
         assert phase.picture is not None
         note = violation if phase is phases[-1] else None
         kind = "fatal" if note else "recurring" if phase.repeats else "frame"
-        panels.append(Panel(phase.picture, heading(phase), _remarks(phase, (), note, width, language), kind))
+        picture = phase.picture
+        if narrative.property == SCRIPTED:  # a counterexample may be a race of several requests
+            steps = [narrative.moments[number] for number in phase.numbers]
+            picture = _with_one_request(steps) or picture
+        panels.append(Panel(picture, heading(phase), _remarks(phase, (), note, width, language), kind))
     if len(panels) < MAX_PICTURES and not narrative.captions and all(p.picture != initial for p in panels):
         panels.insert(0, Panel(initial, say("The initial state")))
     legend = picture_legend([initial, *(panel.picture for panel in panels)], language)

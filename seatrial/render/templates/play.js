@@ -103,6 +103,7 @@
   };
 
   // Hints: search from the current state for a violation or witness.
+  const hasHints = Boolean(query("#show")); // homework has none
   const isWanted = (index) => run.model.properties[index].name === (goal?.property ?? run.model.violates);
   const show = async (wanted = null) => {
     const { current, model } = run;
@@ -184,7 +185,7 @@
       const since = current.since.get(index);
       const [className, sign, status] = since ? (witness ? ["seen", "✓", gettext("reached")] : ["fails", "✗", gettext("violated")])
         : witness ? ["unseen", "○", gettext("not reached yet")] : ["holds", "✓", gettext("holds")];
-      const button = createElement("button", { type: "button", title: `${name}: ${textAt(description)}${cites ? ` (${cites})` : ""}`, disabled: Boolean(since) }, createElement("i", { ariaHidden: "true" }, sign), textAt(displayName), createElement("span", { className: "hidden" }, ` ${status}`));
+      const button = createElement("button", { type: "button", title: `${name}: ${textAt(description)}${cites ? ` (${cites})` : ""}`, disabled: Boolean(since) || !hasHints }, createElement("i", { ariaHidden: "true" }, sign), textAt(displayName), createElement("span", { className: "hidden" }, ` ${status}`));
       button.addEventListener("click", () => show(index));
       return [createElement("li", { className }, button, since && !witness ? createElement("p", {}, `${gettext("Step {}", since.depth)}: ${textAt(since.text)}`) : null)];
     });
@@ -193,6 +194,8 @@
       const names = model.liveness.map(([name, description]) => createElement("li", { title: textAt(description) }, textAt(name)));
       lists.push(createElement("h2", {}, gettext("Not checked here")), createElement("p", {}, gettext("A finite run cannot violate these liveness properties:")), createElement("ul", { className: "unjudged" }, ...names));
     }
+    // The headline states the goal only until the first step.
+    if (goal && current.parent) lists.unshift(createElement("h2", {}, gettext("Your turn")), createElement("p", { id: "goal" }, textAt(goal.description)));
     query("#statements").replaceChildren(...lists);
   };
   const drawStage = createStage(formatter, serialized(act));
@@ -224,7 +227,7 @@
     end: serialized(() => jump(timeline().at(-1))),
     seek: serialized((depth) => jump(timeline()[depth])),
   });
-  query("#show").addEventListener("click", () => (route.length ? serialized(forward)() : show().catch((error) => notice(error.message))));
+  query("#show")?.addEventListener("click", () => (route.length ? serialized(forward)() : show().catch((error) => notice(error.message))));
   query("#link").addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(location.href);

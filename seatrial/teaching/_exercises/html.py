@@ -19,7 +19,9 @@ PLAYER = "counterexample.html"
 """The page of a recorded run. In a frame, it plays the run that ``exercises.js`` gives it instead."""
 
 
-def exercise_pages(name: str, site: Mapping[str, Any]) -> Iterator[tuple[str, bytes]]:
+def exercise_pages(
+    name: str, site: Mapping[str, Any], *, is_homework: bool = False
+) -> Iterator[tuple[str, bytes]]:
     """Yield the name and the content of the page and of its player. ``connection.js`` reads `site`."""
     page = render(
         "exercises.html.jinja",
@@ -30,6 +32,7 @@ def exercise_pages(name: str, site: Mapping[str, Any]) -> Iterator[tuple[str, by
         exercises=EXERCISES,
         starter=starter,
         solution=solution,
+        is_homework=is_homework,
         site={**site, "player": PLAYER},
     )
     yield name, page.encode()

@@ -34,7 +34,7 @@ from seatrial.scenarios.kubernetes.display.headlines import headlines
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.scenarios.kubernetes.display.picture_cache import cached_picture
 from seatrial.scenarios.kubernetes.display.routes import route_of
-from seatrial.scenarios.kubernetes.display.wording import plain
+from seatrial.scenarios.kubernetes.display.wording import lease_holder, plain, with_program_names
 from seatrial.scenarios.kubernetes.scripting.verbs import KubernetesVerbs
 from seatrial.scenarios.raft.display.description import RaftDescription
 from seatrial.support.text import Identifier, clauses, joined, say
@@ -46,6 +46,9 @@ class KubernetesDescription(Description):
     cluster_view = KubernetesView
     cluster_verbs = KubernetesVerbs
     hidden_fields = ("lists",)
+
+    def process(self, identity: str) -> str:
+        return with_program_names(super().process(identity))
 
     def is_background(self, identity: str) -> bool:
         return identity == FAULTS
@@ -142,7 +145,7 @@ class KubernetesDescription(Description):
         return [*headlines(before, after, action)]
 
     def reword(self, text: str) -> str:
-        return plain(text)
+        return with_program_names(plain(text))
 
     def explain_violation(
         self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
@@ -215,7 +218,7 @@ def _object(value: Value | None) -> str:
             taints = taints_of(value)
             return Identifier(", ".join(("NotReady", *taints)) if taints else "Ready")
         case Lease():
-            return say("held by {}, renewals: {}", value.holder, value.renewals)
+            return say("held by {}, renewals: {}", lease_holder(value), value.renewals)
         case Endpoints():
             return joined(", ", sorted(value.addresses)) or "nobody"
         case Scale():

@@ -20,11 +20,14 @@ from seatrial.support.text import joined, say
 
 Locals = tuple[Any, ...]
 
+project = lru_cache(maxsize=1024)(KubernetesView.project)
+"""`KubernetesView.project` with a cache, since a step leaves most processes as they were."""
+
 
 @lru_cache(maxsize=4)  # the picture and the headlines of a step need the same views
 def view_of(states: Locals) -> KubernetesView:
     """Return the view of the cluster with these local states."""
-    return KubernetesView.of((), [KubernetesView.project(local) for local in states])
+    return KubernetesView.of((), list(map(project, states)))
 
 
 def store_in(states: Locals) -> Store:

@@ -18,6 +18,7 @@ from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in, view_of
+from seatrial.scenarios.kubernetes.display.wording import lease_holder
 from seatrial.support.text import joined, say
 
 key, minor = (partial(Headline, importance=level) for level in (Importance.KEY, Importance.MINOR))
@@ -136,7 +137,7 @@ def _write(  # noqa: PLR0911  # one return per case
         case Lease(), Lease() if old.holder == new.holder:
             return None
         case _, Lease():
-            return minor(say("give the lease {} to {}", name, new.holder))
+            return minor(say("give the lease {} to {}", name, lease_holder(new)))
         case Node(), Node():
             return Headline(_taints(old, new))
         case _, Scale():

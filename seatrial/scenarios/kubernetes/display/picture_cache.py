@@ -8,8 +8,7 @@ from attrs import field, frozen
 from seatrial.core.picture import Picture
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.raft.state import Server
-from seatrial.properties.kubernetes.view import KubernetesView
-from seatrial.scenarios.kubernetes.display.explanation import Locals
+from seatrial.scenarios.kubernetes.display.explanation import Locals, project
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 
 
@@ -22,9 +21,7 @@ class _Key:
 
 def cached_picture(kind: type[ClusterPicture], states: Locals) -> Picture:
     """Return the picture of a state. `kind` must read components and servers only through the view."""
-    visible = (
-        KubernetesView.project(item) if isinstance(item, Component | Server) else item for item in states
-    )
+    visible = (project(item) if isinstance(item, Component | Server) else item for item in states)
     return _picture(_Key(kind, tuple(visible), states))
 
 

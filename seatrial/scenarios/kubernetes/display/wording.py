@@ -1,9 +1,12 @@
 """Reword the model's texts for display. Stored traces keep the original wording, which programs compare."""
 
 import re
-from itertools import groupby
 
+from seatrial.model.kubernetes.api.objects import Lease
+from seatrial.model.kubernetes.spec import host_of
 from seatrial.support.text import Identifier, Series, Text, say
+
+MANAGER = "controller-manager"
 
 NAMES = {"user": say("user"), "waits": say("pending request")}
 """The display names of a process and a field."""
@@ -36,21 +39,36 @@ def _has_zone_like_a_server(text: object) -> bool:
 
 def with_host_names(text: str, prefix: str) -> str:
     """Name each Raft server in a text after its host, as ``cp2`` for ``n2``. It stays translatable."""
-    if not re.search(r"\bn\d", text):
-        return text
-    words = ("".join(word) for _, word in groupby(text, key=lambda char: char.isalnum() or char in "-_"))
-    english = "".join(prefix + word[1:] if word[0] == "n" and word[1:].isdigit() else word for word in words)
+    return _renamed(text, r"(?<![\w-])n(?=\d+(?![\w-]))", prefix)
+
+
+def with_program_names(text: str) -> str:
+    """Name kube-proxy, and the holder of the controller manager's lease, as the pictures do."""
+    text = _renamed(text, r"(?<![\w-])proxy(?=-[a-z]+\d)", "kube-proxy")
+    return _renamed(text, rf"(?<=lease {MANAGER} of )[a-z]+(?=-cp)", MANAGER)
+
+
+def lease_holder(lease: Lease) -> str:
+    """Return the program that holds a lease. In the model, one controller acts for the controller manager."""
+    return f"{MANAGER}-{host_of(lease.holder)}" if lease.name == MANAGER else lease.holder
+
+
+def _renamed(text: str, pattern: str, name: str) -> str:
+    """Replace a name in a text, and in the arguments from which its translation is made."""
+    english = re.sub(pattern, name, text)
     if english == text or _has_zone_like_a_server(text):
         return text
     if not isinstance(text, Text):
         return english
     if isinstance(text, Identifier) or not (text.arguments or text.named):
         return type(text)(english)
+    if text.template.startswith("lease {} of {}"):
+        pattern = r"^[a-z]+(?=-cp)"  # the holder is an argument of its own, without the words before it
 
     def renamed(value: object) -> object:
-        result = with_host_names(str(value), prefix)
+        result = _renamed(str(value), pattern, name)
         return value if result == str(value) else result
 
-    named = {name: renamed(value) for name, value in text.named.items()}
+    named = {key: renamed(value) for key, value in text.named.items()}
     kind = Series if isinstance(text, Series) else Text
     return kind(english, text.template, tuple(map(renamed, text.arguments)), named)

@@ -41,7 +41,7 @@ class FullClusterDescription(KubernetesDescription):
         self._prefix = prefix
 
     def process(self, identity: str) -> str:
-        return with_host_names(str(identity), self._prefix)
+        return with_host_names(super().process(identity), self._prefix)
 
     def reword(self, text: str) -> str:
         return with_host_names(super().reword(text), self._prefix)
