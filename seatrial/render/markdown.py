@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from attrs import evolve
+
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
@@ -162,10 +164,9 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
     yield escaped(phrases.sentence(divergence, language))
     if narrative.divergence.differences:
         yield ""
-        yield from (
-            f"- {escaped(phrases.describe_difference(difference), language)}"
-            for difference in narrative.divergence.differences
-        )
+        for difference in narrative.divergence.differences:
+            named = evolve(difference, process=narrative.name(difference.process))
+            yield f"- {escaped(phrases.describe_difference(named), language)}"
     continuation = phrases.describe_correct_run(narrative)
     if continuation is not None:
         yield ""

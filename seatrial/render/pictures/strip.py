@@ -66,7 +66,12 @@ def picture_series(
     def hosts(picture: Picture, previous: Picture | None) -> Block:
         return draw_changes([(evolve(picture, routes=()), previous)], language, width)[0]
 
-    blocks = [with_routes(hosts(picture, previous), picture.routes) for picture, previous in changes]
+    blocks = [
+        draw_changes([(picture, previous)], language, width)[0]
+        if any(route.number for route in picture.routes)  # a numbered request may move the client
+        else with_routes(hosts(picture, previous), picture.routes)
+        for picture, previous in changes
+    ]
     area = Block(width, max(block.height for block in blocks))
     legend = draw_legend(picture_legend(pictures, language), width) if has_legend else Block()
     titles = ("; ".join(localize(fact.text, language) for fact in picture.facts) for picture, _ in changes)

@@ -1,0 +1,85 @@
+"""``gallery --homework`` leaves the solutions out, and a teacher can grade the links of students."""
+
+import pytest
+from console import assert_usage_error, run_in_process
+from narratives import TRACES
+from test_browser import Tab
+from test_browser import browser as browser  # noqa: PLC0414  # a fixture
+from test_course import copy_lessons
+
+from seatrial.teaching._exercises.html import exercise_pages
+
+
+@pytest.fixture
+def build(tmp_path, capsys):
+    def site(lesson, *options):
+        traces = tmp_path / "traces"
+        traces.mkdir()
+        copy_lessons(traces, lesson)
+        (traces / "unused.json").write_bytes((TRACES / "zoo" / "vote-not-persisted.json").read_bytes())
+        result = run_in_process(capsys, "gallery", tmp_path, "--traces", traces, *options)
+        assert "index.html" in result.out
+        return tmp_path
+
+    return site
+
+
+@pytest.fixture
+def tab(browser, tmp_path):
+    tab = Tab(browser, tmp_path)
+    yield tab
+    tab.context.close()
+    assert tab.errors == []
+
+
+@pytest.mark.parametrize("options", [(), ("--homework",)])
+def test_only_homework_lacks_the_answer_the_hints_and_other_traces(build, options):
+    site = build("election", *options)
+    lesson = (site / "lesson-election.html").read_text(encoding="utf-8")
+    exercise = (site / "lesson-election-play.html").read_text(encoding="utf-8")
+    clues = [clue in lesson for clue in ('class="right"', "Yes, this step.", "It comes later.")]
+    clues += ['id="show"' in exercise, (site / "unused.html").exists()]
+    assert {not options} == set(clues)
+
+
+@pytest.mark.parametrize("is_homework", [False, True])
+def test_rule_editor_has_no_rule_of_raft_in_homework(is_homework):
+    page = dict(exercise_pages("page.html", {}, is_homework=is_homework))["page.html"].decode()
+    assert (0 if is_homework else 5) == page.count('<pre lang="en">')
+
+
+def test_homework_is_refused_with_play_pages_or_without_lessons(tmp_path, capsys):
+    assert_usage_error(run_in_process(capsys, "gallery", tmp_path, "--homework", "--play"), "remove --play")
+    result = run_in_process(capsys, "gallery", tmp_path, "--homework", "--traces", TRACES / "zoo")
+    assert_usage_error(result, "has no lessons for --homework")
+
+
+def test_the_link_to_a_run_is_graded_by_the_page(build, tab):
+    build("split-vote", "--homework")
+    page = tab.open("lesson-split-vote-play")
+    assert page.locator("#statements button:enabled").count() == 0
+    links = []
+    for _ in range(3):
+        before = page.url
+        page.locator("#stage button:not([aria-disabled])", has_text="time").first.click()
+        page.wait_for_function("url => location.href !== url", arg=before)
+        links.append(page.url)
+        assert "split the vote" in page.inner_text("#goal")
+    verdicts = []
+    for link in links:
+        page.goto("about:blank")
+        verdicts.append("You did it" in tab.load(link).inner_text("#said"))
+    assert verdicts == [False, False, True]
+
+
+@pytest.mark.parametrize(("hosts", "is_solved"), [(("w1", "w2"), False), (("cp1", "cp3"), True)])
+def test_the_link_to_a_cluster_is_graded_by_the_page(build, tab, hosts, is_solved):
+    build("three-members", "--homework")
+    page = tab.open("lesson-three-members-play")
+    for host in hosts:
+        page.click(f'[title="crash {host}"]')
+        page.wait_for_function("host => location.hash.includes(host)", arg=host)
+    link = page.url
+    page.goto("about:blank")
+    tab.load(link).wait_for_selector("#moves li:nth-child(2)")
+    assert is_solved == ("You did it" in page.inner_text("#said"))
