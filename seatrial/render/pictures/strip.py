@@ -66,9 +66,10 @@ def picture_series(
     def hosts(picture: Picture, previous: Picture | None) -> Block:
         return draw_changes([(evolve(picture, routes=()), previous)], language, width)[0]
 
+    # A single picture need not be hashable, and a numbered request may move the client.
     blocks = [
         draw_changes([(picture, previous)], language, width)[0]
-        if any(route.number for route in picture.routes)  # a numbered request may move the client
+        if len(changes) == 1 or any(route.number for route in picture.routes)
         else with_routes(hosts(picture, previous), picture.routes)
         for picture, previous in changes
     ]
