@@ -88,7 +88,7 @@ def gallery(
     # The shortest counterexample of a mutant would solve an exercise, so homework has no other traces.
     paths = course_trace_files(traces, Course(lessons)) if course or homework else trace_files(traces)
     if homework and not lessons:
-        raise WrongUsage(f"{traces} has no lessons for --homework; add a course.toml, or remove --homework")
+        raise WrongUsage("there are no lessons for --homework; add a course.toml, or remove --homework")
     pages_per_trace = 2 if play else 1
     with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
         pages, play_urls = build_play_pages(

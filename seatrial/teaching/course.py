@@ -19,8 +19,8 @@ from cattrs import BaseValidationError, Converter
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
-from seatrial.scenarios.kubernetes.whole.goals import GOALS
 from seatrial.support.files import read_text
 from seatrial.teaching.course_errors import describe_invalid
 
@@ -218,8 +218,13 @@ def _check_task(task: Task, source: str) -> None:
             raise WrongUsage(f"{source} has categories of failures; add their number, such as events = 2")
     elif task.events < 1:
         raise WrongUsage(f"{source} has {task.events} events; use 1 or more")
-    elif task.goal not in (goals := [OUTAGE, *GOALS]):
-        raise WrongUsage(f"{source} has events, so its goal must be one of: {', '.join(goals)}")
+    elif task.goal != OUTAGE:
+        model = find_scenario(task.scenario).failure_model()
+        if model is None or task.goal not in model.goals:
+            raise WrongUsage(
+                f'{source} has events, so it needs a goal of a whole cluster; set goal = "outage", '
+                'or name one such as "writes-succeed"'
+            )
 
 
 _CONVERTER = Converter(forbid_extra_keys=True)

@@ -24,7 +24,6 @@ from seatrial.core.incidents import Incident
 from seatrial.core.picture import Route, requests_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
-from seatrial.scenarios.kubernetes.whole.goals import GOALS
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_scene
@@ -209,7 +208,8 @@ def story_html(
     With a `goal`, the player is to find a smallest outage, and only one that fails the goal counts. Raises
     WrongUsage if there is none.
     """
-    from seatrial.checker.sequences import graph_of  # noqa: PLC0415  # a live page needs no search
+    # Imported late, because a live page needs no search.
+    from seatrial.checker.sequences.graph import failure_model_of, graph_of  # noqa: PLC0415
 
     console_type = require_console(case)
     graph = graph_of(case, depth, categories, given, on_progress)
@@ -220,7 +220,9 @@ def story_html(
     states = []
     for state, console in zip(graph.states, consoles, strict=True):
         encoded = _encode_state(console, is_exact=False)
-        unmet = state.failures.get(goal.property) if goal and goal.property in GOALS else state.unmet
+        unmet = state.unmet
+        if goal and goal.property in failure_model_of(case).goals:
+            unmet = state.failures.get(goal.property)
         states.append({**encoded, "controls": [], "outage": unmet and text_pair(unmet.message)})
     for source, incident, target, _ in graph.edges:
         states[source]["controls"].extend(

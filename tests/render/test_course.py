@@ -180,7 +180,7 @@ def test_gallery_counts_its_pages(tmp_path, capsys, monkeypatch):
     [
         ("events = 1", "events = 0", "has 0 events; use 1 or more"),
         ("events = 1", "", "add their number"),
-        ('"writes-succeed"', '"pod-runs"', "must be one of: outage, writes-succeed, new-pod-runs"),
+        ('"writes-succeed"', '"pod-runs"', 'set goal = "outage"'),
         ('["zone"]', '["rack"]', "is damaged.*categories"),
     ],
 )

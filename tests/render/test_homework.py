@@ -51,7 +51,7 @@ def test_rule_editor_has_no_rule_of_raft_in_homework(is_homework):
 def test_homework_is_refused_with_play_pages_or_without_lessons(tmp_path, capsys):
     assert_usage_error(run_in_process(capsys, "gallery", tmp_path, "--homework", "--play"), "remove --play")
     result = run_in_process(capsys, "gallery", tmp_path, "--homework", "--traces", TRACES / "zoo")
-    assert_usage_error(result, "has no lessons for --homework")
+    assert_usage_error(result, "no lessons for --homework")
 
 
 def test_the_link_to_a_run_is_graded_by_the_page(build, tab):

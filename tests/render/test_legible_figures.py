@@ -86,7 +86,8 @@ def name_at(panel, element, x, y):
 def arrows(panel):
     """Read the two ends of each arrow from its coordinates."""
     found = set()
-    for shaft, tip in zip(elements(panel, "request"), elements(panel, "tip"), strict=True):
+    tips = [item for item in elements(panel, "tip") if item.tagName == "path"]  # a circle numbers a hop
+    for shaft, tip in zip(elements(panel, "request"), tips, strict=True):
         starts = (map(float, re.findall(r"-?\d+", item.getAttribute("d"))[:2]) for item in (shaft, tip))
         found.add(tuple(name_at(panel, shaft, *start) for start in starts))
     return found
@@ -210,8 +211,8 @@ def test_the_path_of_one_kubectl_apply():
     assert {("kubectl", "load"), ("load", "cp1 apiserver"), *write} == arrows(panels[0])
     assert {("cp1 scheduler", "cp1 apiserver"), *write} == arrows(panels[1])
     assert {("w1 kubelet", "cp1 apiserver"), ("cp1 apiserver", "cp1 etcd")} == arrows(panels[2])
-    expected = ["kubectl", "cp1 scheduler", "w1 kubelet", "w1 kubelet", "cp1 endpoints", "w1 kube-proxy"]
-    assert [[name] for name in expected] == list(map(actors, panels))
+    # A write has numbered hops instead of a marked sender.
+    assert [[], [], ["w1 kubelet"], [], [], ["w1 kube-proxy"]] == list(map(actors, panels))
     (lesson,) = (item for item in load_courses(TRACES)[1].lesson if item.name == "kubectl-apply")
     svg = walkthrough_svg(lesson.title, lesson.watch[0], narrate(replay("kubectl-apply")), "en")
     assert sum(len(arrows(panel)) for panel in panels) + 1 == svg.count("stroke-linejoin")  # and the legend

@@ -48,7 +48,7 @@ class KubernetesDescription(Description):
     hidden_fields = ("lists",)
 
     def process(self, identity: str) -> str:
-        return with_program_names(super().process(identity))
+        return with_program_names(str(identity))
 
     def is_background(self, identity: str) -> bool:
         return identity == FAULTS
