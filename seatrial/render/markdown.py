@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterator
 from typing import Any
 
+from attrs import evolve
+
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED
@@ -130,14 +132,14 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
         if state.process in hidden:
             continue
         if state.summary != before.state(state.process).summary:
-            yield say("{}: {}", Identifier(state.process), state.summary)
+            yield say("{}: {}", Identifier(narrative.name(state.process)), state.summary)
         elif state.changed:
             changed = [
                 say("{field} {value}", field=item.name, value=item.value)
                 for item in state.fields
                 if item.changed
             ]
-            yield say("{}: {}", Identifier(state.process), joined(", ", changed))
+            yield say("{}: {}", Identifier(narrative.name(state.process)), joined(", ", changed))
     yield from (say("sent: {}", message) for message in step.sent)
     yield from map(phrases.describe_deviation, moment.deviations)
     yield from filter(None, [moment.nonconformance])
@@ -162,10 +164,9 @@ def _end(narrative: Narrative, language: str) -> Iterator[str]:
     yield escaped(phrases.sentence(divergence, language))
     if narrative.divergence.differences:
         yield ""
-        yield from (
-            f"- {escaped(phrases.describe_difference(difference), language)}"
-            for difference in narrative.divergence.differences
-        )
+        for difference in narrative.divergence.differences:
+            named = evolve(difference, process=narrative.name(difference.process))
+            yield f"- {escaped(phrases.describe_difference(named), language)}"
     continuation = phrases.describe_correct_run(narrative)
     if continuation is not None:
         yield ""

@@ -19,6 +19,7 @@ from cattrs import BaseValidationError, Converter
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.support.files import read_text
 from seatrial.teaching.course_errors import describe_invalid
@@ -26,7 +27,7 @@ from seatrial.teaching.course_errors import describe_invalid
 COURSE = "course.toml"
 
 OUTAGE = "outage"
-"""The goal of an exercise in which students choose the failures."""
+"""The goal of an exercise in which any outage of the cluster counts."""
 
 
 @frozen
@@ -60,8 +61,8 @@ class Walkthrough:
 class Task:
     """An exercise: violate the property or reach the witness named by `goal`.
 
-    With `events`, the goal is `OUTAGE`: stop a cluster with at most so many failures. Those are failures of
-    hosts, unless `categories` names others.
+    With `events`, students stop a cluster with at most so many failures. Those are failures of hosts, unless
+    `categories` names others. The settled cluster must then fail the `goal`, or any goal if that is `OUTAGE`.
     """
 
     text: Bilingual
@@ -281,7 +282,12 @@ def _check_task(task: Task, source: str) -> None:
     elif task.events < 1:
         raise WrongUsage(f"{source} has {task.events} events; use 1 or more")
     elif task.goal != OUTAGE:
-        raise WrongUsage(f'{source} has events, so any outage solves it; set goal = "{OUTAGE}"')
+        model = find_scenario(task.scenario).failure_model()
+        if model is None or task.goal not in model.goals:
+            raise WrongUsage(
+                f'{source} has events, so it needs a goal of a whole cluster; set goal = "outage", '
+                'or name one such as "writes-succeed"'
+            )
 
 
 _CONVERTER = Converter(forbid_extra_keys=True)

@@ -24,7 +24,7 @@ from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
-from seatrial.checker.trace.replay import describe_no_violation, describe_outcome, replay
+from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
@@ -186,8 +186,13 @@ def gallery_files(
     *,
     on_page: Callable[[], None],
     live: Live = NOT_LIVE,
+    replays: Mapping[Path, Replay] = {},
+    is_homework: bool = False,
 ) -> Iterator[tuple[str, str]]:
-    """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index."""
+    """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index.
+
+    `replays` has the results of `replay` for any paths that the caller has replayed already.
+    """
     _check_page_names(traces, paths)
     captions = load_captions(traces)
     files = {_trace_name(path, traces): path for path in paths}
@@ -196,7 +201,9 @@ def gallery_files(
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
         for name in names:
             if name not in entries:
-                entry = _load_entry(files[name], traces, captions, play_urls, drivers)
+                path = files[name]
+                replayed = replays.get(path) or replay(path, driver=drivers)
+                entry = _entry_of(replayed, path, traces, captions, play_urls)
                 if entry.narrative.id in live.players:
                     entry = evolve(entry, play=(live.players[entry.narrative.id], None))
                 entries[name] = entry
@@ -211,7 +218,10 @@ def gallery_files(
         for lesson in course.lesson:
             _require_traces(lesson, files)
             yield from trace_pages(lesson.traces)
-            yield lesson.page, lesson_html(lesson, course.lesson, entries, course.title)
+            yield (
+                lesson.page,
+                lesson_html(lesson, course.lesson, entries, course.title, is_homework=is_homework),
+            )
             yield from _lesson_figures(lesson, entries).items()
             if lesson.recording is not None:
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
@@ -297,8 +307,10 @@ def lesson_html(
     lessons: Sequence[Lesson],
     entries: Mapping[str, GalleryEntry],
     course_title: Bilingual | None = None,
+    *,
+    is_homework: bool = False,
 ) -> str:
-    """Render a lesson. `entries` is keyed by relative path.
+    """Render a lesson. `entries` is keyed by relative path. Homework has no answer to the question.
 
     Raises WrongUsage if one of its traces is missing or does not match the lesson.
     """
@@ -328,6 +340,7 @@ def lesson_html(
         choices=quiz_choices(lesson, quiz.narrative),
         answer=answer,
         explanation=explanation,
+        is_homework=is_homework,
     )
 
 
@@ -359,10 +372,12 @@ def build_play_pages(
     return pages, play_urls
 
 
-def exercise_html(lesson: Lesson, on_progress: ProgressCallback = ignore_progress) -> str:
-    """Render a lesson's exercise page."""
+def exercise_html(
+    lesson: Lesson, on_progress: ProgressCallback = ignore_progress, *, is_homework: bool = False
+) -> str:
+    """Render a lesson's exercise page. Homework has no hints."""
     task = lesson.task
-    goal = Goal(task.goal, task.text, lesson.title, lesson.page)
+    goal = Goal(task.goal, task.text, lesson.title, lesson.page, is_homework)
     case = make_case(task.scenario, task.parameters, task.mutant)
     if task.events is None:
         return play_html(case, on_progress=on_progress, goal=goal)
@@ -451,15 +466,10 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
         ) from error
 
 
-def _load_entry(
-    path: Path,
-    traces: Path,
-    captions: Mapping[str, Caption],
-    play_urls: Mapping[str, str],
-    drivers: Collection[str],
+def _entry_of(
+    replayed: Replay, path: Path, traces: Path, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
 ) -> GalleryEntry:
-    """Replay a trace file and return its gallery entry."""
-    replayed = replay(path, driver=drivers)
+    """Return the gallery entry of a replayed trace file."""
     trace = replayed.trace
     if replayed.finding is None and trace.property != SCRIPTED:
         raise WrongUsage(
@@ -469,7 +479,9 @@ def _load_entry(
         )
     caption = captions.get(path.relative_to(traces).as_posix())
     play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
-    return GalleryEntry(_topic(trace, path, traces), path.stem, narrate(replayed), caption, play)
+    # `replay` has checked every property along a script. A mutant's narrative also has a second run.
+    narrative = narrate(replayed, is_safe=trace.property == SCRIPTED and trace.mutant is None)
+    return GalleryEntry(_topic(trace, path, traces), path.stem, narrative, caption, play)
 
 
 def _topic(trace: Trace, path: Path, traces: Path) -> str:

@@ -78,9 +78,9 @@ class LiveStory:
         self._places: dict[tuple[Story, str], _Place] = {}
 
     @classmethod
-    def of(cls, scenario: str) -> Self:
+    def of(cls, scenario: str, trace: Replay | None = None) -> Self:
         """Return the page that ``seatrial play`` opens for a scenario without options."""
-        return cls(make_case(scenario, find_scenario(scenario).play_parameters))
+        return cls(make_case(scenario, find_scenario(scenario).play_parameters), trace)
 
     def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
         """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""
@@ -206,9 +206,11 @@ def story_html(
 ) -> str:
     """Render an offline page with every sequence of up to `depth` failures and repairs.
 
-    With a `goal`, the player is to find a smallest outage. Raises WrongUsage if there is none.
+    With a `goal`, the player is to find a smallest outage, and only one that fails the goal counts. Raises
+    WrongUsage if there is none.
     """
-    from seatrial.checker.sequences import graph_of  # noqa: PLC0415  # a live page needs no search
+    # Imported late, because a live page needs no search.
+    from seatrial.checker.sequences.graph import failure_model_of, graph_of  # noqa: PLC0415
 
     console_type = require_console(case)
     graph = graph_of(case, depth, categories, given, on_progress)
@@ -219,7 +221,10 @@ def story_html(
     states = []
     for state, console in zip(graph.states, consoles, strict=True):
         encoded = _encode_state(console, is_exact=False)
-        states.append({**encoded, "controls": [], "outage": state.outage and text_pair(state.outage)})
+        unmet = state.unmet
+        if goal and goal.property in failure_model_of(case).goals:
+            unmet = state.failures.get(goal.property)
+        states.append({**encoded, "controls": [], "outage": unmet and text_pair(unmet.message)})
     for source, incident, target, _ in graph.edges:
         states[source]["controls"].extend(
             {

@@ -3,7 +3,9 @@
 import re
 from collections.abc import Callable, Iterable, Mapping
 from functools import lru_cache
+from math import inf
 from xml.etree.ElementTree import Element, fromstring, indent, tostring
+from xml.sax.saxutils import quoteattr
 
 from attrs import evolve, field, frozen
 
@@ -19,6 +21,9 @@ MARGIN = 16
 
 PAPER_WIDTH = 608
 """With its margins, a figure of this width has `SMALL` text of 7 pt in a LaTeX line of 345 pt."""
+
+NOTEBOOK_WIDTH = 1444
+"""The widest figure whose `SMALL` text keeps 9 px when a notebook shrinks it to a column of 1,000 px."""
 
 MAX_COLUMNS = 8
 
@@ -186,18 +191,24 @@ def flow(blocks: Iterable[Block], width: float, gap: float, row_gap: float, *, c
 
 
 def best_layout(
-    levels: Iterable[Iterable[Block]], frame: Callable[[Block], Block], *, for_paper: bool = False
+    levels: Iterable[Iterable[Block]],
+    frame: Callable[[Block], Block],
+    *,
+    for_paper: bool = False,
+    max_width: float = inf,
 ) -> Block:
     """Return the most legible of some layouts, which are grouped from the most to the least detailed.
 
     Detail is given up only until the text, with its `frame`, has 11 px at 1280 by 720, or `for_paper` 7 pt
-    on a page of 345 by 550 pt.
+    on a page of 345 by 550 pt. A figure that is wider than `max_width` is chosen only if all are.
     """
     width, height, target = (345, 550, 7) if for_paper else (1280, 720, 11)
 
     def legibility(block: Block) -> tuple[float, ...]:
         whole = frame(block).at(2 * MARGIN, 2 * MARGIN)
         size = SMALL * min(width / round(whole.width), height / round(whole.height))
+        if whole.width > max_width:
+            size = -whole.width
         return min(size, target), -max(round(block.width), PAPER_WIDTH), size
 
     best = []
@@ -229,16 +240,21 @@ def document(content: Block, title: str, language: str, *, has_classes: bool = T
     name = svg_element("title", "", printable(title))
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
-    if not has_classes:
-        root.set("font-size", str(SMALL))
-        root[:] = [leaf for child in root for leaf in _flattened(child, 0, 0)]
-    indent(root, space="")
-    return tostring(root, encoding="unicode")
+    if has_classes:
+        return _serialized(root)
+    attributes = " ".join(f"{name}={quoteattr(value)}" for name, value in root.items())
+    shapes = "".join(_flattened(child, 0, 0) for child in root)
+    return f'<svg {attributes} font-size="{SMALL}">\n{shapes}</svg>'
+
+
+def _serialized(element: Element) -> str:
+    indent(element, space="")
+    return tostring(element, encoding="unicode")
 
 
 @lru_cache(maxsize=4096)  # successive pictures share most elements
-def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
-    """Return the shapes in an element at their final positions, without classes and default values."""
+def _flattened(element: Element, x: float, y: float) -> str:
+    """Serialize the shapes in an element at their final positions, without classes and default values."""
     attributes = {
         name: value
         for name, value in element.items()
@@ -246,7 +262,7 @@ def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
     }
     if element.tag == "g" and attributes.keys() <= {"transform"}:
         right, down = map(float, re.findall(r"[-\d.]+", attributes.get("transform", "0 0")))
-        return tuple(leaf for child in element for leaf in _flattened(child, x + right, y + down))
+        return "".join(_flattened(child, x + right, y + down) for child in element)
     for name in COORDINATES.get(element.tag, ()):
         attributes[name] = _number(float(attributes.get(name, 0)) + (x if "x" in name else y))
     if element.tag not in COORDINATES:
@@ -254,4 +270,4 @@ def _flattened(element: Element, x: float, y: float) -> tuple[Element, ...]:
     leaf = Element(element.tag, attributes)
     leaf.text = element.text
     leaf.extend(element)
-    return (leaf,)
+    return _serialized(leaf) + "\n"
