@@ -5,6 +5,7 @@ from pathlib import Path
 from shlex import quote
 
 import click
+from attrs import evolve
 
 from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
 from seatrial.checker.trace.file import serialize
@@ -16,7 +17,7 @@ from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
-from seatrial.teaching.course import Course, find_course, load_courses
+from seatrial.teaching.course import find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
     NOT_LIVE,
@@ -85,10 +86,11 @@ def gallery(
         _write_counterexamples(traces / ZOO)
     courses = load_courses(traces, drivers) if course is None else (find_course(traces, course, drivers),)
     lessons = tuple(lesson for item in courses for lesson in item.lesson)
-    # The shortest counterexample of a mutant would solve an exercise, so homework has no other traces.
-    paths = course_trace_files(traces, Course(lessons)) if course or homework else trace_files(traces)
     if homework and not lessons:
         raise WrongUsage("there are no lessons for --homework; add a course.toml, or remove --homework")
+    if homework:  # a lecture or the shortest counterexample of a mutant would solve some exercises
+        courses = tuple(evolve(item, lecture=()) for item in courses)
+    paths = course_trace_files(traces, *courses) if course or homework else trace_files(traces)
     pages_per_trace = 2 if play else 1
     with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
         pages, play_urls = build_play_pages(

@@ -284,9 +284,9 @@ def _require_traces(lesson: Lesson | Lecture, names: Collection[str]) -> None:
             raise unknown_name(f"trace for the {type(lesson).__name__.lower()} {lesson.name}", name, names)
 
 
-def course_trace_files(traces: Path, course: Course) -> tuple[Path, ...]:
-    """Return the trace files that a course uses."""
-    used = {name for part in course.parts for name in part.traces}
+def course_trace_files(traces: Path, *courses: Course) -> tuple[Path, ...]:
+    """Return the trace files that some courses use."""
+    used = {name for course in courses for part in course.parts for name in part.traces}
     return tuple(path for path in trace_files(traces) if _trace_name(path, traces) in used)
 
 

@@ -34,7 +34,9 @@ CLUSTER = f"{CLUSTERS[0]}.html"
 BUNDLE = "seatrial.bin"
 
 
-def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Live:
+def write_live(
+    gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay], *, is_homework: bool = False
+) -> Live:
     """Write the live pages into a gallery, and return their URLs for its other pages.
 
     Raises WrongUsage if that fails, or would replace a file of the user's.
@@ -46,7 +48,7 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
             raise WrongUsage(
                 f"{directory} exists, and seatrial did not write it; move it, or choose another directory"
             )
-        for name, content in _files(pyodide, traces):
+        for name, content in _files(pyodide, traces, is_homework=is_homework):
             write_file(directory / name, content)
     except OSError as error:
         raise WrongUsage(
@@ -66,7 +68,9 @@ def write_live(gallery: Path, pyodide: Mapping[str, bytes], traces: Mapping[Path
     return Live(pages, players)
 
 
-def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Iterator[tuple[str, bytes]]:
+def _files(
+    pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay], *, is_homework: bool
+) -> Iterator[tuple[str, bytes]]:
     """Yield the name and the content of each file, beginning with the `PLAYER`, which marks them as ours.
 
     A built-in trace of the gallery is shown before Python has loaded: as a recording, or on its own page.
@@ -76,9 +80,9 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
         name.replace(".mjs", ".js"): content for name, content in pyodide.items() if name != STANDARD_LIBRARY
     }
     files |= {BUNDLE: bundle, "worker.js": read("worker.js").encode()}
-    cluster = LiveStory.of(CLUSTERS[0])
     previews = {}
     outages = [OUTAGE]
+    replays = {replayed.trace.id: replayed for replayed in traces.values()}
     for path, replayed in traces.items():
         trace = replayed.trace
         if is_built_in(trace.as_json()) and is_playable(replayed):
@@ -90,6 +94,7 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
             previews[trace.id] = f"../{quote(path.stem)}.html"
     for outage in outages:
         previews[outage] = CLUSTER
+        cluster = LiveStory.of(CLUSTERS[0], replays.get(outage))
         files[f"{outage}.json"] = display_json(cluster.preview(outage)).encode()
     site = {
         "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
@@ -101,5 +106,5 @@ def _files(pyodide: Mapping[str, bytes], traces: Mapping[Path, Replay]) -> Itera
     for scenario in CLUSTERS:
         page = LiveStory.of(scenario).html(site={**site, "scenario": scenario, "previews": outages})
         yield f"{scenario}.html", page.encode()
-    yield from exercise_pages(f"{EXERCISES}.html", {**site, "scenario": EXERCISES})
+    yield from exercise_pages(f"{EXERCISES}.html", {**site, "scenario": EXERCISES}, is_homework=is_homework)
     yield from files.items()
