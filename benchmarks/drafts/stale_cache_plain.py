@@ -1,6 +1,8 @@
 """The states of stale_cache.py, counted by a plain breadth-first search. A dict is a tuple of its items."""
 
-from collections import deque, namedtuple
+from collections import namedtuple
+
+from breadth_first import count_states
 
 State = namedtuple(
     "State", "pods events failures wanted rescales cache creating deleting serial polling mail"
@@ -69,16 +71,11 @@ def successors(s, most):
 
 def search(replicas=3, rescales=1, failures=1):
     start = State((), (), failures, replicas, rescales, (), frozenset(), frozenset(), 0, False, ())
-    seen, queue = {start}, deque([start])
-    while queue:
-        s = queue.popleft()
-        assert len(s.pods) <= replicas
-        assert s.events or s.polling or all(pod in s.pods for pod in s.cache)
-        for following in successors(s, replicas):
-            if following not in seen:
-                seen.add(following)
-                queue.append(following)
-    return len(seen)
+
+    def is_valid(s):
+        return len(s.pods) <= replicas and (s.events or s.polling or all(pod in s.pods for pod in s.cache))
+
+    return count_states([start], lambda s: successors(s, replicas), is_valid)
 
 
 if __name__ == "__main__":

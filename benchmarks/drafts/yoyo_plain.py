@@ -1,7 +1,9 @@
 """The states of yoyo.py, counted by a plain breadth-first search: 26,731 for five nodes."""
 
-from collections import deque, namedtuple
+from collections import namedtuple
 from itertools import combinations, product
+
+from breadth_first import count_states
 
 Node = namedtuple("Node", "active phase incoming outgoing offers answers")
 NONE = frozenset()
@@ -64,20 +66,16 @@ def successors(state):
                 yield tuple(new)
 
 
+def is_valid(state):
+    for n, node in enumerate(state):
+        senders = [sender for sender, _ in node.offers]
+        if len(set(senders)) < len(senders) or not all(n in state[m].outgoing for m in senders):
+            return False
+    return state[0].active
+
+
 def search(size=5):
-    seen = set(graphs(size))
-    queue = deque(seen)
-    while queue:
-        state = queue.popleft()
-        assert state[0].active
-        for n, node in enumerate(state):
-            senders = [sender for sender, _ in node.offers]
-            assert len(set(senders)) == len(senders) and all(n in state[m].outgoing for m in senders)
-        for following in successors(state):
-            if following not in seen:
-                seen.add(following)
-                queue.append(following)
-    return len(seen)
+    return count_states(graphs(size), successors, is_valid)
 
 
 if __name__ == "__main__":
