@@ -2,12 +2,16 @@
 
 import json
 import warnings
+from functools import partial
 
 import pytest
 
-from seatrial import ModelWarning, Process, System, WrongUsage, check, may, require, scenario
+from seatrial import ModelWarning, Process, System, WrongUsage, check, choose, may, require, scenario
 from seatrial.checker.check import check as run_search
+from seatrial.checker.search.checkpoint import Checkpoint
+from seatrial.checker.search.compiled import worker
 from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Limits
 from seatrial.cli.main import main
 from seatrial.objects.runtime import _budget
 from seatrial.render.text._check_answer import answer_of
@@ -21,7 +25,6 @@ pytestmark = pytest.mark.filterwarnings("ignore:In some states")
 @pytest.fixture(autouse=True)
 def _small_budget(monkeypatch):
     monkeypatch.setattr(_budget, "FREE_RUNS", 30)
-    monkeypatch.setattr(_budget, "SHARE", 0)
 
 
 def planning(step, late_pods=PODS, *, is_property=False, **options):
@@ -107,7 +110,7 @@ def test_a_spent_budget_leaves_one_more_run_and_a_caveat(capsys):
     with pytest.warns(ModelWarning, match=f"{line} were tried in only a few orders"):
         report = check(planning(total))
     assert LAST + 1 == report.result.states
-    assert capsys.readouterr().out.count("run") < 4 * LAST
+    assert capsys.readouterr().out.count("run") < 5 * LAST
     [caveat] = [caveat for caveat in answer_of(report).caveats if caveat.kind.value == "set-orders"]
     assert line in caveat.text
     assert "compare_all_orders=True" in caveat.text
@@ -134,24 +137,6 @@ def test_the_setting_finds_what_the_caveat_warns_of():
 def test_the_setting_takes_only_a_truth_value():
     with pytest.raises(WrongUsage, match="compare_all_orders is 'yes'; pass True or False"):
         check(planning(total, compare_all_orders="yes"))
-
-
-def test_the_share_tries_all_orders_now_and_then(monkeypatch):
-    monkeypatch.setattr(_budget, "SHARE", 1)
-
-    class Planner(Process):
-        pods = PODS
-        clock = 0
-        result = None
-
-        @may
-        def plan(self):
-            require(self.clock < 2 * LAST)
-            self.result = self.clock, only_one_order(self.pods, self.clock > LAST)
-            self.clock += 1
-
-    with pytest.raises(WrongUsage, match="depends on the iteration order"):
-        check(scenario(lambda: System(planner=Planner())))
 
 
 def test_a_dict_that_is_filled_from_a_set_stays_unordered():
@@ -215,3 +200,76 @@ def test_two_zipped_sets_are_not_only_reversed_together():
 
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         check(planning(placed))
+
+
+WIDTH = 24
+
+
+def fanning_out(step, rare_lane, late_pods):
+    """Return a model with two wide levels. One state of the second can show a dependence on the order."""
+
+    class Planner(Process):
+        pods = PODS
+        lane = None
+        clock = 0
+        result = None
+
+        @may
+        def start(self):
+            require(self.lane is None)
+            self.lane = choose(range(WIDTH))
+
+        @may
+        def plan(self):
+            require(self.lane is not None and self.clock < 2)
+            self.result = self.clock, self.lane, step(self.pods, (self.clock, self.lane) == (1, rare_lane))
+            self.clock += 1
+            self.pods = late_pods.get(self.lane, PODS)
+
+    class Lamp(Process):
+        is_on = False
+
+        @may
+        def switch_on(self):
+            self.is_on = True
+
+    return scenario(lambda: System(planner=Planner(), lamps=[Lamp(), Lamp()]))
+
+
+def outcomes_of(model, directory):
+    """Return what a search says of a model with the defaults, with workers, with symmetry and resumed."""
+
+    def resumed():
+        create = partial(Checkpoint, directory, resumes=False)
+        run_search(model, limits=Limits(states=2 * WIDTH), open_checkpoint=create)
+        return run_search(model, open_checkpoint=partial(Checkpoint, directory, resumes=True))
+
+    engines = Engine(), Engine(workers=2), Engine(workers=3), Engine(symmetric=True)
+    outcomes = []
+    for search in (*(partial(run_search, model, engine=engine) for engine in engines), resumed):
+        try:
+            outcomes.append("caveat" if search().result.sampled_orders else "no caveat")
+        except WrongUsage as error:
+            outcomes.append("refused" if "depends on the iteration order" in str(error) else str(error))
+    return outcomes
+
+
+def middle_of_five_if_late(pods, is_late):
+    result = middle_of_five(pods, is_late)
+    return result if is_late else None
+
+
+@pytest.mark.parametrize("rare_lane", [2, 13])
+@pytest.mark.parametrize(
+    ("step", "expected"),
+    [(last_if_late, "refused"), (middle_of_five_if_late, "refused"), (only_one_order, "caveat")],
+    ids=["shown by reversing", "in a rare kind of set", "in one order of a usual set"],
+)
+def test_the_verdict_on_a_rare_late_state_does_not_depend_on_the_options(
+    step, expected, rare_lane, tmp_path, monkeypatch
+):
+    # Workers change the order of the runs only in a level that needs more reactions than they can report.
+    monkeypatch.setattr(worker, "MAX_MISSES", 4)
+    larger = dict.fromkeys([2, 13], PODS | {("e", 5, "x")})
+    model = fanning_out(step, rare_lane, larger if step is middle_of_five_if_late else {})
+    assert {expected} == set(outcomes_of(model, tmp_path / "saved"))

@@ -1,12 +1,19 @@
 """Decide in which other orders of its sets a run is repeated.
 
-Comparing all orders in every state can multiply the time of a search by hundreds. An `OrderBudget` limits
-that to the runs that are likely to show something new. Every other run is still repeated once, with all its
-sets reversed. That exchanges every two members, so it finds most ties, first matches and stored orders in
-whichever state they occur. A run with several sets is also repeated with only the first in another order.
+Comparing all orders in every state can multiply the time of a search by hundreds, so an `OrderBudget`
+compares them only in the first runs of some code, and in the first runs of each new *kind*, such as a set of
+a new size or with a new tie.
+
+Every other run is *sampled*: it is repeated with all its sets reversed. That exchanges every two members, so
+it finds most ties, first matches and stored orders in whichever state they occur. For example, the reversed
+run shows that ``min(pods, key=cost)`` returns another pod if two pods have the lowest cost.
+
+The orders of a sampled run depend only on that run, and a spent budget never grows again. Workers, symmetry
+and checkpoints can change the order in which a search expands its states. That decides which runs are the
+first ones, but it has no effect on the later runs.
 """
 
-from collections import deque
+from collections import Counter, deque
 from collections.abc import Callable, Hashable, Iterator
 from contextvars import ContextVar
 from itertools import islice
@@ -19,8 +26,8 @@ MAX_COMBINATIONS = 64
 FREE_RUNS = 1000
 """The runs in other orders that a step or a property may make for each combination of lines."""
 
-SHARE = 0.1
-"""The further runs that it earns each time that it runs these lines."""
+RARE_RUNS = 4
+"""How many runs of each kind are compared in all orders, even if their lines have spent `FREE_RUNS`."""
 
 
 class OrderBudget:
@@ -36,24 +43,24 @@ class OrderBudget:
     def __init__(self) -> None:
         self.sampled_lines: set[str] = set()
         self._distrusted: set[str] = set()
-        self._credit: dict[Hashable, float] = {}
-        self._kinds: set[Hashable] = set()
+        self._spent: Counter[Hashable] = Counter()
+        self._kinds: Counter[Hashable] = Counter()
 
     def plans(self, latest: Callable[[], Attempt], subject: str, outcome: Hashable) -> Iterator[Plan]:
-        """Yield all plans if a run is of a new kind or its lines have credit, and otherwise `REVERSED`."""
+        """Yield the plans for `other_plans`: all of them while a budget lasts, and then one or two."""
         choices = latest().choices
         lines = frozenset([where for _, where in choices])
         account = subject, lines
-        credit = self._credit[account] = self._credit.get(account, FREE_RUNS) + SHARE
         # The number of alternatives tells the size of a set.
         kinds = {(account, feature) for feature in (*choices, *latest().ties, outcome)}
+        is_rare = min(map(self._kinds.__getitem__, kinds)) < RARE_RUNS
         has_one_alternative = len(choices) == 1 and choices[0][0] == 2
         is_trusted = subject not in self._distrusted
         self._distrusted.add(subject)  # for good, if the caller stops early
-        if credit > 0 or has_one_alternative or not is_trusted or not kinds <= self._kinds:
-            self._kinds |= kinds
+        if self._spent[account] < FREE_RUNS or is_rare or has_one_alternative or not is_trusted:
+            self._kinds.update(kinds)
             for plan in _all_plans(latest):
-                self._credit[account] -= 1
+                self._spent[account] += 1
                 yield plan
         else:
             self.sampled_lines |= lines
