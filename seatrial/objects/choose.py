@@ -103,6 +103,10 @@ def choose(options: Iterable[T]) -> T:
 
 
 def _options(items: Sequence[Any]) -> _Options:
+    """Return the index of each option by its snapshot, the sorted snapshots, and whether all are scalars.
+
+    Raises ModelError if there are too many options.
+    """
     if len(items) > MAX_OUTCOMES:
         raise ModelError(f"choose() has more than {MAX_OUTCOMES:,} options; pass fewer")
     snapshots = items if PLAIN.issuperset(map(type, items)) else _snapshots(items)
@@ -112,7 +116,10 @@ def _options(items: Sequence[Any]) -> _Options:
 
 @lru_cache(512)
 def _built_in_options(data: bytes) -> _Options | None:
-    """Cache `_options` for distinct, immutable values. Their serialization is a quick and exact key."""
+    """Return `_options` for options that were serialized with `marshal`, which is a fast, exact key.
+
+    The result is None if an option is mutable, or if two are equal.
+    """
     items = marshal.loads(data)  # noqa: S302  # from `choose`
     try:
         return _options(items) if len({*items}) == len(items) else None

@@ -98,7 +98,7 @@ def operations_of(history: History) -> list[Operation]:
 
 
 class _Check:
-    """The function that `linearizable` returns. Unlike a function, it is not true."""
+    """The property function that `linearizable` returns. Testing its truth in a property is an error."""
 
     def __init__(self, check: Callable[[History], bool | str]) -> None:
         update_wrapper(self, check)
@@ -225,7 +225,10 @@ def _freeze(instance: Any, processes: dict[str, Any]) -> Any:
 
 
 def run_operation(instance: Any, operation: Operation) -> str | None:
-    """Apply an operation to a specification. Return how that contradicts the history, if it does."""
+    """Apply an operation to an instance of the specification.
+
+    Return None if the outcome agrees with the history, and otherwise text such as ``"returns 2"``.
+    """
     try:
         result = getattr(instance, operation.method)(*deepcopy([*operation.arguments]))
     except StepDisabled:

@@ -112,7 +112,10 @@ handler_of: Callable[[type, str], Handler] = per_check(Handler)
 
 @per_check
 def remote_only_handlers(cls: type) -> Mapping[str, str]:
-    """Return the qualified names of the methods that return nothing and that the class does not call."""
+    """Return the methods of a class that only a message can call, as ``{name: "Class.name"}``.
+
+    These are the public methods that return nothing, and that the class does not call itself.
+    """
     found = {}
     for name in handler_names(cls):
         method = unwrap(class_attribute(cls, name))
@@ -185,12 +188,15 @@ class Reference:
         self.attach()
 
     def attach(self) -> None:
-        """Make the process itself a reference."""
+        """Make the process itself act as a reference: calls send messages, and fields are private."""
         set_fields(self._process, self._sealed)
         set_role(self._process, REFERENCE, self._get_original, self._set)
 
     def _check_raw_read(self, name: str) -> None:
-        """Apply the rules for fields to steps and properties. Other code may see the initial values."""
+        """Apply the privacy rules to a read of a field that bypasses attribute access.
+
+        They apply only while a step or a property runs. Other code may see the initial values.
+        """
         if (attempt := running_attempt()) and not attempt.is_setup:
             self._get_field(name)
 
@@ -238,7 +244,7 @@ class Reference:
         raise ModelError(f"{self._name}.{name} is read by another process; {remedy}")
 
     def is_watched(self, name: str) -> bool:
-        """Return whether `note_change` would record or refuse anything for a field."""
+        """Return whether a field counts as a constant, so that a change must be passed to `note_change`."""
         return name in self.constants and (name not in self._changed or name in self.read)
 
     def note_change(self, name: str) -> None:

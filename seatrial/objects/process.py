@@ -257,7 +257,10 @@ def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[in
 
 
 def _is_copied_for_its_fields(process: Participant) -> bool:
-    """Return whether the caller of `copy` wants a snapshot: it passes ``self`` or a shared object."""
+    """Return whether the model calls `copy` directly on ``self`` or on a shared object.
+
+    Such a caller expects a copy of the fields, unlike one that copies a container with a process in it.
+    """
     # Skip this function, `_copy`, ``__copy__`` or ``__deepcopy__``, and the function of the `copy` module.
     caller = sys._getframe(4)  # noqa: SLF001  # a documented API
     if caller.f_globals.get("__name__") in {"copy", "dataclasses"}:  # the process is inside a container
@@ -302,7 +305,10 @@ def _has_mixin_constructor(cls: type) -> bool:
 
 @cache
 def _prepare(cls: Any) -> None:
-    """Finish a class when it is first instantiated, after its decorators have run."""
+    """Validate a process class, and install its constructor and special methods.
+
+    This happens when it is first instantiated, after its decorators have run.
+    """
     for base in user_bases(cls):
         for name in (*vars(base), *class_annotations(base)):
             value = class_attribute(cls, name)
@@ -326,6 +332,7 @@ _replaced: dict[type, dict[str, Any]] = {}
 
 
 def _inject(cls: type, name: str, value: object) -> None:
+    """Set an attribute of a class, and remember its earlier value for `_user_namespace`."""
     if class_attribute(cls, name) is not value:
         _replaced.setdefault(cls, {}).setdefault(name, vars(cls).get(name, MISSING))
         setattr(cls, name, value)
@@ -386,7 +393,10 @@ def _adapt_special_methods(cls: type) -> None:
 
 
 def _with_roles(method: Any, slot: Any) -> Any:
-    """Wrap a user's attribute hook, which may bypass `Participant` by calling `object` directly."""
+    """Wrap a user's ``__getattribute__`` or ``__setattr__``, so that it respects the role of the instance.
+
+    The user's method could otherwise bypass `Participant` by calling `object` directly.
+    """
 
     @wraps(method)
     def access(process: Participant, name: str, *value: Any) -> Any:
@@ -401,7 +411,10 @@ def _with_roles(method: Any, slot: Any) -> Any:
 
 
 def _named_when_remote(method: Any) -> Any:
-    """Wrap a user's ``__str__`` or ``__repr__``, so that logging another process is never refused."""
+    """Wrap a user's ``__str__`` or ``__repr__``, to give the process's name if it needs private fields.
+
+    Logging another process is then never refused.
+    """
 
     @wraps(method)
     def text(process: Participant) -> Any:

@@ -29,13 +29,17 @@ class Reason(str):
 
 
 def was_tested() -> bool:
-    """Return whether a `Reason` was tested since the last call, so that a result needs both readings."""
+    """Return whether the truth of a `Reason` was tested since the last call, and reset that flag."""
     is_tested, _reading.is_tested = _reading.is_tested, False
     return is_tested
 
 
 def under_both_readings(evaluate: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:
-    """Return whether a property is satisfied, and its message: by default, the reason that it tested."""
+    """Evaluate a property, and return whether it is satisfied and its message.
+
+    If it passes after testing the truth of a `Reason`, it is evaluated again with every `Reason` true, and
+    must pass again. The message defaults to the last `Reason` that it tested.
+    """
     _reading.is_tested = False
     is_satisfied, message = evaluate()
     if not _reading.is_tested:

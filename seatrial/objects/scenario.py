@@ -349,7 +349,10 @@ class _Compiled(CoreScenario):
         return super().not_required(values).union(self.impossible_kinds, self.peerless_kinds, unexpected)
 
     def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
-        """A lack of peers or handlers is no excuse if the model takes no step at all."""
+        """Return the witnesses and action kinds whose absence does not make the verdict vacuous.
+
+        A lack of peers or handlers is no excuse if the model takes no step at all.
+        """
         steps = (*self.action_kinds, "deliver") if self.action_kinds else taken
         if any(taken.get(kind) for kind in steps):
             return self.not_required(values)
@@ -400,7 +403,10 @@ class _Compiled(CoreScenario):
         return _compile(self.source, self.parameters, values)
 
     def prepare_for(self, added: Sequence[object]) -> None:
-        """An added property may observe the order of attributes, which must then be part of the state."""
+        """Register added properties, so that the next build includes them in its analysis.
+
+        A property may observe the order of attributes, which must then be part of the state.
+        """
         if self.scope is not None:
             self.scope.properties.extend(added)
 

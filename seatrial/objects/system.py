@@ -119,7 +119,7 @@ def value_of(state: Any, field: str) -> Any:
 
 
 def with_links(state: State, links: Any) -> State:
-    """Return a state with other links."""
+    """Return a copy of a process's state with another record of its messages in flight."""
     if state.field_order_:
         return attrs.evolve(state, links_=links)
     return type(state)(
@@ -300,7 +300,10 @@ class System:
         return owners | groups
 
     def _fill_fields(self, name: str) -> dict[str, Any]:
-        """Give every field a value. Return snapshots of those that were wired and that no method changes."""
+        """Give every field of a process its default, or the processes that its annotation asks for.
+
+        Return the snapshots of the fields of the second kind that no method changes.
+        """
         process = self.participants[name]
         values, usage, wired = vars(process), usage_of(type(process)), {}
         for field in fields_of(type(process)):
@@ -339,7 +342,10 @@ class System:
         return tuple(other for other in self.participants if other in found and other != name)
 
     def _find_aliased_fields(self) -> dict[str, dict[str, str]]:
-        """Return, by process and field, another process that starts with the same mutable object."""
+        """Find the fields whose initial value shares a mutable object with another process.
+
+        The result gives the name of that other process, by process and field.
+        """
         holders: dict[int, list[tuple[str, str]]] = {}
         freezers = []  # they keep temporary objects alive, and so their ids distinct
         for name, process in self.participants.items():
@@ -598,7 +604,10 @@ def thread_labels(cls: type) -> frozenset[str]:
 
 
 def as_position(cls: type, at: Any) -> Any:
-    """Return the field ``at`` as a property sees it: for a thread, a label that detects misspellings."""
+    """Return a thread's label as an `At`, which refuses comparison with an unknown label.
+
+    The value is returned unchanged if the class has no thread.
+    """
     return _position(cls, at) if type(at) is str else at
 
 
@@ -612,7 +621,7 @@ def _position(cls: type, at: str) -> str:
 
 
 def _view(cls: type, name: str, reads: list[Read] | None, key: Hashable) -> Participant:
-    """Return an empty instance that records which attributes are read."""
+    """Return an instance of a process class without fields, which appends each attribute read to `reads`."""
     view: Participant = object.__new__(cls)
     target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
 

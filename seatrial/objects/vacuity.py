@@ -90,14 +90,14 @@ def _names_in(functions: Iterable[FunctionType]) -> set[str]:
 
 
 def _results(method: Callable[..., object]) -> set[str]:
-    """Return the families of the instructions that compute a method's results other than None."""
+    """Return how a method computes its results other than None, as `Instruction.family` names."""
     function = unwrap(method)
     results = results_of(function.__code__) if isinstance(function, FunctionType) else []
     return {op.family for op in results if op.kind is not Op.CONSTANT or op.value is not None}
 
 
 def _known_to_others(system: System) -> Collection[str]:
-    """Return the processes that another one starts with in a field, or gets as the argument of an action."""
+    """Return the processes that another process holds in an initial field or gets as an argument."""
     known = set[str]()
     for name, process in system.participants.items():
         freezer = Freezer()

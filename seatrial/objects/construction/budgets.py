@@ -17,7 +17,7 @@ PROCESS_FAULTS = ("crashes", "stops")
 
 @frozen(cache_hash=True)
 class Surroundings(Environment):
-    """The environment, with additional counters for stops and partitions."""
+    """The local state of the pseudo-process that counts faults, with counters for stops and partitions."""
 
     stops: int = 0
     partitions: int = 0
@@ -25,14 +25,17 @@ class Surroundings(Environment):
 
 @frozen(cache_hash=True)
 class SurroundingsWithGroups(Surroundings):
-    """The environment of a system with budgets for groups. `spent` is sorted, and has a name per fault."""
+    """The fault counters of a system that has budgets for groups of processes.
+
+    `spent` is sorted, and has the name of a group's budget once for each fault that was counted against it.
+    """
 
     spent: tuple[str, ...] = ()
 
 
 @frozen(cache_hash=True)
 class SpendGroups(Spend):
-    """Count a fault against the budgets of these names."""
+    """The event that counts a fault against the budgets of the named groups."""
 
     names: tuple[str, ...]
 

@@ -128,7 +128,10 @@ def _parts(value: Any) -> Mapping[Any, Any]:
 
 
 def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, Any]:
-    """Map the id of each initial object to the object that is now at the same path, shortest path first."""
+    """Map the id of each object in the `initial` fields to the object at the same path in `current`.
+
+    If an object has several paths, the shortest counts.
+    """
     survivors: dict[int, Any] = {}
     pending = deque([(initial, current)])
     while pending:
@@ -141,7 +144,10 @@ def _survivors(initial: dict[str, Any], current: dict[str, Any]) -> dict[int, An
 
 
 class Reset:
-    """Returns the volatile fields of a process to the values that they have when this is created."""
+    """Applies a crash to a process, by resetting all fields that are not `Durable`.
+
+    They get the values that they had when this object was created.
+    """
 
     def __init__(self, process: Participant, order: Sequence[str]) -> None:
         self._order = order

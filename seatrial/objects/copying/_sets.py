@@ -28,7 +28,10 @@ class SetRead(NamedTuple):
 
 
 class Bits(dict[int, int]):
-    """The bit for each hash. Equal values have the same hash, so no other member can equal a value."""
+    """Assigns a bit to each possible member of a large set, by the member's hash.
+
+    Equal values have equal hashes, so a test for membership needs to read only one bit.
+    """
 
     def __init__(self, column: int) -> None:
         self.column = column
@@ -39,7 +42,10 @@ class Bits(dict[int, int]):
 
 
 class TrackedSet:
-    """One field during one run. It has the interface of `seatrial.objects.copying.tracking.Node`."""
+    """A large set in a field during one run, which records the members that the run depends on.
+
+    It has the interface of `seatrial.objects.copying.tracking.Node`.
+    """
 
     def __init__(self, cells: Cells, cell: Cell, bits: Bits, record: Callable[[SetRead], None]) -> None:
         self._cells = cells
@@ -53,7 +59,10 @@ class TrackedSet:
         self.value = self.proxy(self.real)
 
     def proxy(self, real: Any) -> Proxy:
-        """Return the proxy of a set that differs from the field only in members that were read."""
+        """Return a tracking proxy for the field's set, or for a set that was derived from it.
+
+        A derived set must differ from the field only in members whose reads are recorded.
+        """
         cls = _SetProxy if isinstance(real, set) else _FrozenSetProxy
         return cls(_Version(self, real))
 
@@ -63,6 +72,7 @@ class TrackedSet:
         self._read(bit)
 
     def read_scan(self, skipped: int) -> None:
+        """Record a loop over the set, which depends on all members except those in the mask `skipped`."""
         self._scans += 1
         self._read(~skipped | self._touched, self._scans)
 
@@ -75,7 +85,10 @@ class TrackedSet:
             self._record(SetRead(self.bits.column, mask, scan))
 
     def change_to(self, value: Any) -> list[Part]:
-        """Return the new set, if any. It differs from the old one only in bits that were read."""
+        """Return a list with the cell of the field's new value, or an empty list if it is unchanged.
+
+        The new set differs from the old one only in members that are recorded as read.
+        """
         if type(value) in {_SetProxy, _FrozenSetProxy} and target_of(value).field is self:
             value = target_of(value).real
         else:
@@ -100,14 +113,20 @@ class _Version:
         return self.open()
 
     def refuse(self) -> Any:
-        """Discard the run, since code in C would treat the real set differently."""
+        """Mark the run to be repeated without this proxy, and return the real set.
+
+        This is for operations in which C code would treat the real set differently from a proxy.
+        """
         if attempt := running_attempt():
             attempt.must_repeat = True
         return self.open()
 
 
 class _Scan:
-    """Finds the members that one loop skips. It is a `seatrial.objects.runtime.attempt.Scan`."""
+    """Records which members have no effect on one loop over a large set.
+
+    It implements `seatrial.objects.runtime.attempt.Scan`.
+    """
 
     def __init__(self, field: TrackedSet) -> None:
         self._field = field
@@ -159,7 +178,10 @@ class _FrozenSetMethods(Proxy):
         return iterator
 
     def __ror__(self, _other: object) -> Any:
-        """Python calls this for ``other |= self`` too, and would then leave `other` unchanged."""
+        """Give up tracking for an operator whose right operand is the proxy.
+
+        Python calls this for ``other |= self`` too, and would then leave `other` unchanged.
+        """
         return target_of(self).refuse()
 
     __rand__ = __rsub__ = __rxor__ = __ror__
@@ -170,7 +192,7 @@ class _SetMethods(_FrozenSetMethods):
 
 
 def _with_members(name: str, *, takes_one: bool = False) -> Callable[..., Any]:
-    """Return a method that can add or remove only the members that it is given."""
+    """Return a proxy's version of a set method such as ``add``, which reads only the members passed."""
 
     def method(proxy: Proxy, /, *args: Any) -> Any:
         target = target_of(proxy)

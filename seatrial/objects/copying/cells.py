@@ -43,7 +43,10 @@ class NoCellError(Exception):
 
 
 class Cell:
-    """A distinct value. If `build` is None, the value is immutable and all copies are `value` itself."""
+    """The one object that stands for all equal values of the same types. It can build copies of them.
+
+    `build` returns a new copy. If it is None, the value is immutable, and `value` serves as every copy.
+    """
 
     __slots__ = ("build", "items", "key", "outline", "snapshot", "value")
 
@@ -62,7 +65,7 @@ _NO_ITEMS: Mapping[Part, Part] = {}
 
 
 class Outline:
-    """A list, tuple, dict or instance without its items.
+    """The shape of a list, tuple, dict or instance: its class and keys, without its items.
 
     Attributes:
         make: The function in the `Cell.key` of such a container.
@@ -79,7 +82,7 @@ class Outline:
         self._subscripts: dict[Any, tuple[Any, Part]] | None = None
 
     def subscripts(self) -> dict[Any, tuple[Any, Part]]:
-        """Return a new dict that has, for the value of each key, that value and its part."""
+        """Return a new dict that maps each key of the container to the pair of that key and its part."""
         if self._subscripts is not None:
             return self._subscripts.copy()
         found = {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
@@ -107,7 +110,7 @@ class _Table(dict[Any, Any]):
 
 
 class Cells:
-    """The cells of one system.
+    """The table of a system's cells, which converts between live values, cells and snapshots.
 
     Args:
         scope: The scope of the system.
@@ -141,17 +144,17 @@ class Cells:
         return is_full
 
     def parts(self, values: Iterable[Any]) -> list[Part]:
-        """Return the part for each value."""
+        """Return the cell of each live value. An int, a string or None stands for itself."""
         recognize = self.recognize
         return [value if type(value) in PLAIN else recognize[type(value)](value) for value in values]
 
     def begin(self) -> None:
-        """Start to recognize the values of one step."""
+        """Start tracking aliases among the values that are converted to cells next; see `end`."""
         self._mutable_ids.clear()
         self._freezer = None
 
     def reserve(self, value: object) -> None:
-        """Make `end` treat any occurrence of an object as an alias."""
+        """Count an object as already seen, so that `end` reports any occurrence of it as an alias."""
         self._mutable_ids.append(id(value))
 
     def end(self, external_ids: AbstractSet[int]) -> None:
@@ -202,7 +205,7 @@ class Cells:
         return cell.snapshot
 
     def is_container(self, cell: Cell) -> bool:
-        """Return whether a cell has an outline and items, and set those. Any other value is a leaf."""
+        """Return whether a cell's value can be split into items, and if so set its outline and items."""
         if cell.outline is None:
             cell.outline = cell
             make, *parts = cell.key
@@ -217,7 +220,10 @@ class Cells:
         return cell.outline is not cell
 
     def keys_of(self, subscripts: Iterable[Any]) -> tuple[Part, ...]:
-        """Return the parts of some keys. Raises NoCellError if a container with them would be a leaf."""
+        """Return the parts of a container's keys. Raises NoCellError unless they are all immutable.
+
+        A process counts as immutable.
+        """
         keys = tuple(self._immutable_parts(subscripts))
         if not all(_is_shared(key) or key.key[0] is Cells._reference for key in keys):
             raise NoCellError
@@ -269,7 +275,7 @@ class Cells:
         return Thawer(self.named.__getitem__).thaw(snapshot)
 
     def _other(self, value: Any) -> Cell:
-        """Recognize any value, by its snapshot."""
+        """Return the cell of a value of any type, by the slow way of taking its snapshot."""
         self._freezer = self._freezer or Freezer()
         snapshot = self._freezer.freeze(value)
         return self._cells[Cells._opaque, self, snapshot]  # type: ignore[no-any-return]
@@ -280,6 +286,7 @@ class Cells:
     # Recognizing values. These run for every part of every successor, so each is a closure over what it uses.
 
     def _recognizer(self, cls: Any) -> Callable[[Any], Cell]:  # noqa: C901, PLR0911, PLR0912  # one case per type
+        """Return the function that finds the cell of a live value of a class."""
         cells, parts = self._cells, self.parts
         if cls is bool:
             return self._booleans.__getitem__
@@ -404,7 +411,7 @@ class Cells:
         return of_dict
 
     def _if_not_shared(self, recognize: Callable[[Any], Cell]) -> Callable[[Any], Cell]:
-        """Wrap the recognizer of an immutable type, to skip the values that cells already hold."""
+        """Wrap the function that finds an immutable value's cell, to first look the value up by its id."""
         shared, constants = self._shared, self._constants
 
         def of_immutable(value: Any) -> Cell:
@@ -413,7 +420,10 @@ class Cells:
         return of_immutable
 
     def _immutable_parts(self, values: Iterable[Any]) -> list[Part]:
-        """Return the parts of keys or members, which must be distinct and have no identity of their own."""
+        """Return the parts of dict keys or set members.
+
+        Raises NoCellError if one contains a mutable object, or if two have the same part.
+        """
         count, parts = self._count_objects(), self.parts(values)
         if self._count_objects() > count or len({*parts}) < len(parts):
             raise NoCellError
@@ -444,6 +454,7 @@ class Cells:
         return self._share(_builder(finish, parts), parts)
 
     def _share(self, build: Build, parts: Sequence[Part]) -> Cell:
+        """Return a cell for an immutable value, which is built only once if all copies may share it."""
         if not self._shares or not all(map(_is_shared, parts)):
             return Cell(build)
         cell = Cell(None, build())
@@ -477,9 +488,10 @@ def _create(key: tuple[Any, ...]) -> Cell:
 
 
 def _can_be_shared(cls: Any, layout: Layout) -> bool:
-    """Return whether proven code can neither change an instance nor tell it from an equal one.
+    """Return whether all states may share one instance of a class, instead of getting copies.
 
-    A subclass of a frozen dataclass may assign other attributes, and a `cached_property` assigns its own.
+    Proven code must be unable to change the instance or to tell it from an equal one. A subclass of a frozen
+    dataclass may assign other attributes, and a `cached_property` assigns its own.
     """
     is_generated = "__dataclass_params__" in vars(cls) or "__attrs_attrs__" in vars(cls)
     members = [value for base in cls.__mro__ for value in vars(base).values()]
@@ -541,11 +553,12 @@ def _scalar(cls: Any, arguments: list[Any]) -> Any:
 
 
 def _is_shared(part: Part) -> bool:
+    """Return whether a part stands for an immutable value that needs no copying."""
     return type(part) is not Cell or part.build is None
 
 
 def copy_of(part: Part) -> Any:
-    """Return a value that a step may change."""
+    """Return the live value for a part: a new copy if it is mutable, and otherwise the shared value."""
     return part if type(part) is not Cell else part.value if part.build is None else part.build()
 
 
@@ -573,7 +586,10 @@ def _container(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Buil
 
 
 def _builder(finish: Callable[[Any], Any], parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
-    """Like `_container`, but pass the result to `finish`, which must neither keep nor change it."""
+    """Return a function that copies parts into a list or dict, and returns ``finish`` applied to that.
+
+    `finish` must neither keep nor change its argument, which may be reused.
+    """
     build = _container(parts, keys)
     return partial(finish, build()) if all(map(_is_shared, parts)) else lambda: finish(build())
 

@@ -15,7 +15,10 @@ from seatrial.objects.state.scope import per_check
 
 
 class _Unread:
-    """The target of a placeholder. A view of a dict's keys lets a copy or a snapshot reach its values."""
+    """The target of the placeholder for an unread item. Using it raises TypeError.
+
+    A copy or a snapshot can reach a placeholder through a view of its dict's keys.
+    """
 
     def open(self) -> Never:
         raise TypeError("an item is used before it was read")
@@ -26,7 +29,10 @@ _ABSENT = object()
 
 
 def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
-    """Return a container whose items are placeholders, and the list or dict that has those."""
+    """Return a new container of a class with a placeholder at each key, and the storage of its items.
+
+    The storage is the container itself, or the ``__dict__`` of an instance. A tuple is represented by a list.
+    """
     items: Any
     if cls is list or cls is tuple:
         items = [UNREAD] * len(subscripts)
@@ -43,6 +49,7 @@ def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
 
 
 def proxy_of(cls: type, target: object) -> Proxy:
+    """Return a proxy that imitates a list, dict or instance of `cls`, and reads its items from `target`."""
     return _class_for(cls)(target)
 
 
@@ -133,7 +140,7 @@ class _DictMethods(Proxy):
 
 
 class _UnorderedMethods(_DictMethods):
-    """The order of an iteration is a choice point, as it is for the real dict."""
+    """The proxy of an `UnorderedDict`. Iterating over it is a choice point, as for the real dict."""
 
     __slots__ = ()
     __iter__ = UnorderedDict.__iter__
@@ -167,7 +174,7 @@ class _ViewMethods(Proxy):
 
 
 class _InstanceMethods(Proxy):
-    """Its attributes are read one by one. A method gets the real instance, with all of them."""
+    """The proxy of an instance, which reads attributes one by one. Calling a method reads them all."""
 
     __slots__ = ()
 

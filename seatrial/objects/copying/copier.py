@@ -22,7 +22,7 @@ Image = tuple[State, tuple[Part, ...], State]
 
 
 class Copier:
-    """Copies the fields of one process, including those that `System` filled in."""
+    """Loads the fields of one process from cells before a step, and builds its next state afterwards."""
 
     def __init__(self, system: System, name: str, cells: Cells) -> None:
         self.process = system.participants[name]
@@ -44,7 +44,10 @@ class Copier:
             table.clear()
 
     def image(self, state: State) -> Image:
-        """Return the image of a state. Raises NoCellError if it has none."""
+        """Return a state's `Image`, which has a part for each field.
+
+        Raises NoCellError if the state has aliases or borrowed objects, or if the process has stopped.
+        """
         if image := self.images.get(id(state)):
             return image
         if state.has_aliases_ or state.borrowed_ or state.is_stopped_:
@@ -59,7 +62,7 @@ class Copier:
         return image
 
     def can_track(self, field: str) -> bool:
-        """Return whether a field may be loaded leaf by leaf. One that never changes has nothing to gain."""
+        """Return whether a field may be loaded item by item. That gains nothing if it never changes."""
         return self.everything[field] < self._size and field not in self._watched
 
     def is_watched(self, field: str) -> bool:
@@ -67,13 +70,16 @@ class Copier:
         return field in self._watched and self._system.is_watched(self._name, field)
 
     def check_dictionary(self, values: dict[str, Any]) -> None:
-        """Reject a step that has reordered the dictionary of the process or, in `Cells.end`, stored it."""
+        """Raise NoCellError if a step has reordered the ``__dict__`` of the process observably.
+
+        This also makes `Cells.end` raise that error if the step has stored the dictionary in a field.
+        """
         self.cells.reserve(values)
         if self._system.is_reordered(self._name, values):
             raise NoCellError
 
     def fill(self, values: dict[str, Any], parts: Sequence[Part], selection: Selection) -> None:
-        """Put copies of some fields into a dict."""
+        """Put a copy of each selected field into the dict `values`, given the parts of all fields."""
         for name, index in selection.items():
             part = parts[index]
             values[name] = part if type(part) is not Cell else part.build() if part.build else part.value
@@ -82,9 +88,10 @@ class Copier:
                 del values[name]
 
     def changes(self, parts: Sequence[Part], selection: Selection, others: int) -> Changes:
-        """Compare the selected fields with their parts. Raises NoCellError or KeyError.
+        """Return the index and the new part of each selected field that a step has changed.
 
-        The process must have just so many `others`.
+        `others` is the number of further fields that the process should have loaded. Raises NoCellError or
+        KeyError if the step needs the general path, for example because it has added or deleted a field.
         """
         values, recognize, changes = get_fields(self.process), self.cells.recognize, []
         if self.optional:
@@ -101,7 +108,10 @@ class Copier:
         return changes
 
     def successor(self, image: Image, changes: Changes) -> State:
-        """Return a state with some changes: that of the image itself, if they are equal."""
+        """Return the state that results from applying changes to the state of an image.
+
+        If nothing differs, the result is that state itself.
+        """
         before, old_parts, canonical = image
         parts = [*old_parts, before.links_]
         for index, part in changes:
@@ -127,7 +137,7 @@ class Copiers:
         """How often the cells were forgotten."""
 
     def trim(self) -> None:
-        """Bound the memory. Call this between calls of the model."""
+        """Forget all cells and images if there are too many. Call this only between calls of the model."""
         if self.cells.trim():
             self.generation += 1
             for copier in self.of.values():

@@ -1,4 +1,12 @@
-"""Load the fields and leaves that a step uses, and memoize the step by their values."""
+"""Load the fields and leaves that a step uses, and memoize the step by their values.
+
+A step is deterministic, so it does the same in every state that agrees on the values that it read. `Fields`
+records those reads by loading each field on first use. `StepMemo` stores the runs in a decision tree.
+
+For example, ``require(self.is_leader); self.term += 1`` gives a tree that first tests ``is_leader``. One run
+covers all states in which that is false, and the other branch goes on to test ``term``. The path to a run
+always includes everything that the run has read.
+"""
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import islice
@@ -25,7 +33,9 @@ _Gap = tuple[dict[Hashable, Any], Hashable, int]
 
 
 class Fields(dict[str, Any]):
-    """The instance dictionary of an acting process. Its ``__getitem__`` reads any attribute, a field in C.
+    """The ``__dict__`` of a process during its step, which loads each field on first use.
+
+    Its ``__getitem__`` serves as the attribute reader of the process, so a loaded field is read in C.
 
     The model never sees it: a step that uses all fields, as with ``vars``, gets a plain dict instead.
 
@@ -64,7 +74,10 @@ class Fields(dict[str, Any]):
         self.nodes: dict[str, Node | TrackedSet] = {}
 
     def install(self, parts: Parts) -> bool:
-        """Give the process copies of the selected fields. Return whether it has others."""
+        """Prepare the process for a run, with copies of the selected fields.
+
+        Return whether other fields remain to be loaded on first use.
+        """
         copier = self.copier
         is_partial = len(self.selection) < len(copier.everything)
         self.clear()
@@ -95,7 +108,7 @@ class Fields(dict[str, Any]):
         set_reader(self.copier.process, self.read_all)
 
     def _track(self, name: str) -> bool:
-        """Load the outline of a field, and return whether it has one."""
+        """Load a field as a proxy that records the reads of its items. Return whether that worked."""
         copier = self.copier
         index = copier.everything[name]
         part = self.parts[index]
@@ -115,7 +128,7 @@ class Fields(dict[str, Any]):
         self.reads[read] = None  # type: ignore[index]  # see `StepMemo.begin_unstored`
 
     def select(self, *names: str) -> None:
-        """Make the run depend on whole fields, and load those not yet assigned."""
+        """Record that the run reads these fields in full, and load those that it has not assigned."""
         for name in names:
             if name not in self.selection:
                 index = self.selection[name] = self.copier.everything[name]
@@ -125,7 +138,10 @@ class Fields(dict[str, Any]):
                     self.copier.fill(self, self.parts, {name: index})
 
     def changes(self) -> Changes:
-        """Return how a run has changed the fields. Raises NoCellError or KeyError."""
+        """Return the index and the new part or `Edit` of each field that the run has changed.
+
+        Raises NoCellError or KeyError if the step needs the general path.
+        """
         if self.installed is not self:
             self.copier.check_dictionary(self.installed)
         elif len(self) != len(self.selection) + len(self.nodes) or self.copier.optional:
@@ -156,7 +172,7 @@ class StepMemo:
         self._streak = 0
 
     def get(self, parts: Parts, choices: Hashable) -> Any:
-        """Return the run that makes some choices in a state, or None."""
+        """Return the stored run with these choices that applies to a state's parts, or None."""
         node = self._roots.get(choices)
         while type(node) is list:
             read, children = node
@@ -164,7 +180,7 @@ class StepMemo:
         return node
 
     def reads_of(self, parts: Parts, choices: Hashable) -> list[Read]:
-        """Return the reads on the path to that run."""
+        """Return the reads on the path to the run that `get` returns for the same arguments."""
         reads = []
         node = self._roots[choices]
         while type(node) is list:
@@ -174,6 +190,7 @@ class StepMemo:
         return reads
 
     def _value(self, parts: Parts, read: Read) -> Any:
+        """Return what a read finds in a state: a part, or the outline of a container."""
         index, path = read
         part = parts[index]
         if path is None:
@@ -186,16 +203,21 @@ class StepMemo:
 
     @property
     def is_tracked(self) -> bool:
+        """Whether runs should still record single items of containers, instead of whole fields."""
         return self.refusals < MAX_REFUSALS and self._streak < MAX_STREAK
 
     def trim(self) -> None:
-        """Forget the tracked runs once they have proved useless, because their paths are long."""
+        """Forget all runs at the moment when tracking items is given up, because their paths are long."""
         if self._streak == MAX_STREAK:
             self._streak += 1
             self._roots.clear()
 
     def begin(self, parts: Parts, choices: Hashable, *, tracks: bool) -> _Gap:
-        """Prepare the fields for a run that `get` lacks. It will start with the reads on its path."""
+        """Prepare the fields for a run that is not stored yet, and return its place in the tree for `add`.
+
+        The reads on the path to that place count as reads of the run. With `tracks`, containers are loaded
+        item by item.
+        """
         reads = self._reads = {}
         children = self._roots
         value = choices
@@ -218,14 +240,17 @@ class StepMemo:
         return gap
 
     def begin_unstored(self, parts: Parts, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
-        """Prepare the fields for a run that is not stored here. Return the reads that it will record."""
+        """Prepare the fields for a run that the caller stores. Return the collection of its future reads."""
         self.begin(parts, None, tracks=True)
         for fields, _ in self._members:
             fields.large_sets = large_sets
         return self._reads
 
     def add(self, parts: Parts, gap: _Gap, run: tuple[Any, ...]) -> int:
-        """Store the run since `begin`, and return the number of new nodes and leaves."""
+        """Store a run at the place that `begin` returned, below a node for each new read.
+
+        Return the number of entries that were added to the tree.
+        """
         children, value, depth = gap
         for read in islice(self._reads, depth, None):
             below: dict[Hashable, Any] = {}

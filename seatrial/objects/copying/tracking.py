@@ -23,7 +23,7 @@ _ABSENT = object()
 
 
 class Node:
-    """A container of the state, during one run.
+    """One container of the state during one run, whose items are loaded and recorded as they are read.
 
     Attributes:
         value: What the model gets: a proxy or, for a tuple, a tuple of the loaded items.
@@ -60,7 +60,7 @@ class Node:
         self.value = tuple(self.open()) if cls is tuple else proxy_of(cls, self)
 
     def load(self, subscript: Any) -> None:
-        """Read one of the `unread` items."""
+        """Replace the placeholder of an unread item with its value, and record the read."""
         subscript, key = self.unread.pop(subscript)
         part = self._cell.items[key]
         index, path = self._read
@@ -97,11 +97,16 @@ class Node:
 
     @property
     def is_fully_read(self) -> bool:
+        """Whether the run has read every item, including those of nested containers."""
         children = (child for child in self._loaded.values() if type(child) is Node)
         return len(self._loaded) == len(self._keys) and all(child.is_fully_read for child in children)
 
     def change_to(self, value: Any) -> list[Part | Edit]:
-        """Return the change that leaves a value in this container's place, if any. Raises NoCellError."""
+        """Compare the container's original cell with the value that is in its place after a run.
+
+        Return a list with the new part or an `Edit`, or an empty list if nothing changed. Raises NoCellError
+        if the value has no cell.
+        """
         if value is not self.value:
             return self._cells.parts([value])
         self._cells.reserve(self._real)

@@ -69,7 +69,7 @@ def _is_wrapper(hint: Any) -> bool:
 
 
 def alternatives(hint: Any, scope: Scope) -> list[Any]:
-    """Return the plain types that an annotation allows."""
+    """Return the types that an annotation allows, without unions, `Annotated` and `Final` around them."""
     return [layer for layer in layers(hint, scope) if not _is_wrapper(layer)]
 
 

@@ -24,7 +24,7 @@ BOOKKEEPING = frozenset({"_abc_impl", "_is_protocol", "_is_runtime_protocol"})
 
 
 class Unknown:
-    """The class-level value of a field without a default. An instance does not inherit it."""
+    """The class attribute that marks a field without a default. Reading it on an instance is an error."""
 
     def __get__(self, instance: object, owner: type | None = None) -> "Unknown":
         if instance is not None:
@@ -108,6 +108,7 @@ def class_attribute(cls: type, name: str) -> Any:
 
 
 def _options_of(base: type, name: str) -> "dataclasses.Field[Any] | None":
+    """Return the `dataclasses.field` options that one class gives to a field, also through attrs, or None."""
     value = vars(base).get(name)
     if isinstance(value, dataclasses.Field):
         return value
@@ -167,11 +168,15 @@ def _pseudo_type(field: DeclaredField) -> Any:
 
 @per_check
 def fields_of(cls: type) -> Mapping[str, DeclaredField]:
+    """Return the declared fields of a process class by name, in the order of its constructor."""
     return {name: field for name, field in _collect(cls).items() if _pseudo_type(field) is None}
 
 
 def may_be_wired(field: DeclaredField) -> bool:
-    """Return whether an annotation is a process class or a list of one. Undefined names come later."""
+    """Return whether `System` may fill in a field, because it is annotated as a process or a list of them.
+
+    An annotation with an undefined name counts too, since that class may be defined later.
+    """
     scope = scope_of(field.owner)
     hint = resolve(field.hint, scope)
     options = alternatives(hint, scope)

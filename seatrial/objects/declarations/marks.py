@@ -105,7 +105,10 @@ def initially(method: M = NOTHING) -> M:
 
 
 def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
-    """Return a marked copy: ``finish = may(Worker.finish)`` must not change `Worker`."""
+    """Return a copy of a method that is marked with a mode such as ``"may"``.
+
+    It is a copy because ``finish = may(Worker.finish)`` must not change `Worker`.
+    """
     if method is NOTHING:
         raise WrongUsage(f"@{mode}() has parentheses; write @{mode}")
     if not _is_method(method):
@@ -207,12 +210,15 @@ def definitions_of(cls: type, name: str) -> Iterator[tuple[type, Any]]:
 
 
 def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
-    """Return the marked items of `definitions_of`. The first one is in effect."""
+    """Return the definitions of a method that have a decorator such as `may`, each with its class.
+
+    The most derived one comes first, and is in effect.
+    """
     return [(base, layer) for base, layer in definitions_of(cls, name) if _mark_of(layer)]
 
 
 def mode_of(cls: type, name: str) -> str | None:
-    """Return the mark of an action or an `initially` method, and None for any other attribute."""
+    """Return ``"may"``, ``"will"``, ``"timeout"`` or ``"initially"`` for a marked method, and else None."""
     return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
 
 
@@ -234,7 +240,7 @@ def initial_methods(cls: type) -> list[str]:
 
 
 def step_methods(cls: type) -> list[str]:
-    """Return the names of the other marked methods, which are the actions."""
+    """Return the names of the actions of a class: its marked methods, except the `initially` ones."""
     return [name for name in action_methods(cls) if mode_of(cls, name) != INITIALLY]
 
 

@@ -21,7 +21,7 @@ MUTATORS = frozenset({
 
 
 class Usage(NamedTuple):
-    """Attribute names by their use outside the constructor."""
+    """The attribute names that a class's methods assign, mutate and read, outside its constructor."""
 
     assigned: set[str]
     mutated: set[str]
@@ -55,6 +55,7 @@ def attributes_read(function: FunctionType) -> tuple[set[str], set[str]]:
 
 @per_check
 def usage_of(cls: type) -> Usage:
+    """Return how the methods of a class use attributes, according to their bytecode."""
     usage = Usage(set(), set(), set(), set())
     for _, function in functions_of(cls):
         if function.__name__ in {"__init__", "__post_init__"}:
@@ -80,7 +81,7 @@ def _mutates(following: list[Instruction]) -> bool:
 
 
 def is_passing_self(frame: FrameType) -> bool:
-    """Return whether the last argument of a frame's current call is written as its first parameter."""
+    """Return whether the call that a frame is making has ``self`` as its last argument."""
     code = frame.f_code
     position = list(code.co_positions())[frame.f_lasti // 2]
     return any(

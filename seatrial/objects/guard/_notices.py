@@ -21,7 +21,10 @@ on_finish(_shown.clear)
 
 
 def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
-    """Count the runs that some choice points cause, given the alternatives and the location of each."""
+    """Count the extra runs that each line's sets cause, and warn once a line has caused many.
+
+    `choices` has the number of alternatives and the source location of each choice point of a run.
+    """
     budget = BUDGET.get()
     for alternatives, where in choices:
         if budget and where in budget.sampled_lines:
@@ -39,7 +42,7 @@ def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
 
 
 def explain_slow_runs(proof: Proof) -> None:
-    """Name the line because of which a proof has failed, or allows no proxies, if there is one."""
+    """Warn of the line that prevents the proof of purity or the use of proxies, if there is one."""
     obstacle = proof.obstacle()
     if obstacle is None:
         return

@@ -85,6 +85,10 @@ class _Evaluation(Generic[T]):
         self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
+        """Run the code with the set orders of a plan, and return the `Attempt` and the result.
+
+        A run that sets `Attempt.must_repeat` is discarded and made again.
+        """
         outer = current.attempt
         while True:
             self._has_timed_out = False  # a discarded attempt does not count
@@ -122,7 +126,11 @@ class _Evaluation(Generic[T]):
             raise
 
     def compare_orders(self, first: Attempt, result: T, key: Callable[[T], object]) -> T:
-        """Return the result that all iteration orders agree on."""
+        """Repeat a first run in other orders of its sets, and return the common result.
+
+        Raises OrderError if two results differ. If they differ only in the order of a dict's keys, that dict
+        is treated as unordered and the comparison starts again.
+        """
         expected = key(result)
         if self._is_setup and key(self.run()[1]) != expected:
             raise ModelError("it builds a different system each time; use only its parameters and constants")

@@ -63,10 +63,13 @@ _IGNORED_PACKAGES = {*OUTPUT_PACKAGES, "_pytest", "dataclasses", "inspect", "_ab
 
 
 class ExternalState:
-    """The objects that some functions can reach, with their last known contents.
+    """A watch list of the objects outside the state that a model can reach, with their saved contents.
 
-    If it `instruments`, every function and class of the model that is found on the way is instrumented;
-    or only the functions that `instruments` selects.
+    `add` extends the list, and `undo_changes` finds and reverts changes.
+
+    Args:
+        instruments: Whether to instrument the model's functions and classes as they are found. A predicate
+            selects the functions.
     """
 
     def __init__(self, *, instruments: bool | Callable[[FunctionType], bool] = True) -> None:
@@ -101,7 +104,10 @@ class ExternalState:
                 self._visit(value, label)
 
     def add_namespace(self, owner: Any, prefix: str) -> None:
-        """Watch the mentioned names in a class or in the dict of a module."""
+        """Watch a class or the globals of a module, but only the names that the model's code mentions.
+
+        `prefix` precedes each name in error messages.
+        """
         if id(owner) in self._namespaces:
             return
         self._namespaces[id(owner)] = owner, prefix
@@ -112,7 +118,7 @@ class ExternalState:
         self._public.append((owner, _public_names(owner), prefix))
 
     def find_functions(self, code: CodeType) -> list[Any]:
-        """Return the functions, or their wrappers, for code that was called without being named."""
+        """Return the functions and cache wrappers in the watched namespaces that have a code object."""
         values = [value for owner, _ in self._namespaces.values() for value in _entries(owner).values()]
         found = [value for value in values if type(value) is FunctionType and value.__code__ is code]
         return found + [
@@ -122,7 +128,11 @@ class ExternalState:
         ]
 
     def undo_changes(self, *, restore: bool = True) -> str | None:
-        """Return the name of a changed object, if any. Restore it, so that a second check sees the same."""
+        """Return the label of a watched object that has changed, or None if there is none.
+
+        With `restore`, changed containers and variables get their saved contents back, so that a second check
+        of the same model starts from the same values.
+        """
         changed = self._undo_bindings(restore=restore)
         for container, saved, label in list(self._containers):
             contents = _contents(container)
@@ -141,6 +151,10 @@ class ExternalState:
         return changed[0] if changed else None
 
     def _undo_bindings(self, *, restore: bool) -> list[str]:
+        """Return the labels of the globals and class attributes that were assigned or deleted.
+
+        With `restore`, they get their saved values back.
+        """
         changed = []
         for owner, names, prefix in self._public:
             for name in sorted(_public_names(owner) - names):
@@ -184,9 +198,10 @@ class ExternalState:
         return True
 
     def _is_constant(self, memo: object, model: Iterable[CodeType]) -> bool:
-        """Return whether a memoized function reaches nothing that a step could change, even for a moment.
+        """Return whether the watched function is safe to memoize in the dict `memo`.
 
-        It must not choose or send either, which a second call would not do again.
+        The function must reach nothing that the code in `model` could change, even for a moment. It must not
+        call `choose` or send a message either, because a memoized call would not do that again.
         """
         functions = [value for value in self.objects.values() if type(value) is FunctionType]
         names = {*self._names, *(function.__name__ for function in functions)}
@@ -202,6 +217,7 @@ class ExternalState:
         )
 
     def _compile_test(self) -> Callable[[], bool]:
+        """Return a new `is_unchanged` function, which compares with the current contents."""
         containers = [container for container, _, _ in self._containers]
         dicts = [value for value in containers if isinstance(value, dict) and value]
         sized: list[Any] = [value for value in containers if type(value) in {dict, list, set, deque}]
@@ -227,13 +243,18 @@ class ExternalState:
 
     @property
     def is_restorable(self) -> bool:
-        """Whether `undo_changes` can undo, and `sampler` can see, any change but one to ``__class__``."""
+        """Whether every change to a watched object can be seen by `sampler` and undone.
+
+        It is false for an object such as a random generator. An assignment to ``__class__`` is not
+        considered.
+        """
         return len(self._probes) == self._class_probes
 
     def sampler(self) -> Callable[[], list[Any]]:
-        """Return a function whose result changes if an object does, unless an equal value replaces another.
+        """Return a function that lists the current contents of all watched containers and namespaces.
 
-        Comparing two results is several times as quick as `is_unchanged`.
+        Two such lists differ if an object has changed between them, unless a value was replaced by an equal
+        one. Comparing them is several times as fast as `is_unchanged`.
         """
         containers = [container for container, _, _ in self._containers]
         attributes = {id(vars(value)) for value in self.objects.values() if type(value) is FunctionType}
@@ -245,19 +266,23 @@ class ExternalState:
         return (lambda: [*read(), *chain(*keyed)]) if keyed else read
 
     def _follow(self, values: Iterable[Any], label: str) -> None:
+        """Queue values for `add` to visit."""
         self._pending.extend(zip(values, repeat(label)))
 
     def _watch(self, container: Any, label: str) -> None:
+        """Save the contents of a container for later comparison, and queue them to be visited."""
         contents = _contents(container)
         self._containers.append((container, contents, label))
         self.is_unchanged = bool
         self._follow(contents, label)
 
     def _probe(self, probe: Callable[[], Any], label: str) -> None:
+        """Watch an object through a function that reads its state. A change to it cannot be undone."""
         self._probes.append((probe, probe(), label))
         self.is_unchanged = bool
 
     def _bind(self, owner: Any, prefix: str, names: Iterable[str]) -> None:
+        """Save the current values of some names in a class or a module, and queue them to be visited."""
         entries = _entries(owner)
         for name in sorted(entries.keys() & names):
             if (id(owner), name) not in self._bindings and not _is_special(name):
@@ -340,7 +365,7 @@ class ExternalState:
                 self.add_code(constant, namespace)
 
     def add_library_code(self, code: CodeType, namespace: dict[str, Any]) -> None:
-        """Note that the model has called some code of a library, which may inspect a process directly."""
+        """Mark a library's code as seen, and set `may_bypass_attributes` if it uses reflection."""
         self.codes[id(code)] = code
         if is_internal(namespace.get("__name__")):
             return
@@ -365,7 +390,7 @@ class ExternalState:
                 self._follow(_cached_values(wrapper), f"cached result of {wrapper.__name__}")
 
     def refresh_caches(self) -> None:
-        """Watch the results that were cached since the last call."""
+        """Start watching the results that `functools.cache` functions have stored since the last call."""
         self._watch_cached_results()
         self.add(None, "")  # visits the queued results
 
@@ -421,7 +446,7 @@ class ExternalState:
 
 
 def _cached_values(wrapper: Any) -> list[Any]:
-    """Return the contents of a `functools.cache`, which only the garbage collector can list."""
+    """Return the values in a `functools.cache`, which only the garbage collector can list."""
     parts = [part for part in gc.get_referents(wrapper) if part is not vars(wrapper)]
     table = next(part for part in reversed(parts) if type(part) is dict)
     if wrapper.cache_info().maxsize is None:
@@ -430,7 +455,7 @@ def _cached_values(wrapper: Any) -> list[Any]:
 
 
 def _probe_for(value: Any) -> Callable[[], Any] | None:
-    """Return a function that reads the state of an object that does not consist of other objects."""
+    """Return a function that reads the state of an opaque object, such as a random generator, or None."""
     if isinstance(value, count | repeat | bytearray | array):
         return partial(repr, value)
     if isinstance(value, Random) and not isinstance(value, SystemRandom):
@@ -471,6 +496,7 @@ def _rebind(owner: Any, name: str, value: Any) -> None:
 
 
 def _contents(container: Any) -> list[Any]:
+    """Return the items of a container as a flat list. For a dict, keys and values alternate."""
     if isinstance(container, dict):
         pairs = container.items() if isinstance(container, OrderedDict) else dict.items(container)
         return list(chain.from_iterable(pairs))
@@ -482,6 +508,7 @@ def _contents(container: Any) -> list[Any]:
 
 
 def _restore(container: Any, saved: list[Any]) -> None:
+    """Put an earlier result of `_contents` back into a container."""
     if isinstance(container, dict):
         container.clear()
         container.update(dict(zip(saved[::2], saved[1::2], strict=True)))

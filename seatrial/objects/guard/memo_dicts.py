@@ -44,7 +44,10 @@ def _consist_of(values: Iterable[object], types: set[type]) -> bool:
 
 
 def is_memo_of(function: FunctionType, table: object) -> bool:
-    """Return whether a dict is a global, an enclosing variable or a default that only memoizes a function."""
+    """Return whether a dict is used only as the hand-written cache of a function.
+
+    The dict must be a global, an enclosing variable or a default argument of that function.
+    """
     code, file = function.__code__, function.__globals__.get("__file__")
     variables = Body(code, function, ()).variables
     name = next((name for name, value in variables.items() if value is table), "")
@@ -83,7 +86,10 @@ def _source(file: str) -> str:
 
 
 def _definitions(module: ast.Module) -> Iterator[tuple[Scope, ast.FunctionDef]]:
-    """Yield each function that is defined once per run of its parent, or of a class body in that."""
+    """Yield each function that is defined directly in a module, function or class, with its scope.
+
+    For a method, the scope is the module or function around its class.
+    """
     for parent in ast.walk(module):
         if isinstance(parent, ast.Module | ast.FunctionDef):
             members = (node for cls in parent.body if isinstance(cls, ast.ClassDef) for node in cls.body)
@@ -93,7 +99,7 @@ def _definitions(module: ast.Module) -> Iterator[tuple[Scope, ast.FunctionDef]]:
 
 
 def _words(nodes: Iterable[ast.AST], context: type = ast.AST) -> list[str]:
-    """Return the variables in some code, or only those with a context such as ``ast.Store``."""
+    """Return the variable names in some syntax trees, optionally only those in a context like `ast.Store`."""
     names = (node for root in nodes for node in ast.walk(root) if isinstance(node, ast.Name))
     return [node.id for node in names if isinstance(node.ctx, context)]
 
@@ -125,7 +131,11 @@ def _is_mentioned_elsewhere(name: str, file: str) -> bool:
 
 
 def _memoizes(definition: ast.FunctionDef, name: str, varying: Iterable[str]) -> bool:
-    """Return whether a function has a usual form of memoization. `varying` are further inputs that it has."""
+    """Return whether a function uses the dict `name` only to cache its result, under a complete key.
+
+    `varying` names the variables besides its parameters that may differ between calls. The result must not
+    depend on them.
+    """
     start = next((index for index, node in enumerate(definition.body) if name in _words([node])), 0)
     before, parts = definition.body[:start], _lookup(definition.body[start:], name)
     if parts is None:
@@ -166,7 +176,10 @@ def _elements(key: ast.expr) -> list[str]:
 
 
 def _lookup(body: Sequence[ast.stmt], name: str) -> tuple[ast.expr, list[ast.AST]] | None:
-    """Return the key and the code that computes a missing value, if statements do nothing but memoize."""
+    """Match statements against the usual ways to cache a result in the dict `name`.
+
+    Return the expression of the key and the code that computes a missing value, or None if they do not match.
+    """
     match body:
         case [ast.If(ast.Compare(key, [ast.NotIn()], [ast.Name(table)]), miss, []), ast.Return() as hit]:
             miss = [*miss, hit]

@@ -1,4 +1,18 @@
-"""Call a model's function under a profile hook that sees every function it calls in turn."""
+"""Detect impure behaviour in a model's code while it runs.
+
+A search assumes that a step gives the same result whenever it runs in the same state. That is false if the
+step reads a clock, draws a random number or changes a global. Such code often sits in a helper or a library,
+so inspecting the step itself is not enough.
+
+A `Monitor` therefore calls the function under a profile hook (`sys.setprofile`), which Python notifies of
+every call. The hook refuses impure C functions such as `time.time`. When it sees Python code for the first
+time, it instruments that code and adds the globals that the code names to an `ExternalState`. After the call,
+the monitor compares those objects with their earlier contents. For example, a step that runs
+``SEEN.append(x)`` on a global list is refused, and the list is restored.
+
+A run counts only if the model's code was instrumented while it ran. If the hook finds a function too late for
+that, it sets `Attempt.must_repeat`, and the caller discards the run and starts again.
+"""
 
 import builtins
 import gc
@@ -62,6 +76,7 @@ class Monitor:
         self._reset()
 
     def _reset(self) -> None:
+        """Forget all watched objects, and start watching again from the function alone."""
         self._external = ExternalState()
         self._external.add(self._function, "object that it is bound to")
         self._classes.clear()
@@ -100,6 +115,7 @@ class Monitor:
             self._pending_error = error
 
     def _add_classes(self, values: Any) -> None:
+        """Start watching the classes of some arguments, including those of processes in a list."""
         for value in values:
             self._classes.add(type(value))
             self._external.add(type(value), "")
@@ -112,6 +128,10 @@ class Monitor:
                             self._external.add(member, "")
 
     def _finish(self, attempt: Attempt) -> None:
+        """Raise ModelError if the call that has just ended was impure, or changed an outside object.
+
+        This also undoes such changes, and clears the caches whose entries may be wrong in another state.
+        """
         self._is_seeded.clear()
         if self._external.may_bypass_attributes:
             attempt.may_bypass_attributes = True
@@ -132,6 +152,7 @@ class Monitor:
             )
 
     def _remedy(self, name: str) -> str:
+        """Return the advice for a step that has changed the outside object with this label."""
         if name == "numpy.random":
             return CHOICE_REMEDY
         if name.startswith("cached result"):
@@ -141,6 +162,7 @@ class Monitor:
         return f"keep it in a field of a process or of a Shared object, or {alternative}"
 
     def _make_hook(self) -> Callable[[FrameType, str, Any], None]:
+        """Return the profile hook. It handles new code, C calls and the results of cached functions."""
         codes, caches = self._external.codes, self._external.caches
 
         def hook(frame: FrameType, event: str, argument: Any) -> None:
@@ -158,6 +180,7 @@ class Monitor:
         return hook
 
     def _on_c_call(self, frame: FrameType, function: Any) -> None:
+        """Raise ModelError if a call of a C function is impure. A seeded random generator is allowed."""
         owner = function.__self__
         if issubclass(type(owner), Random) and (owner is not GLOBAL_RANDOM or self._attempt.is_setup):
             if function.__name__ == "setstate":
@@ -168,6 +191,7 @@ class Monitor:
             refuse_call(name, frame)
 
     def _on_new_code(self, frame: FrameType) -> None:
+        """Handle the first call of a code object: watch its globals, and instrument it if needed."""
         code, external = frame.f_code, self._external
         if code is _SEED:
             self._is_seeded[frame.f_locals["self"]] = frame.f_locals["a"] is not None  # `a` is the seed
@@ -254,7 +278,11 @@ class Monitor:
         )
 
     def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
-        """Refuse a cached method whose result depends on the state: it would depend on the path, too."""
+        """Record a ModelError if a cached function gives different results for the same arguments.
+
+        The arguments are mutable here, so the cached result would depend on the path by which a state is
+        reached.
+        """
         value = sort_key(result)
         if CACHED_RESULTS.setdefault((code, self._cache_key(arguments)), value) != value:
             self._attempt.model_error = ModelError(
@@ -264,6 +292,7 @@ class Monitor:
 
 
 def _restore_profiler(profiler: Any) -> None:
+    """Reinstall the profiler that was active before the monitor replaced it with its hook."""
     if callable(profiler):
         sys.setprofile(profiler)
     elif hasattr(profiler, "enable"):  # cProfile on Python 3.11

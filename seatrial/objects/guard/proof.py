@@ -131,7 +131,11 @@ class Proof:
             self.holds = False
 
     def needs_instrumentation(self, function: FunctionType) -> bool:
-        """Return whether a function of the model may do anything that rewriting its code would observe."""
+        """Return whether a function must be instrumented, although the proof holds.
+
+        That is needed if the model can reach a set, a dict view, `hash` or `id`, or if the function uses
+        ``is`` or catches an exception.
+        """
         return (
             self._is_observed
             or _compares_identity(function)
@@ -139,6 +143,7 @@ class Proof:
         )
 
     def _follow(self, pending: list[Any]) -> None:
+        """Visit every object that some values lead to. Raises `_UnprovableError` if one may be impure."""
         while pending:
             while pending:
                 value = pending.pop()
@@ -153,7 +158,7 @@ class Proof:
             ]
 
     def _visit(self, value: Any) -> list[Any]:
-        """Return what can be reached from a value, and note whether it is the culprit of `obstacle`."""
+        """Return the objects that a value leads to directly, and record what `obstacle` needs."""
         earlier = self._culprit
         allowed_proxies = not (self.notices_sharing or self.notices_proxies)
         self._culprit = value
@@ -165,7 +170,10 @@ class Proof:
         return found
 
     def obstacle(self) -> tuple[str, str] | None:
-        """Return the location and the name of what has failed the proof, or else rules out proxies."""
+        """Return the source location and the name that prevent the proof, or else the use of proxies.
+
+        The result is None if nothing prevents either, or if the line cannot be found.
+        """
         value: Any = self._culprit
         if value is None:
             return None
@@ -190,11 +198,15 @@ class Proof:
         return None
 
     def _named(self, values: list[Any]) -> list[Any]:
-        """Note values that the code can name. Every class leads to `type`, but only through `__class__`."""
+        """Return values that the code can refer to by name, and set `notices_proxies` if one is `type`.
+
+        Every class leads to `type` too, but code can get it that way only through ``__class__``.
+        """
         self.notices_proxies |= any(value is type for value in values)
         return values
 
     def _reachable_from(self, value: Any) -> Iterable[Any]:  # noqa: PLR0911  # one case per kind
+        """Return the objects that code can get from a value. Raises `_UnprovableError` if it is unsafe."""
         kind = type(value)
         cls = value if issubclass(kind, type) else kind
         self._is_observed |= issubclass(cls, _SETS) or value is hash or value is id or "dict_" in cls.__name__
@@ -227,6 +239,7 @@ class Proof:
         return [kind, *self._named([*gc.get_referents(value), *keys])]
 
     def _of_class(self, cls: type) -> Iterable[Any]:
+        """Return the metaclass, bases and members of a class, or nothing for a known pure class."""
         if _is_ours(cls.__module__) or _is_pure(cls.__module__, cls.__name__):
             self.notices_proxies |= cls.__name__ in _TYPE_TESTS
             if cls.__flags__ & _HEAP_TYPE == 0 or hasattr(sys.modules[cls.__module__], cls.__name__):
@@ -244,6 +257,7 @@ class Proof:
         return [type(cls), *cls.__bases__, *self._named([*members])]
 
     def _of_function(self, function: FunctionType) -> Iterable[Any]:
+        """Check the bytecode of a function, and return the globals, closure and defaults that it uses."""
         code = original_code(function.__code__)
         namespace = function.__globals__
         module = str(namespace.get("__name__"))
@@ -275,6 +289,7 @@ class Proof:
 
 
 def _require(condition: object) -> None:
+    """Fail the proof unless a condition is true."""
     if not condition:
         raise _UnprovableError
 
@@ -324,14 +339,14 @@ def _is_descriptor(name: str, value: object) -> bool:
 
 
 def _is_ordinary(attribute: str) -> bool:
-    """Return whether an attribute leads only to what the proof has followed."""
+    """Return whether an attribute name is safe to use, unlike reflective ones such as ``__dict__``."""
     if _is_special(attribute):
         return attribute in _HARMLESS_SPECIAL_NAMES
     return attribute not in _REFLECTIVE_NAMES
 
 
 def _is_method(name: str) -> bool:
-    """Return whether a method of a built-in class is safe. The class itself is checked too."""
+    """Return whether a method of a built-in class with this name is safe, that is, not reflective."""
     return _is_ordinary(name) or name.strip("_") in {
         "new",
         "eq",

@@ -37,7 +37,7 @@ Roots = Callable[[], Iterable[object]]
 
 
 class Runner:
-    """Runs code without a proof. Call `run` inside `batch`.
+    """Calls a model's code for the direct path, under its `Monitor`. Call `run` only inside `batch`.
 
     Attributes:
         attempt: The record of the last run.
@@ -66,11 +66,14 @@ class Runner:
         return attempt
 
     def is_current(self) -> bool:
-        """Return whether the program has left everything that the runner relies on as it was."""
+        """Return whether this runner is still valid: no global that it relies on has been changed."""
         return True
 
     def batch(self, function: Callable[[], T]) -> T:
-        """Call a function that calls `run`. Raises DetourError if one run takes long."""
+        """Call `function` under the watchdog, and return its result. The function may call `run` many times.
+
+        Raises DetourError if a single run takes more than about a second.
+        """
         self._current, outer = vars(current), current.attempt
         self._runs += 1
         if not self._is_explained and self._runs > MAX_SLOW_RUNS:
@@ -84,13 +87,18 @@ class Runner:
             current.attempt = outer
 
     def _is_stuck(self) -> bool:
+        """Return whether one run has lasted for `MAX_POLLS` watchdog polls, which closes the runner."""
         if self.is_open:
             self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
             self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
         return not self.is_open
 
     def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
-        """Return the result of a call, or None after an `allowed` exception. Raises DetourError otherwise."""
+        """Make one call, with the set orders of `plan`, and return its result.
+
+        The result is None if the call raises an `allowed` exception. Any other error of the model raises
+        DetourError, and so does a run that must be repeated.
+        """
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan)
         monitor, result, is_usual = monitor_of(call[0]), None, True
         self._runs += 1
@@ -114,7 +122,7 @@ class Runner:
 
 
 class ProvenRunner(Runner):
-    """Runs code whose proof holds."""
+    """A `Runner` for code that a `Proof` has shown to be pure. It needs no profile hook."""
 
     def __init__(self, proof: Proof) -> None:
         from seatrial.objects.guard.external import ExternalState  # noqa: PLC0415  # `bytecode` is slow to import
@@ -167,7 +175,7 @@ class ProvenRunner(Runner):
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
         try:
             is_same = self._sample() == self._expected
-        except Exception:  # noqa: BLE001  # as above
+        except Exception:  # noqa: BLE001  # comparing a new value may raise anything
             is_same = False
         is_strict = self._runs < STRICT_INTERVAL or self._runs % STRICT_INTERVAL == 0
         if not is_same or (is_strict and not self._external.is_unchanged()):
@@ -181,7 +189,7 @@ class ProvenRunner(Runner):
 
 
 def runner_for(roots: Roots) -> Runner:
-    """Return the runner for the code that some roots can reach."""
+    """Return the cached runner for a model: a `ProvenRunner` if its code is proved pure, else a `Runner`."""
     runner = _runner(roots)
     if runner.is_current():
         return runner

@@ -1,4 +1,4 @@
-"""Find the instructions that a loop repeats, and whether one turn can leave a value for later code."""
+"""Analyze the loops of a function: their bodies, and the variables that outlive an iteration."""
 
 from collections.abc import Callable, Iterable, Sequence
 from types import CodeType
@@ -7,7 +7,7 @@ from seatrial.objects.inspection.instructions import COMPREHENSIONS, JUMPS, Inst
 
 
 class ControlFlow:
-    """The jumps of one code object. Instructions are given by their index in `ops`."""
+    """The control-flow graph of one code object. An instruction is given by its index in `ops`."""
 
     def __init__(self, code: CodeType) -> None:
         self.ops = instructions_of(code)
@@ -27,7 +27,7 @@ class ControlFlow:
         return found
 
     def repeated(self, loop: int) -> list[Instruction]:
-        """Return the instructions that can run between two turns. The others end the loop."""
+        """Return the instructions of a loop's body from which the next iteration can be reached."""
         ahead = _reachable([loop + 1], self._successors, lambda index: index in {loop, loop - 1})
         behind = _reachable(
             self._predecessors[loop], self._predecessors, lambda index: index in {loop, loop - 1}
@@ -35,7 +35,7 @@ class ControlFlow:
         return [self.ops[index] for index in sorted((ahead & behind) - {loop, loop - 1})]
 
     def outlives_turn(self, loop: int, variable: str) -> bool:
-        """Return whether a variable's value at the end of a turn may be read, in the loop or after it."""
+        """Return whether the value that one iteration leaves in a variable may be read later."""
         for op in self.ops:
             if isinstance(op.value, CodeType) and variable in op.value.co_freevars:
                 is_inside = self.ops[loop].offset < op.offset < self.ops[loop].value
@@ -50,7 +50,7 @@ class ControlFlow:
 
 
 def _reachable(starts: Iterable[int], edges: Sequence[list[int]], stops: Callable[[int], bool]) -> set[int]:
-    """Return the nodes of all paths from `starts`, each of which ends at a node for which `stops` is true."""
+    """Return the nodes that `starts` lead to, without going past a node for which `stops` is true."""
     pending = list(starts)
     reached = set()
     while pending:

@@ -47,7 +47,10 @@ def may_observe_order(code: CodeType) -> bool:
 
 
 def is_reflective(value: object) -> bool:
-    """Return whether a value names an instance dictionary, as ``"{0.__dict__}"`` does, or can get one."""
+    """Return whether a value can give access to an instance's ``__dict__``.
+
+    Examples are `vars`, `pickle.dumps` and the format string ``"{0.__dict__}"``.
+    """
     if isinstance(value, str):
         return _SPECIAL_NAME.search(value) is not None
     if isinstance(value, tuple | frozenset):
@@ -63,7 +66,7 @@ def is_formatter(value: object) -> bool:
 
 
 def held_values(value: object, depth: int = 4) -> Iterator[object]:
-    """Yield a library's object and what it holds, such as the arguments of ``attrgetter`` or ``partial``."""
+    """Yield an object and, up to a depth, the objects that it refers to, such as a partial's arguments."""
     yield value
     if depth and not isinstance(value, type | ModuleType | FunctionType):
         for part in gc.get_referents(value):
@@ -103,13 +106,16 @@ def _ignores_order(ops: Sequence[Instruction], index: int) -> bool:
 
 
 def _is_compared(ops: Sequence[Instruction], last: int) -> bool:
-    """Return whether an instruction ends the left side of a comparison with another instance dictionary."""
+    """Return whether the instance dictionary that is loaded at index `last` is compared with another."""
     extents = filter(None, (_extent(ops, index) for index in range(last + 1, len(ops))))
     return any(start == last + 1 and ops[end + 1].kind is Op.COMPARE for start, end in extents)
 
 
 def _extent(ops: Sequence[Instruction], index: int) -> tuple[int, int] | None:
-    """Return the first and last index of ``vars(a.b)`` or ``a.b.__dict__``, given that of the name."""
+    """Return the first and last index of the instructions of ``vars(a.b)`` or ``a.b.__dict__``, or None.
+
+    `index` is that of the instruction that loads ``vars`` or ``__dict__``.
+    """
     op = ops[index]
     if op.kind is Op.ATTRIBUTE and op.value == "__dict__":
         first = index

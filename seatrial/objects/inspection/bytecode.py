@@ -87,7 +87,10 @@ class Body:
         ]
 
     def start(self, end: int) -> int:
-        """Return the index at which the branch-free expression that ends at index `end` starts."""
+        """Return the index of the first instruction of the expression whose last one is at index `end`.
+
+        The expression must have no branches.
+        """
         depth = 0
         for index in range(end, -1, -1):
             depth += self.instructions[index].stack_effect

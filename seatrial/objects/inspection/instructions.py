@@ -149,7 +149,7 @@ class Instruction:
 
     @property
     def ends_block(self) -> bool:
-        """Whether the next instruction never follows it."""
+        """Whether control never falls through to the next instruction, as after a jump or a return."""
         return self.kind in {Op.JUMP, Op.RAISE, Op.RETURN} or self.opname == "RERAISE"
 
     @property
@@ -255,12 +255,12 @@ def all_instructions(code: CodeType) -> list[Instruction]:
 
 
 def results_of(code: CodeType) -> list[Instruction]:
-    """Return the instruction before each return."""
+    """Return the instruction before each return of a function, which computes the returned value."""
     return [op for op, following in pairwise(instructions_of(code)) if following.kind is Op.RETURN]
 
 
 def ends_with_or(ops: Sequence[Instruction]) -> bool:
-    """Return whether what follows some instructions is the right side of ``or``."""
+    """Return whether instructions end with the jump of an ``or``, so that its right operand follows."""
     names = [op.opname for op in ops[-2:]]
     return names[-1:] == ["JUMP_IF_TRUE_OR_POP"] or names == ["POP_JUMP_IF_TRUE", "POP_TOP"]
 
@@ -319,7 +319,7 @@ def _compared(constant: Any, op: Instruction) -> frozenset[str] | None:
 
 
 def is_subscripted(ops: Sequence[Instruction], load: int) -> bool:
-    """Return whether the result of an instruction is only used to read, assign or delete one item."""
+    """Return whether the value that the instruction at index `load` pushes is only used as in ``a[b]``."""
     above = 0
     for index, op in enumerate(ops[load + 1 :], load + 1):
         if above == 1 and (
@@ -354,7 +354,7 @@ def _super_attributes(ops: Sequence[Instruction]) -> Iterator[str]:
 
 
 class Facts:
-    """What a code object and the code nested in it use."""
+    """A summary of the names and operations that a code object uses, including its nested functions."""
 
     def __init__(self, code: CodeType) -> None:
         self.kinds: set[Op] = set()
@@ -423,7 +423,7 @@ class Facts:
                     self.compared.update(str(operand.value) for operand in ops[max(index - 3, 0) : index])
 
     def _read_identity(self, ops: Sequence[Instruction]) -> None:
-        """Note the right side of the ``is`` that ends some instructions."""
+        """Record the right operand of an ``is``, given the instructions that end with that operator."""
         first = -3 if ops[-2].kind is Op.ATTRIBUTE else -2
         if any(op.is_jump_target for op in ops[first + 1 :]):
             self.compares_identity = True

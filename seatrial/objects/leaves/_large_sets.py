@@ -22,7 +22,7 @@ class UnsuitableSetError(Exception):
 
 
 def large_sets(local_states: Iterable[object], minimum: float) -> list[Field]:
-    """Return the fields that hold a set in all of some local states, with at least `minimum` values."""
+    """Return the fields that always hold a set in some local states, with `minimum` or more distinct sets."""
     values: dict[Field, set[Any]] = {}
     others = set()
     for state in local_states:
@@ -36,7 +36,10 @@ def large_sets(local_states: Iterable[object], minimum: float) -> list[Field]:
 
 
 class LargeSet:
-    """The values of one such field. `masks` has the bits of the members for each number."""
+    """Represents the values of one set-valued field as bit masks, and numbers them for a row.
+
+    `masks` has the mask for each number.
+    """
 
     def __init__(self, cells: Cells, column: int) -> None:
         self._cells = cells
@@ -55,6 +58,7 @@ class LargeSet:
         return number
 
     def mask_of(self, part: Part) -> int:
+        """Return the mask of a set's members. Raises UnsuitableSetError if the part cannot have one."""
         found = self._cells.members_of(part) if type(part) is Cell else None
         if found is None or self._cls not in {None, found[0]}:
             raise UnsuitableSetError
@@ -94,5 +98,5 @@ def halves(number: Any) -> tuple[Any, Any]:
 
 
 def from_halves(low: Any, high: Any) -> Any:
-    """The inverse of `halves`."""
+    """Return the number, or the array of numbers, that `halves` has split into two columns."""
     return (high - MARK) * MARK + low - MARK

@@ -34,7 +34,10 @@ class UnsupportedError(Exception):
 
 
 class Column:
-    """One path. `values` has the leaf or the outline for each number."""
+    """One path into a process's fields, such as ``log[0]``, and a numbering of the values seen there.
+
+    `values` has the leaf or the outline for each number.
+    """
 
     def __init__(self, number: int, process: str, parent: "Column | None", key: Hashable) -> None:
         self.number = number
@@ -50,7 +53,9 @@ class Column:
 
 
 class Columns:
-    """The columns of one system. Its methods raise UnsupportedError for a state that has no row.
+    """Converts between the states of a system and rows of numbers, with a column for each leaf.
+
+    Its methods raise UnsupportedError for a state that cannot be written as a row.
 
     Attributes:
         fields: For each process, the column of each field that can change.
@@ -94,6 +99,7 @@ class Columns:
         return self.all[-1]
 
     def child(self, column: Column, key: Part) -> Column:
+        """Return the column for the item with a key in a container's column, and create it if it is new."""
         if key not in column.children:
             [snapshot] = self.cells.snapshots_of([key])
             equal = (child for child in column.children.values() if child.key == snapshot)
@@ -119,7 +125,7 @@ class Columns:
         return value.make, keys if has_order else frozenset(keys)
 
     def has_key(self, column: Column) -> list[bool]:
-        """Return for each value of a column's parent whether it is an outline with that column's key."""
+        """Return a flag for each value of the parent column: whether it is a container with this item."""
         assert column.parent is not None
         return [
             type(value) is Outline and column.key in self.cells.snapshots_of(value.keys)
@@ -129,7 +135,10 @@ class Columns:
     # From states to rows
 
     def write(self, column: Column, change: Part | Edit, values: Values) -> None:
-        """Add the numbers for a new value or an edit. The columns of removed keys are not cleared."""
+        """Store in `values` the numbers that a new value or an edit gives to a column and its descendants.
+
+        The columns of removed keys are not cleared.
+        """
         if large := self.sets.get(column.number):
             values[column.number], values[column.number + 1] = halves(large.number(large.mask_of(change)))
             return
@@ -145,6 +154,7 @@ class Columns:
             self.write(self.child(column, key), item, values)
 
     def write_state(self, state: State, values: Values) -> None:
+        """Store in `values` the numbers of all columns of a process's state."""
         if state.has_aliases_ or state.borrowed_:
             raise UnsupportedError
         self.cells.named = self._system.participants
@@ -162,6 +172,7 @@ class Columns:
     # From rows to states
 
     def part(self, column: Column, row: Row) -> Part:
+        """Return the part for the whole value that a column and its descendants hold in a row."""
         if column.number in self.sets:
             return self.sets[column.number].cell_in(row)
         value = column.values[row[column.number]]
@@ -186,7 +197,11 @@ class Columns:
         return self.state(process, self.parts(process, row), links, is_stopped=self.is_stopped(process, row))
 
     def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[ColumnRead]:
-        """Yield the columns of a `Read`, each container before its items."""
+        """Yield the columns that a read of a field covers in a row, each container before its items.
+
+        `index` is that of the field, and `path` leads to one item of it. If `path` is None, the whole field
+        is read.
+        """
         if index < len(self.fields[process]):
             column = self.fields[process][index]
             if column.number in self.sets:

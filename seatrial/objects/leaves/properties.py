@@ -26,7 +26,10 @@ from seatrial.objects.system import Read, System, as_position
 
 
 class CheckLearner(Views):
-    """Evaluates one binding of a property. Raises UnsupportedError if its code could notice proxies.
+    """Evaluates one binding of a property on rows, to find the columns that it reads.
+
+    Raises UnsupportedError if the property's code could notice proxies. A *side* is the row before or after a
+    step; an invariant has only one.
 
     Attributes:
         rows: The row of each side.
@@ -64,9 +67,10 @@ class CheckLearner(Views):
     def learn(
         self, rows: Sequence[Row], part: Callable[..., Any] | None = None
     ) -> tuple[dict[tuple[int, ColumnRead], None], bool]:
-        """Return the `reads` of the property or of a part of it, and whether the rows need a closer look.
+        """Evaluate the property or one conjunct (`part`) on some rows. Return its reads and a flag.
 
-        They do if the property is violated or has raised an error, or if the witness is reached.
+        The flag is true if the property is violated or has raised an error, or if the witness is reached. The
+        caller must then confirm that on the real state.
         """
         predicate = self.check.predicate
         self.rows = rows
@@ -84,7 +88,7 @@ class CheckLearner(Views):
         return self.reads, True
 
     def abandon(self, *_: object) -> Never:
-        """End a run that tries to change something, even if it catches this exception."""
+        """Abort a run in which the property changes the state, even if it catches this exception."""
         self._is_abandoned = True
         raise NeedsAllFields
 
@@ -119,7 +123,7 @@ def _contents(items: Any) -> list[Any]:
 
 
 class _Reader:
-    """Reads one column on one side."""
+    """Gives a property the value of one column, in the row before or after a step, and records the read."""
 
     def __init__(self, learner: CheckLearner, side: int, column: Column) -> None:
         self._learner = learner
@@ -156,7 +160,7 @@ class _Reader:
 
 
 class _SetReader:
-    """Reads a large set on one side."""
+    """Gives a property a large set, in the row before or after a step, and records the members read."""
 
     def __init__(self, learner: CheckLearner, side: int, large: LargeSet) -> None:
         self._learner = learner
@@ -206,7 +210,7 @@ class _Container:
 
 
 class _Fields(dict[str, Any]):
-    """The instance dictionary of a process that a property reads. It stays empty, and reads any attribute."""
+    """The ``__dict__`` of a process as a property sees it. It stays empty: fields come from the row."""
 
     def __init__(self, learner: CheckLearner, name: str, side: int) -> None:
         system = learner.system

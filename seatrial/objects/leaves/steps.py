@@ -20,7 +20,7 @@ from seatrial.objects.system import System
 
 
 class Patch(NamedTuple):
-    """A result of a step: its new `values`, its messages, and the limits on fields that it exceeds.
+    """One result of a step, as changes to a row: new column `values`, messages, and the limits exceeded.
 
     `toggles` has the bits that it adds to or removes from each large set, by column.
     """
@@ -33,7 +33,7 @@ class Patch(NamedTuple):
 
 
 class Lesson(NamedTuple):
-    """What a step does in every row that agrees with one in the columns that it `reads`.
+    """The results of one run of a step, which hold for every row that agrees in the columns it `reads`.
 
     `others` are the choices with which its other runs start.
     """
@@ -44,7 +44,10 @@ class Lesson(NamedTuple):
 
 
 class StepLearner:
-    """Runs the steps of a system. Raises UnsupportedError if one fails, or its code would notice proxies."""
+    """Runs steps on single rows, to find the columns that they read and write.
+
+    Raises UnsupportedError if a step fails, or if the model's code could notice proxies.
+    """
 
     def __init__(self, compiled: core.System, system: System, columns: Columns) -> None:
         self._system = system
@@ -58,7 +61,10 @@ class StepLearner:
         self._limited_within = {path[1] for path in paths if len(path) > 2}
 
     def learn(self, process: str, event: Event, choices: Choices, row: Row) -> Lesson:
-        """Run a step with some choices, and the first option of all further ones."""
+        """Run a step on a row, and return the columns that it reads and its results.
+
+        The run makes the given choices, and takes the first option of any further ones.
+        """
         columns = self._columns
         reads: list[ColumnRead] = [columns.stopped[process].number] if self._system.faults["stops"] else []
         if columns.is_stopped(process, row):
@@ -79,6 +85,7 @@ class StepLearner:
         return lesson._replace(reads=reads + lesson.reads)
 
     def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
+        """Return the `Lesson` of a step on the direct path. Raises DetourError if that cannot run it."""
         path = self._path
         assert path is not None
         if not path.runner.is_open:
@@ -138,7 +145,10 @@ class StepLearner:
         return exceeded(self._bounds, self._columns.state(process, after))
 
     def _in_general(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
-        """Find all results that start with some choices, as for a crash. They may depend on every field."""
+        """Return the `Lesson` of a step on the general path, which a crash needs, for example.
+
+        It has all results whose choices start with the given ones, and counts every field as read.
+        """
         columns = self._columns
         states = tuple(columns.state(name, own) for name, own in parts.items())
         patches = []

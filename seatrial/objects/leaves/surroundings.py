@@ -1,4 +1,7 @@
-"""Number all of a state that is not a field: the messages, the order of links, and the fault counters."""
+"""Number the part of a global state that is not in fields: messages, the order of links, and fault counters.
+
+That part is called a *setting*. A row stores only its number.
+"""
 
 from collections.abc import Iterator
 from typing import Any, NamedTuple
@@ -14,7 +17,10 @@ from seatrial.objects.system import System
 
 
 class Setting(NamedTuple):
-    """`links` has an item for each process, and `environment` is None without faults."""
+    """A global state without the fields of its processes: the messages, the links and the fault counters.
+
+    `links` has an item for each process, and `environment` is None in a system without faults.
+    """
 
     messages: Messages
     links: tuple[Any, ...]
@@ -22,7 +28,10 @@ class Setting(NamedTuple):
 
 
 class Offer(NamedTuple):
-    """An action that a setting allows, and the setting after all of it but the step of a process."""
+    """An action that is possible in a `Setting`, with the number of the setting that results.
+
+    That result includes the delivery, loss or fault, but not the messages that the process's method sends.
+    """
 
     action: Action
     setting: int
@@ -30,7 +39,7 @@ class Offer(NamedTuple):
 
 
 class Surroundings:
-    """The settings of a system, and how actions change them.
+    """Numbers the `Setting` values of a system, and computes how actions change them.
 
     Attributes:
         settings: By number.
@@ -47,6 +56,7 @@ class Surroundings:
         self.exceeded: list[tuple[str, ...]] = []
 
     def of(self, state: GlobalState) -> int:
+        """Return the number of a global state's setting."""
         count = len(self._positions)
         links = tuple(local.links_ for local in state.locals[:count])
         return self._number(Setting(state.messages, links, next(iter(state.locals[count:]), None)))
@@ -64,7 +74,7 @@ class Surroundings:
         return number
 
     def step_of(self, action: Action) -> tuple[str, Event] | None:
-        """Return the process whose method an action calls, and its event. A lost message has none."""
+        """Return the process whose method an action calls, and the event. Return None if it calls none."""
         for index, (process, event) in enumerate(action.parts):
             if type(event) is With:
                 return action.parts[index + len(self._shared_in(action))][0], event.event
@@ -92,7 +102,11 @@ class Surroundings:
         return self._system.reactions.branch_of(process, event, (position,))  # type: ignore[no-any-return]
 
     def _before_step(self, setting: Setting, action: Action) -> dict[int, Setting]:
-        """Return what an action does besides its step, by the position of the copy that it loses, if any."""
+        """Return the settings after an action's delivery, loss or fault, before any method runs.
+
+        The key is the position of the lost copy of a message, and otherwise 0. A disabled action gives an
+        empty dict.
+        """
         messages, links, environment = setting
         variants = {0: links}
         ordered = self._system.ordered
@@ -120,7 +134,7 @@ class Surroundings:
         return {position: Setting(messages, variant, environment) for position, variant in variants.items()}
 
     def after_sending(self, number: int, sends: Messages) -> int:
-        """Return the setting in which a process has sent some messages."""
+        """Return the number of the setting that results from sending messages in setting `number`."""
         system = self._system
         messages, links, environment = self.settings[number]
         if system.anonymous_messages:

@@ -3,6 +3,9 @@
 A *conjunct* is an assertion, a statement such as ``if bad: return False``, or an operand of ``and`` or
 ``all`` in an assertion or a result. No conjunct may affect another. The first one that fails in the whole
 function then fails in its own part too, so the invariant holds if all parts do. The converse is not needed.
+
+For example, ``assert a.x < 3 and b.y < 3`` reads two fields, so a memo needs an entry for each pair of
+values. Its two parts each need only an entry for each value.
 """
 
 import ast
@@ -27,7 +30,7 @@ _CHANGING_METHODS = {*dir(list), *dir(set), *dir(dict), *dir(deque)} - READING_M
 
 
 def conjuncts_of(function: object) -> list[FunctionType]:
-    """Return the parts of an invariant, or nothing if it cannot be split."""
+    """Return a function for each conjunct of an invariant, or an empty list if it cannot be split."""
     if type(function) is not FunctionType:
         return []
     code = original_code(function.__code__)
@@ -49,7 +52,7 @@ def conjuncts_of(function: object) -> list[FunctionType]:
 
 
 def _compiled(module: ast.Module, code: CodeType) -> CodeType | None:
-    """Compile a module, and return the code that has the place of another in it."""
+    """Compile a module, and return its code object with the same name and first line as `code`, or None."""
     found = nested_code(compile(module, code.co_filename, "exec", dont_inherit=True))
     place = code.co_name, code.co_firstlineno
     return next((other for other in found if (other.co_name, other.co_firstlineno) == place), None)
@@ -65,6 +68,7 @@ def _definition(module: ast.Module, code: CodeType) -> ast.FunctionDef | None:
 
 
 def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
+    """Return a copy of a function that runs the split `code`, and checks only the conjunct with a number."""
     cells = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
     closure = tuple(cells[name] for name in code.co_freevars)
     part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
@@ -82,7 +86,10 @@ def _names(node: ast.AST, context: type[ast.expr_context] = ast.expr_context) ->
 
 
 def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) -> bool:
-    """Return whether no conjunct can change a local value. The search refuses any change to the state."""
+    """Return whether no conjunct of a function can change a local value that another one uses.
+
+    Changes to the state need no test here, because the search refuses them.
+    """
     nodes = [node for statement in definition.body for node in ast.walk(statement)]
     parameters = {node.arg for node in ast.walk(definition) if isinstance(node, ast.arg)}
     local = {name for node in nodes if isinstance(node, ast.Assign) for name in _names(node, ast.Store)}
@@ -123,7 +130,10 @@ def _statement(source: str) -> Any:
 
 
 def _are_shareable(targets: list[ast.expr]) -> ast.expr:
-    """Return the test that no assigned variable holds a value that one conjunct could change for the next."""
+    """Return an expression that is true unless an assigned variable is an iterator or a `defaultdict`.
+
+    One conjunct could change such a value for the next, merely by using it.
+    """
     names = sorted(_names(ast.Tuple(targets), ast.Store))
     tests = [f"not isinstance({name}, {_FRAGILE})" for name in names]
     return ast.parse(" and ".join(tests) or "True", mode="eval").body
@@ -135,13 +145,13 @@ def _guard(targets: list[ast.expr]) -> ast.stmt:
 
 
 class _Splitter:
-    """Numbers the conjuncts, and makes each depend on the parameter `_PART`."""
+    """Rewrites a function's body so that it evaluates only the conjunct selected by the parameter `_PART`."""
 
     def __init__(self) -> None:
         self.count = 0
 
     def _is_wanted(self, first: int) -> ast.expr:
-        """Return the test for the conjuncts from a number to the newest."""
+        """Return an expression that is true if the selected conjunct is from `first` to the latest one."""
         return ast.parse(f"{first} <= {_PART} < {self.count}", mode="eval").body
 
     def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:

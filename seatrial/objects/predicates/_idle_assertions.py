@@ -20,7 +20,11 @@ LACKS_ASSERT = "the result of this condition is discarded; put assert before it"
 
 
 def warn_of_idle_assertions(codes: Iterable[CodeType], *, must_assert: bool = False) -> None:
-    """Inspect some functions. Unless they `must_assert`, their results show that an ``assert`` is missing."""
+    """Warn of assertions in some functions that cannot fail, such as ``assert (x for x in y)``.
+
+    With `must_assert`, also warn of a condition whose result is discarded. Other functions reveal that
+    mistake through their results.
+    """
     for code in codes:
         problems = _problems(syntax_of(code.co_filename))
         lines = {line for _, _, line in code.co_lines()}
@@ -30,7 +34,10 @@ def warn_of_idle_assertions(codes: Iterable[CodeType], *, must_assert: bool = Fa
 
 
 def with_helpers(codes: Iterable[object], owner: type) -> list[CodeType]:
-    """Add the methods of a class, and the functions of its module, that some code names."""
+    """Return some code objects and the helpers that they name, transitively.
+
+    Helpers are the methods of `owner` and the functions of its module that are in the same file.
+    """
     namespaces = (sys.modules.get(owner.__module__), *owner.__mro__)
     members = [getattr(namespace, "__dict__", {}) for namespace in namespaces]
     found = [code for code in codes if isinstance(code, CodeType)]
@@ -61,6 +68,7 @@ def _problems(tree: ast.Module) -> dict[int, str]:
 
 
 def _is_idle(test: ast.expr) -> bool:
+    """Return whether an asserted expression tests a generator or a collection instead of its items."""
     match test:
         case ast.GeneratorExp() | ast.Call(func=ast.Name(id="map" | "filter")):
             return True

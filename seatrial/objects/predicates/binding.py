@@ -64,24 +64,30 @@ Argument = str | Group | Fixed | WholeSystem
 
 @frozen
 class Binding:
-    """One way to call a function. The first `positional` arguments are passed by position."""
+    """One assignment of arguments, such as processes, to the parameters of a property.
+
+    The first `positional` arguments are passed by position.
+    """
 
     arguments: Mapping[str, Argument]
     positional: int
 
     @cached_property
     def singles(self) -> tuple[str, ...]:
-        """The processes that are arguments by themselves."""
+        """The names of the processes that are passed as single arguments, not inside a collection."""
         return tuple(value for value in self.arguments.values() if isinstance(value, str))
 
     @cached_property
     def processes(self) -> tuple[str, ...]:
-        """The `names` that do not stand for messages."""
+        """The `names` without the placeholders `MESSAGE` and `MESSAGES`."""
         return tuple(name for name in self.names if name not in {MESSAGE, MESSAGES})
 
     @cached_property
     def names(self) -> tuple[str, ...]:
-        """All processes in the arguments, each once. Those in `singles` keep their relative order."""
+        """The names of all processes and message placeholders in the arguments, without repeats.
+
+        Those in `singles` keep their relative order.
+        """
         names, singles = list[str](), self.singles
         for value in self.arguments.values():
             if isinstance(value, Group):
@@ -240,7 +246,10 @@ class Binder:
         return Binding(arguments, self._positional), set.union(*ranges) if ranges else everyone
 
     def _from_goal(self, name: str, goal: Binding | None) -> Sequence[Argument]:
-        """Return the goal's argument of this name, unless the parameter clearly means something else."""
+        """Return a list with the goal's argument for a trigger's parameter of the same name.
+
+        The list is empty if the goal has no such argument, or if the parameter should keep its own default.
+        """
         argument = None if goal is None else goal.arguments.get(name)
         if argument is None:
             return []
@@ -297,11 +306,15 @@ class Binder:
         return (name,) if name in self._system.participants else self._system.groups.get(name, ())
 
     def _names_all(self, instances: Iterable[str]) -> bool:
-        """Return whether binding by name would leave none of these processes unchecked."""
+        """Return whether each of these processes, or its list, is named by a parameter of the function."""
         roles = (name for name in self._parameters if not _PLACEHOLDER.fullmatch(name))
         return {process for name in roles for process in self._named(name)}.issuperset(instances)
 
     def _annotated(self, name: str, instances: tuple[str, ...]) -> Sequence[str]:
+        """Return the processes that a parameter takes, given the `instances` of its annotation.
+
+        This adds a warning if the parameter's name suggests other processes.
+        """
         if not instances and name in self._system.participants:  # as after redefining a class in a notebook
             return [name]
         if not instances:
@@ -373,7 +386,10 @@ class Binder:
 
 
 def _in_time_order(sides: list[str]) -> list[str]:
-    """Return the parameters for the sides of a step: by position, unless their names say the opposite."""
+    """Return two parameter names in the order before, after.
+
+    They are swapped only if they are ``after, before`` or ``new, old``.
+    """
     return sides[::-1] if sides in (["after", "before"], ["new", "old"]) else sides
 
 

@@ -23,7 +23,10 @@ MAX_RESULTS = 1 << 18
 
 
 class Check:
-    """A predicate with one binding, memoized by the fields that it has read in any state so far."""
+    """A property function with one binding of its parameters, which is called with local states.
+
+    Results are memoized by the values of the fields that the function has read in any state so far.
+    """
 
     def __init__(
         self,
@@ -113,7 +116,7 @@ class Check:
         return result, reduce(or_, bits, LINKS if self.binding.has_messages else 0)
 
     def _extend(self, states: States, mask: int) -> None:
-        """Add some fields to the keys of the memo."""
+        """Add the fields in a mask to the key of the memo, and clear the memo."""
         self._mask |= mask
         self._footprint = {key: ["messages"] for key in NETWORKS if key in states}
         for key, name in self.predicate.footprint.reads(self._mask):
@@ -128,7 +131,10 @@ _has_aliases = attrgetter("has_aliases_")
 def with_checks(
     function: Callable[..., PropertyResult], checks: Callable[[], Iterable[Check]]
 ) -> Callable[..., PropertyResult]:
-    """Return a property's function with the checks that it is made of. A wrapper does not inherit them."""
+    """Return a copy of a property's function from which `checks_of` can get its `Check` objects.
+
+    A wrapper around the result does not inherit them.
+    """
     function = partial(function)
     vars(function)["checks"] = checks
     return function

@@ -19,7 +19,10 @@ LINKS = 1
 
 
 class FieldFootprint:
-    """Numbers the fields that a property reads; see `seatrial.core.property.Footprint`."""
+    """Gives each field a bit, and records in `used` the fields that a property reads.
+
+    It implements `seatrial.core.property.Footprint`.
+    """
 
     def __init__(self) -> None:
         self.used = 0
@@ -34,6 +37,7 @@ class FieldFootprint:
         return [read for read, bit in self._bits.items() if bit & mask]
 
     def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]:
+        """Return a key for each local state, which is equal for states that agree on the masked fields."""
         common = ("place_", "links_") if mask & LINKS else ("place_",)
         fields = defaultdict[str, list[str]](list)
         tests = defaultdict[str, list[frozenset[str]]](list)
@@ -55,7 +59,10 @@ class FieldFootprint:
 
 
 def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
-    """Return the state fields that were read, each once, in order. Methods and fixed peers are not state."""
+    """Return those attribute reads that are fields of the state, in order and without repeats.
+
+    Methods and wired fields are left out. A read such as ``__dict__`` stands for all fields.
+    """
     found: dict[Read, None] = {}
     for process, name in dict.fromkeys(reads):
         fields = states[process].names_

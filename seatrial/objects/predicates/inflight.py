@@ -111,7 +111,7 @@ def view_of(message: Message, system: System) -> InFlight:
 
 
 def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: System) -> bool:
-    """Return whether the results of `view_of` still have the arguments of their messages."""
+    """Return whether a property has left the arguments of its copies of some messages unchanged."""
     for view, message in zip(views, messages, strict=True):
         if template := _template(message, system):
             arguments = view.arguments
@@ -126,7 +126,7 @@ def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: S
 
 @per_check
 def _template(message: Message, system: System) -> InFlight | None:
-    """Return a copy of a message whose arguments other copies can share, or None if they are mutable."""
+    """Return a cached `InFlight` for a message whose arguments are all immutable, and otherwise None."""
     call: Any = message.payload
     return _thaw(message, system) if all(type(value) in ATOMS for _, value in call.arguments) else None
 

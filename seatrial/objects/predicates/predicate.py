@@ -42,9 +42,10 @@ def located(name: str, function: Callable[..., Any], text: object) -> str:
 
 
 class Predicate:
-    """The function of a property or trigger. Its checks raise WrongUsage if it is unsupported.
+    """A user's property or trigger function, with the means to evaluate it on frozen states.
 
-    A check returns a message if the property is violated or a witness (`PropertyKind.SOMETIMES`) is reached.
+    Its checks raise WrongUsage if the function does something unsupported. A check returns a message if the
+    property is violated or a witness (`PropertyKind.SOMETIMES`) is reached.
     """
 
     def __init__(
@@ -67,13 +68,19 @@ class Predicate:
         return runner_for(self._roots[system])
 
     def conjuncts(self) -> Sequence[Callable[..., Any]]:
-        """Return functions that are all satisfied only if this one is, and that each read less; or none."""
+        """Return a function for each conjunct of this invariant, or nothing if it cannot be split.
+
+        The invariant holds if all of them are satisfied, and each reads less of the state.
+        """
         from seatrial.objects.predicates._conjuncts import conjuncts_of  # noqa: PLC0415  # `bytecode` is slow to import
 
         return () if self.is_condition else conjuncts_of(self._function)
 
     def bind(self, binding: Binding) -> None:
-        """Note the arguments of a binding, which a proof must cover. Call this before any evaluation."""
+        """Record the constant arguments of a binding, so that the proof of purity covers them.
+
+        Call this before any evaluation.
+        """
         for argument in binding.arguments.values():
             if isinstance(argument, Fixed | Group):
                 self._arguments.append(argument.value if isinstance(argument, Fixed) else argument.container)
@@ -99,7 +106,10 @@ class Predicate:
         return check
 
     def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[Result, list[Read]]:
-        """Return the result, and what was read under any order of the sets."""
+        """Evaluate the function on the general path. Return the result, and the attributes that it read.
+
+        The reads are those of all the set orders that were tried.
+        """
         networks = {key: states[key].messages for key in NETWORKS if key in states}
         reads = list[Read]()
 
@@ -124,7 +134,9 @@ class Predicate:
         *,
         part: Callable[..., Any] | None = None,
     ) -> Result:
-        """Return the result, if it is the same in every order of the sets. Raises DetourError otherwise.
+        """Evaluate the function on the direct path, and return the result.
+
+        Raises DetourError if anything unusual happens, or if two set orders give different results.
 
         `part` is one of the `conjuncts`, to call in place of the function.
         """
@@ -160,6 +172,7 @@ class Predicate:
         return [view_of(message, self.system) for message in messages]
 
     def _guarded(self, attempt: Callable[[Callable[..., Any]], Result], inputs: Sequence[Any]) -> Result:
+        """Run an attempt under the determinism guard. Raises WrongUsage, naming the property, if refused."""
         try:
             # A replay builds a new Predicate, so the key must not depend on this one's identity.
             return evaluate(attempt, itemgetter(0), cache_key=(self._name, *inputs), subject=self._name)
@@ -198,7 +211,10 @@ class Predicate:
             return False, str(error)
 
     def _failure(self, error: BaseException) -> Result:
-        """Turn an exception into a violation. Only safety properties can be violated by a single state."""
+        """Return a violation for an exception that a safety property has raised.
+
+        Raises ModelError for any other kind of property, which a single state cannot violate.
+        """
         if isinstance(refusal := as_model_error(error), ModelError | WrongUsage):
             raise refusal
         if self._when not in {PropertyKind.ALWAYS, PropertyKind.STEP}:

@@ -64,9 +64,10 @@ class Preflight:
                     raise ModelError(f"no thread is ever at {label!r} ({suggest_name(label, known)})")
 
     def scope(self, processes: Sequence[str]) -> tuple[str, ...]:
-        """Return these processes and those that the code may read through them, as in ``client.lock.free``.
+        """Return these processes and those that the property may read through their fields.
 
-        This is an estimate. Reading a process outside it is refused, so it cannot change a verdict.
+        An example is the lock in ``client.lock.free``. This is an estimate. Reading a process outside it is
+        refused, so it cannot change a verdict.
         """
         system, found = self._system, list(processes)
         for name in found:
@@ -95,7 +96,7 @@ def check_runs_as_written(bodies: Sequence[Body], helpers: Sequence[Body]) -> No
 
 
 def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Body], set[str]]:
-    """Return the code that a function may run, also through objects that it holds, and their strings."""
+    """Return all code that a function may run, and the strings in the objects that it can reach."""
     found, strings, classes = list(reachable(bodies)), set[str](), bodies[0].classes if bodies else ()
     pending, seen, scanned = [function], dict[int, object](), 0
     while pending or scanned < len(found):
@@ -117,7 +118,10 @@ def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Bo
 
 
 def _imports_mention(body: Body, word: str) -> bool:
-    """Return whether some code imports a user's module that has a word, without running that module."""
+    """Return whether a function imports a module of the user whose source contains a word.
+
+    The module is read, not run.
+    """
     for index, op in enumerate(body.instructions):
         if op.kind is not Op.IMPORT:
             continue
@@ -136,7 +140,10 @@ def _imports_mention(body: Body, word: str) -> bool:
 
 
 def _held_by(pending: list[Any], seen: dict[int, object]) -> Iterator[object]:
-    """Empty a work list, yielding its values and those in their containers, arguments and attributes."""
+    """Yield the values in the work list `pending` and, recursively, those that they contain.
+
+    This empties the list. Values in `seen` are skipped, and new ones are added to it.
+    """
     while pending:
         value = pending.pop()
         if id(value) in seen or isinstance(value, type | ModuleType) or is_process(value):
@@ -169,7 +176,10 @@ def _model_classes(system: System) -> tuple[type, ...]:
 
 
 def _attribute_reads(body: Body) -> Iterator[tuple[str, str]]:
-    """Yield each attribute that is read, except for its length, with the attribute read from it, if any."""
+    """Yield a pair for each attribute read: ``("a", "b")`` for ``x.a.b``, and ``("a", "")`` for ``x.a``.
+
+    An attribute that is only passed to `len` is left out.
+    """
     ops = body.instructions
     for index, op in enumerate(ops):
         if op.kind in ATTRIBUTE_LOADS:
@@ -180,7 +190,10 @@ def _attribute_reads(body: Body) -> Iterator[tuple[str, str]]:
 
 
 def _labels_tested(body: Body) -> Iterator[str]:
-    """Yield the strings in tests such as ``thread.at in {"inside"}``, which hashing hides at run time."""
+    """Yield the thread labels in tests such as ``thread.at in {"inside"}``.
+
+    A misspelled label in a set cannot be noticed at run time, because the lookup only compares hashes.
+    """
     ops = body.instructions
     for index, op in enumerate(ops):
         if op.kind is not Op.CONTAINS and not (op.kind is Op.COMPARE and op.value in {"==", "!="}):

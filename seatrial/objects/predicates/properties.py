@@ -128,7 +128,10 @@ class PropertyDefinition:
         return Property(self.name, self.description, "", self.when, shape, of, check, projection)
 
     def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
-        """Return a property of the narrowest shape, which the engines tabulate best."""
+        """Return an invariant or a witness that takes as few processes as possible.
+
+        The engines cache a property of one or two processes better than a property of all.
+        """
         checks: dict[tuple[str, ...], list[Check]] = {}
         for binding in bindings:
             checks.setdefault(predicate.preflight.scope(binding.names), []).append(
@@ -195,7 +198,7 @@ class PropertyDefinition:
 
 
 def _reading_messages(system: System, prop: Property) -> Property:
-    """Give a property the record of the messages in flight, if the senders do not keep it."""
+    """Return a property that also takes the mailbox, if that records the messages in flight."""
     return evolve(prop, of=StateOrMailbox, check=reading_mailbox(prop.check)) if system.mailbox else prop
 
 
@@ -206,12 +209,19 @@ def _without_links(state: State) -> State:
 
 @cache
 def _only(processes: frozenset[str]) -> Projection:
-    """Return the projection on some processes. Properties with the same one are checked together."""
+    """Return a projection that keeps the states of these processes, and maps all others to None.
+
+    The result is cached, because properties with the same projection are checked together.
+    """
     return lambda state: _without_links(state) if state.place_ in processes else None
 
 
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
-    """Return a function of all local states that gives the first check's message, or `text` instead."""
+    """Return a function of all local states that evaluates a predicate for each binding.
+
+    It returns the message of the first binding that is violated or, for a trigger, satisfied, and otherwise
+    None. `text` replaces that message.
+    """
     checks = [state_check(predicate, binding) for binding in bindings]
     names = {name for binding in bindings for name in binding.names}
     size = len(predicate.system.participants)
@@ -236,7 +246,7 @@ def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = 
 
 
 def _after_start(goal: Goal) -> Goal:
-    """Return a goal that is unmet until the system has an initial state."""
+    """Wrap a liveness goal so that it counts as unmet until an initial state has been chosen."""
 
     def unmet(local_states: tuple[State, ...], **options: bool) -> PropertyResult:
         return goal(local_states, **options) if local_states else "the system has not started"

@@ -32,7 +32,10 @@ class _Value(Enum):
 
 
 class Interpreter:
-    """Interprets the results of one function. `is_condition` is true for witnesses and triggers."""
+    """Decides whether the values that one property function returns mean success or failure.
+
+    `is_condition` is true for witnesses and triggers.
+    """
 
     def __init__(self, bodies: Sequence[Body], *, is_condition: bool) -> None:
         self._bodies = bodies
@@ -66,7 +69,7 @@ class Interpreter:
 
     @cached_property
     def is_procedure(self) -> bool:
-        """Whether the function neither returns a verdict nor computes one that it ignores."""
+        """Whether the function returns only None, and has no condition whose result it discards."""
         return self._returns <= {_Value.NONE} and not any(map(_discards_condition, self._bodies[-1:]))
 
     @cached_property
@@ -75,6 +78,7 @@ class Interpreter:
 
     @cached_property
     def _text_is_failure(self) -> bool:
+        """Whether a string from this witness says why it is not reached, as in ``ok or "why"``."""
         others = self._returns - {_Value.TEXT}
         has_text = _Value.TEXT in self._returns
         return _Value.FALLBACK_TEXT in others or (

@@ -45,13 +45,13 @@ class Views:
         self._reads: list[Read] = []
 
     def open(self, states: Mapping[Any, State]) -> Mapping[Hashable, Any]:
-        """Return the copies by key."""
+        """Build the copies of the processes for one call of the property, and return them by key."""
         self._reads = []
         self._objects = self._thaw(states, self._reads)
         return self._objects
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:
-        """Return what was read. Raises ModelError if the property changed a process."""
+        """Return the attribute reads since `open`. Raises ModelError if the property changed a process."""
         assert current.attempt is not None
         reads = self._reads.copy()
         if current.attempt.may_bypass_attributes:
@@ -123,7 +123,7 @@ class CachedViews(Views):
         return self._objects
 
     def close(self, states: Mapping[Any, State]) -> list[Read]:  # noqa: ARG002  # the interface of `Views`
-        """Return nothing, because `used` has the reads."""
+        """Raise NeedsAllFields if the property changed a copy. The result is empty: `used` has the reads."""
         self.is_abandoned |= self._fields != self._as_loaded
         if self.mutable:
             self.cells.begin()
@@ -140,7 +140,10 @@ class CachedViews(Views):
 
 
 class _Fields(dict[str, Any]):
-    """The instance dictionary of a view. Its ``__getitem__`` reads any attribute, a loaded field in C."""
+    """The ``__dict__`` of a process as a property sees it, which loads each field on first use.
+
+    Its ``__getitem__`` serves as the attribute reader of the process, so a loaded field is read in C.
+    """
 
     __slots__ = ("_bits", "_copies", "_labels", "_members", "_name", "_views", "key", "loaded", "view")
 
@@ -212,7 +215,11 @@ class _Fields(dict[str, Any]):
         return object.__getattribute__(self.view, name)
 
     def _copy(self, name: str, snapshot: Any) -> tuple[Any, Cell, Any]:
-        """Copy the value of a snapshot. Its constructors and hashes are not part of the property."""
+        """Build and cache a field's value from its snapshot. Return the value, its cell and the snapshot.
+
+        The guard is suspended meanwhile, because the value's constructors and hashes are not part of the
+        property.
+        """
         hook, attempt = sys.getprofile(), current.attempt or Attempt(is_same)
         was_running, attempt.is_running = attempt.is_running, False
         try:

@@ -14,11 +14,12 @@ MAX_COVERED = 7
 
 
 def count_of_orders(size: int) -> int:
+    """Return the number of orders in which a set of this size is tried."""
     return len(_orders(size)) if size <= MAX_COVERED else 2 * size
 
 
 def arranged(items: list[T], number: int) -> list[T]:
-    """Return some items in the order that has a number. Order -1 is the reverse of order 0."""
+    """Return items in the order with this number. Order 0 is the given one, and -1 is its reverse."""
     if number == 0:
         return items
     if number == -1:
@@ -36,6 +37,7 @@ def _rotated(items: list[T], number: int) -> list[T]:
 
 @cache
 def _orders(size: int) -> list[tuple[int, ...]]:
+    """Return the permutations to try for a set of this size, as tuples of indexes."""
     if size <= MAX_PERMUTED:
         return list(permutations(range(size)))
     orders = [tuple(_rotated(list(range(size)), number)) for number in range(2 * size)]

@@ -32,7 +32,10 @@ _RESUMABLE = CO_GENERATOR | CO_COROUTINE | CO_ASYNC_GENERATOR
 
 
 def assemble(program: Bytecode) -> CodeType:
-    """Return the code of a program, whose locations are overwritten. Raises ModelError if it is invalid."""
+    """Return the validated code object for a program. Raises ModelError if it is invalid.
+
+    The source locations of the program's instructions are overwritten.
+    """
     # The library only gets line numbers, which stand for the real positions.
     numbers: dict[Position, int] = {}
     for item in program:
@@ -76,7 +79,10 @@ def _varint(number: int) -> Iterator[int]:
 
 
 def find_problem(code: CodeType, positions: Sequence[Position]) -> str | None:
-    """Return why the interpreter must not run some code that should have these positions, if it must not."""
+    """Return a description of what is corrupt in a code object, or None if it is safe to run.
+
+    `positions` are the source positions that its line table should have.
+    """
     units = len(code.co_code) // 2
     # Python finds a line by the bytes that start an entry, and a position by decoding every entry.
     covered = sum((byte & 7) + 1 for byte in code.co_linetable if byte & _ENTRY)
@@ -86,7 +92,7 @@ def find_problem(code: CodeType, positions: Sequence[Position]) -> str | None:
 
 
 def _stack_problem(code: CodeType) -> str | None:
-    """Follow every path, and check that each reaches instructions with one depth that fits the stack."""
+    """Return a description of an inconsistent or overflowing stack on some path, or else None."""
     listing = dis.Bytecode(code)
     ops = [*listing]
     indexes = {op.offset: index for index, op in enumerate(ops)}

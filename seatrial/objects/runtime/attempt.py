@@ -1,4 +1,13 @@
-"""One run of a model's code, with one iteration order for each set."""
+"""One run of a model's code, with one iteration order for each set.
+
+A snapshot does not record the order of a set, so a step must give the same result in every order. To test
+that, the step is run several times. Each place where a run needs the order of a set is a *choice point*, and
+a *plan* says which order to take at each. For example, the plan ``(0, 2)`` takes the first set in sorted
+order and the second in its order number 2.
+
+The first run has the empty plan, and records its choice points in an `Attempt`. The plans for the other runs
+are derived from that record.
+"""
 
 import threading
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
@@ -24,7 +33,7 @@ REVERSED: Plan = (-1,)
 
 
 class DetourError(Exception):
-    """The direct path cannot decide a result."""
+    """The direct path cannot handle a call, so the caller must repeat it on the general path."""
 
 
 class Scan(Protocol):
@@ -34,16 +43,16 @@ class Scan(Protocol):
     """The frame of the loop, if it is in a generator expression."""
 
     def begin(self, simple_in: "Attempt | None", frame: FrameType | None) -> None:
-        """Start the loop. `simple_in` is the attempt if no turn can affect another, and otherwise None."""
+        """Start the loop. `simple_in` is the running attempt if the iterations are independent, else None."""
 
     def visit(self, member: object) -> None:
-        """Start a turn."""
+        """Note that an iteration starts, with this member."""
 
     def keep(self) -> None:
-        """Note that this turn adds to the result."""
+        """Note that the current iteration adds to the result of the loop."""
 
     def end(self) -> None:
-        """Note that the last turn is over."""
+        """Note that the last iteration is over."""
 
 
 ordered_loops: set[object] = set()
@@ -53,7 +62,10 @@ on_finish(ordered_loops.clear)
 
 
 class Attempt:
-    """The record of one run. Every step creates one, so rare attributes have class defaults."""
+    """The settings and the record of one run of a step or a property, such as its choice points.
+
+    Every step creates one, so attributes that are rarely set have defaults in the class.
+    """
 
     plan: Plan = ()
     choices: tuple[tuple[int, str], ...] = ()
@@ -101,7 +113,10 @@ class Attempt:
         self._orders: dict[frozenset[Any], int] = {}
 
     def choose(self, alternatives: int) -> int:
-        """Record a choice point, and return the alternative to take. -1 is the opposite of the first."""
+        """Record a choice point with so many alternatives, and return the index that the plan takes.
+
+        The result is -1 under the plan `REVERSED`.
+        """
         index = len(self.choices)
         self.choices += ((alternatives, user_location() if self.is_locating else ""),)
         if self.plan is REVERSED:
@@ -109,8 +124,9 @@ class Attempt:
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
     def arrange(self, items: list[Any], source: Any = None) -> list[Any]:
-        """Return sorted items in this run's order. Equal sets get the same order.
+        """Return the sorted members of a set in the order that this run's plan gives to that set.
 
+        This is a choice point, unless the run has already met an equal set, whose order is then reused.
         `source` is the container of the items. A set knows their hashes, which may be slow to compute.
         """
         content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)
@@ -121,13 +137,13 @@ class Attempt:
         return arranged(items, self._orders[content])
 
     def alternatives(self) -> Iterator[Plan]:
-        """Yield each plan that deviates from this one at one later choice point."""
+        """Yield the plans that extend this run's plan by another alternative at one later choice point."""
         for index, (count, _) in enumerate(self.choices[len(self.plan) :]):
             for alternative in range(1, count):
                 yield (*self.plan, *[0] * index, alternative)
 
     def abandon_shortcuts(self) -> None:
-        """Ask for another run, in which every iteration is a choice point."""
+        """Mark this run to be discarded and repeated without skipping the choice point of any loop."""
         self.use_shortcuts, self.must_repeat = False, True
         ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_lists.values()))
 
@@ -178,7 +194,7 @@ def _parts(value: Any) -> Iterable[Any] | None:
 
 
 def in_order(values: Iterable[Any]) -> list[Any]:
-    """Sort values of any types."""
+    """Return values of any types as a list in a deterministic order; see `sort_key`."""
     items = list(values)
     if len(items) < 2:
         return items
@@ -206,7 +222,7 @@ on_finish(_results.clear)
 
 
 def remembered_key(value: Any) -> tuple[str, Any]:
-    """Return the sort key of a value that can never change, and keep it for `in_order`."""
+    """Return the `sort_key` of an immutable value, and cache it by the value's id for `in_order`."""
     known = _keys.get(id(value))
     if known is None:
         if len(_keys) >= MAX_KEYS:
@@ -216,9 +232,10 @@ def remembered_key(value: Any) -> tuple[str, Any]:
 
 
 def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], context: Hashable = None) -> T:
-    """Return ``function(items)``, and keep the result if `remembered_key` has seen all the items.
+    """Return ``function(items)``, cached by the ids of the items if all are known to be immutable.
 
-    Consecutive runs meet the same members again and again. The result may also depend on `context`.
+    An item is known to be immutable if it was passed to `remembered_key`. Consecutive runs meet the same
+    members again and again. `context` is any other value on which the result depends.
     """
     ids = tuple(map(id, items))
     key = function, context, ids
@@ -233,7 +250,11 @@ def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], conte
 
 
 def _ties_among(items: Sequence[Any]) -> tuple[tuple[int, int, int], ...]:
-    """For each field of some records or tuples, return their number, its index and its number of values."""
+    """Summarize the ties among tuples or records, so that the order budget can notice a new kind of set.
+
+    The result has a triple for each field: the number of items, the index of the field, and the number of
+    distinct values in that field.
+    """
     records = [parts for _, parts in map(_key_of, items) if type(parts) is tuple]
     return tuple(
         (len(items), index, len({*values})) for index, values in enumerate(zip(*records, strict=False))

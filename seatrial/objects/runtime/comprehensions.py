@@ -1,9 +1,12 @@
-"""Run a comprehension or a ``for`` loop over a set in only one order, if no turn can affect another.
+"""Run a comprehension or a ``for`` loop over a set in only one order, if its iterations are independent.
 
-The turns of such a *simple loop* only compute, and at most add an item to the result of a comprehension. If
-the loop runs to its end, it does so in every order, and only the order of that result remains open. If it
-ends early, or has a hidden side effect, the run is discarded, and the loop is tried in every order from then
-on. `seatrial.objects.runtime.shortcuts` notices those side effects.
+In such a *simple loop*, an iteration has no side effect, except that it may add an item to the result of a
+comprehension. An example is ``[m for m in sent if m.kind == "vote"]``. If the loop runs to its end, it does
+so in every order, and only the order of its result remains open. That order becomes a choice point only if
+later code looks at it, so ``len`` and `choose` need no further run.
+
+If the loop ends early, or has a hidden side effect, the run is discarded, and the loop is tried in every
+order from then on. `seatrial.objects.runtime.shortcuts` notices those side effects.
 """
 
 from collections.abc import Mapping
@@ -51,9 +54,13 @@ def _kind(flow: ControlFlow, index: int, code: CodeType, namespace: Mapping[str,
 
 
 class SimpleLoop:
-    """Instrumented code calls `begin` before the loop, or `begin_list` before it and `end_list` after it."""
+    """The hooks that instrumented code calls around one loop whose iterations are independent.
+
+    The code calls `begin` before the loop. A list comprehension calls `begin_list` and `end_list` instead.
+    """
 
     def begin_list(self, result: list[Any], iterator: object) -> None:
+        """Call `begin`, and record that the order of the resulting list is open if it skips a choice."""
         if attempt := self.begin(iterator):
             attempt.unordered_lists = {
                 **attempt.unordered_lists,
@@ -61,6 +68,7 @@ class SimpleLoop:
             }
 
     def end_list(self, result: list[Any]) -> Any:
+        """Return the finished list, or a proxy that chooses its order on first use if that is open."""
         attempt = running_attempt()
         target = attempt and attempt.unordered_lists.get(id(result))
         return _UnorderedList(target) if target and len(result) > 1 else result
@@ -76,7 +84,7 @@ class SimpleLoop:
 
 
 def note_item(item: object) -> object:
-    """Instrumented code calls this with each item that a comprehension adds to its result."""
+    """Return an item that a comprehension adds to its result, and report that to the current `Scan`."""
     attempt = running_attempt()
     if attempt and attempt.skipped_choices:
         note_operand(item)
@@ -99,7 +107,10 @@ def add_member(result: Any, item: object) -> None:
 
 
 class _Unordered:
-    """A list that could have had any order. That becomes a choice point once the order may be seen."""
+    """The target of a proxy for a list that was built from a set, and so could have any order.
+
+    `open` makes the order a choice point, and returns the list.
+    """
 
     def __init__(self, loop: SimpleLoop, items: list[Any], attempt: Attempt) -> None:
         self.loop = loop
@@ -129,7 +140,7 @@ _UnorderedList = proxy_class(_UnorderedMethods, list)
 
 
 def unordered_options(options: Any) -> list[Any] | None:
-    """Return the list behind the result of `SimpleLoop.end_list`, for `choose`. Otherwise, return None."""
+    """Return the items of a proxy from `SimpleLoop.end_list` without a choice point, or else None."""
     if type(options) is not _UnorderedList:
         return None
     target: _Unordered = target_of(options)

@@ -99,7 +99,7 @@ _added_methods: list[tuple[type, str]] = []
 
 
 def instrument(function: FunctionType) -> None:
-    """Replace the code of a function, unless it is instrumented already."""
+    """Replace the code of a function with its instrumented version, until the check ends."""
     function.__code__ = instrument_code(function.__code__, function.__globals__)
     _functions.add(function)
 
@@ -125,6 +125,7 @@ on_finish(_restore)
 
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
+    """Return a `defaultdict` unchanged, after checking that a lookup in it is safe in this run."""
     if attempt := running_attempt():
         if attempt.skipped_choices:  # a lookup may insert a key
             attempt.abandon_shortcuts()
@@ -156,7 +157,7 @@ def _call_adapted(function: Callable[..., Any], *args: Any) -> Any:
 
 
 def _map(function: Any, /, *iterables: Any, **options: Any) -> Any:
-    """Replace `map`, which passes values to a built-in without any instruction that loads them."""
+    """Act as `map`, but pass stand-ins for sets to built-in functions, which cannot be instrumented."""
     if (
         function in (type, list, tuple, iter, enumerate, str, repr)
         or getattr(function, "__name__", "") == "join"
@@ -170,6 +171,7 @@ def _builtin_class(value: Any) -> Any:
 
 
 def _is_same(left: object, right: object) -> bool:
+    """Evaluate ``left is right`` for instrumented code; see `seatrial.objects.state.identity`."""
     if left is right:
         return True
     if right is None:
@@ -179,6 +181,11 @@ def _is_same(left: object, right: object) -> bool:
 
 
 def _note_exception(error: BaseException) -> BaseException:
+    """Record an exception that the model has caught, and return it.
+
+    Catching a ModelError must not hide it, and catching an error that a proxy may have caused must not go
+    unnoticed.
+    """
     if attempt := running_attempt():
         is_refusal = isinstance(error, _REFUSALS)
         attempt.may_notice_proxies |= is_refusal
@@ -226,7 +233,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
 
 
 def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKind]:
-    """Return the indexes of the items of each simple loop, with its kind."""
+    """Return the kind of each simple loop, by the range of its indexes in a list of instructions."""
     starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
     return {
         range(start, items.index(items[start].arg)): kind
@@ -236,7 +243,7 @@ def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKi
 
 
 def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Instr]]:
-    """Return the calls of a `SimpleLoop` around each such loop, by the index of the item that follows."""
+    """Return the instructions that call the `SimpleLoop` hooks, by the index before which they go."""
     hooks: dict[int, list[Instr]] = {}
     for indexes, kind in loops.items():
         loop = SimpleLoop()
@@ -265,7 +272,7 @@ def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, lis
 def _effect_hooks(
     items: list[Any], loops: Iterable[range], code: CodeType, namespace: Mapping[str, Any]
 ) -> dict[int, list[Any]]:
-    """Return the calls that notice hidden side effects of simple loops, indexed in the same way."""
+    """Return the instructions that detect side effects in simple loops, by the index before which they go."""
     hooks: dict[int, list[Any]] = {}
     names = [*map(_opname, items)]
     creation = names.index("RETURN_GENERATOR") if "RETURN_GENERATOR" in names else 0
@@ -291,13 +298,14 @@ def _effect_hooks(
 
 
 def _while_skipping(instructions: list[Instr]) -> list[Any]:
+    """Wrap instructions so that they run only while some loop is skipping its choice point."""
     done = Label()
     to_bool = [Instr("TO_BOOL")] if _JUMPS_NEED_BOOLS else []
     return [_constant(skipping), *to_bool, Instr(_JUMP_IF_FALSE, done), *instructions, done]
 
 
 def _has_operand(items: list[Any], index: int) -> bool:
-    """Return whether a new value, other than the function of a call, is on the stack before an item."""
+    """Return whether the instruction at an index gets a newly loaded value that is not a callee."""
     previous = items[index - 1]
     if _opname(items[index]).startswith("UNPACK_"):
         return True
@@ -305,7 +313,10 @@ def _has_operand(items: list[Any], index: int) -> bool:
 
 
 def _has_own_iterator(items: list[Any], index: int, namespace: Mapping[str, Any]) -> bool:
-    """Return whether that value is a generator expression's hidden argument, or a new generator."""
+    """Return whether the value that the instruction at an index gets is an iterator that is not shared.
+
+    That is the hidden argument of a generator expression, or a generator that was just created.
+    """
     names = [name for name in map(_opname, items[:index]) if name != "PRECALL"]
     is_argument = names[-1].startswith("LOAD_FAST") and items[index - 1].arg == ".0"
     is_generator = names[-2:] == ["GET_ITER", "CALL"] or _starts_generator(items[index - 1], items, namespace)
@@ -313,7 +324,10 @@ def _has_own_iterator(items: list[Any], index: int, namespace: Mapping[str, Any]
 
 
 def _starts_generator(item: Any, items: list[Any], namespace: Mapping[str, Any]) -> bool:
-    """Since Python 3.15, only its place in the source tells that a call starts a generator expression."""
+    """Return whether an instruction is the call that starts a simple generator expression.
+
+    Since Python 3.15, only its position in the source shows that.
+    """
     if item.name != "CALL" or item.arg != 0 or item.location is None or item.location.col_offset is None:
         return False
     constants = (other for other in items if _opname(other) == "LOAD_CONST")
@@ -392,6 +406,7 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
 def _load_global(
     name: str, following: list[Any], namespace: Mapping[str, Any], *, is_called: bool
 ) -> list[Any]:
+    """Return the instructions that load a global, or the wrapper for a built-in such as `sorted`."""
     load = Instr("LOAD_GLOBAL", (False, name))
     if is_called and type(namespace.get(name)) is FunctionType:
         return [load]
@@ -414,7 +429,10 @@ def _load_global(
 
 
 def _adapt_top(following: list[Any]) -> list[Any]:
-    """Return instructions that adapt the top of the stack, if the next instruction needs that."""
+    """Return instructions that pass the top of the stack through `_ADAPTERS`, unless that is needless.
+
+    `following` are the next instructions, which show how the value is used.
+    """
     consumer = _opname(following[0])
     if consumer.startswith(_UNAFFECTED_CONSUMERS):
         return []
@@ -438,5 +456,8 @@ def _apply(function: Callable[[Any], Any]) -> list[Instr]:
 
 
 def _call(count: int) -> list[Instr]:
-    """Return a method call with `count` arguments after self: its stack layout fits all versions."""
+    """Return instructions that call a function with ``count + 1`` arguments on the stack.
+
+    They use the stack layout of a method call, which is the same in all Python versions.
+    """
     return [Instr("PRECALL", count), Instr("CALL", count)] if _IS_311 else [Instr("CALL", count)]

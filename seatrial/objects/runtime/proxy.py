@@ -45,7 +45,7 @@ class Proxy:
     __slots__ = ("target_",)
 
     def __init__(self, target: Any) -> None:
-        """`target` has a method ``open``, which returns the value and counts as a use of all of it."""
+        """Wrap a target, whose method ``open`` returns the real value and records a read of all of it."""
         _set_target(self, target)
 
     def __copy__(self) -> Any:
@@ -65,7 +65,10 @@ def unwrapped(value: Any) -> Any:
 
 
 def proxy_class(base: type[P], cls: type) -> type[P]:
-    """Return a subclass of `base` with the methods of `cls`. It forwards those that `base` lacks."""
+    """Return a subclass of the proxy class `base` whose instances imitate those of `cls`.
+
+    Each method of `cls` that `base` does not define is forwarded to the real value.
+    """
     members: dict[str, Any] = {"__slots__": (), "__class__": property(lambda _: cls)}
     own = _NOT_FORWARDED.union(*(vars(parent) for parent in base.__mro__ if parent is not object))
     for name in dir(cls):

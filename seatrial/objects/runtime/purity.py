@@ -126,7 +126,10 @@ def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> Non
 
 
 def guard_impure(function: Any) -> Any:
-    """Wrap an impure C function, because the profile hook misses calls from C code such as `map`."""
+    """Return a wrapper that refuses calls of an impure C function, or a pure function unchanged.
+
+    The profile hook alone would miss a call from C code such as `map`.
+    """
     target = function.func if type(function) is partial else function
     if type(target) is BuiltinFunctionType and type(target.__self__) in PURE_OWNERS:
         return function

@@ -1,4 +1,13 @@
-"""Stand-ins for sets, and for dicts filled from them, whose iteration order is a choice point."""
+"""Stand-ins for sets, and for dicts filled from them, whose iteration order is a choice point.
+
+The order of a Python set depends on hash seeds and on how the set was filled. A snapshot records neither, so
+``next(iter(self.peers))`` could give another result in a real run than in the search. A model therefore gets
+subclasses of the built-in types, which ask the current `Attempt` for their order.
+
+A set from the state is a `StateSet`. A built-in set that the code creates, or finds in a global, is wrapped
+in a `SetMirror`, which writes every change to the real set too. A mirror needs no choice point if its order
+is the same in every run of Python, as for ``{1, 2, 3}``.
+"""
 
 import sys
 from collections import Counter, defaultdict
@@ -41,6 +50,7 @@ class StandIn(type):
     """The metaclass of stand-ins. Instrumented code sees the built-in class in place of such a class."""
 
     def builtin(cls) -> type:
+        """Return the built-in class that a stand-in class replaces."""
         return next(base for base in cls.__mro__ if not isinstance(base, StandIn))
 
 
@@ -85,7 +95,10 @@ class SetIterator:
         self.feeds_loop = False
 
     def skip_choice(self, attempt: Attempt, loop: object) -> bool:
-        """Take the members in sorted order, if only a simple loop can see that. Return whether it did."""
+        """Use sorted order without a choice point, if this iterator only feeds the given simple loop.
+
+        Return whether the choice point was skipped. See `seatrial.objects.runtime.comprehensions`.
+        """
         if not self.feeds_loop or self._remaining is not None or (self._size < 2 and not self.scan):
             return False
         self._remaining = members(self._container)[::-1]
@@ -148,6 +161,7 @@ class SetIterator:
 
 
 def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
+    """Return an iterator over a stand-in: a `SetIterator` for a model's code, and otherwise a sorted one."""
     callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
     if not running_attempt() or _INSPECTORS.intersection(callers):
         return iter(members(container))
@@ -157,6 +171,7 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
 
 
 def _choose_member(container: Any) -> Any:
+    """Return the member that ``pop`` or ``popitem`` removes in this run. This is a choice point."""
     attempt = running_attempt()
     return members(container)[attempt.choose(len(container)) if attempt and len(container) > 1 else 0]
 
@@ -215,7 +230,7 @@ class FrozenSetMirror(FrozenStateSet):
 
 
 def original(value: Any) -> Any:
-    """Return the source of a mirror, and any other value unchanged."""
+    """Return the built-in set that a mirror wraps. Any other value is returned unchanged."""
     return value.source_ if type(value) is SetMirror or type(value) is FrozenSetMirror else value
 
 
@@ -231,7 +246,7 @@ def _has_native_order(value: Any) -> bool:
 
 
 def cannot_collide(items: Iterable[Any]) -> bool:
-    """Return whether a set of these items has the same order however it is filled."""
+    """Return whether all items are integers from 0 to 7, whose order in a set is always the same."""
     return all(item in range(8) for item in items)  # CPython's smallest hash table has eight slots
 
 
@@ -241,7 +256,10 @@ def is_from_state(value: Any) -> bool:
 
 
 def mirror(value: Any, *, refresh: bool = True) -> Any:
-    """Return the up-to-date mirror of a built-in set; outside an evaluation, the set itself."""
+    """Return the stand-in that wraps a built-in set during this run, or the set itself if no code runs.
+
+    With `refresh`, an existing mirror is first updated with changes that were made to the set directly.
+    """
     source, attempt = value.source_ if type(value) is SetMirror else value, current.attempt
     if attempt is None or not attempt.is_running:
         return source
@@ -257,6 +275,7 @@ def mirror(value: Any, *, refresh: bool = True) -> Any:
 
 
 def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
+    """Return a set method such as ``union`` whose result is a stand-in too."""
     method = getattr(base, name)
 
     def combine(*operands: Any) -> Any:
@@ -271,6 +290,7 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
 
 
 def _mutator(name: str) -> Callable[..., Any]:
+    """Return a set method such as ``add`` that changes both a mirror and the set that it wraps."""
     method = getattr(set, name)
 
     def mutate(self: Any, *args: Any) -> Any:
@@ -385,7 +405,12 @@ _UNORDERED: dict[type, type] = {
 
 
 def canonical(value: Any, field: str = "") -> Any:
-    """Return the object to snapshot in place of a set or a dict that is found in a field."""
+    """Return the object to freeze in place of a set or a dict that is stored in the named field.
+
+    A mirror gives its built-in set. A dict that is known to be filled in the order of a set gives an
+    unordered copy. The key order of other dicts is recorded in `Attempt.dict_orders`, so that runs can be
+    compared.
+    """
     kind, attempt = type(value), current.attempt
     if kind is SetMirror:
         return value.source_

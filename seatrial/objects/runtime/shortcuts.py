@@ -1,4 +1,12 @@
-"""Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter."""
+"""Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter.
+
+Repeating ``any(vote.granted for vote in votes)`` in every order of ``votes`` would be slow, and would always
+give the same result. The wrappers here take such a set in sorted order only.
+
+That is sound only if no iteration affects another. The bytecode rules out visible side effects before the
+run, and the ``note_`` hooks notice hidden ones, such as advancing an iterator, during it. The run is then
+discarded and repeated with a choice point for every set.
+"""
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -65,14 +73,14 @@ _effects: dict[int, tuple[bool, CodeType]] = {}
 
 
 def is_simple_generator(code: object, namespace: Namespace) -> bool:
-    """Return whether code is a generator expression that only computes, with no other loops than its own."""
+    """Return whether code is a generator expression without side effects or inlined comprehensions."""
     if not isinstance(code, CodeType) or code.co_name != "<genexpr>" or may_have_effects(code, namespace):
         return False
     return not facts_of(code).has_inlined_comprehension
 
 
 def only_computes(ops: Sequence[Instruction], code: CodeType, namespace: Namespace) -> bool:
-    """Return whether some instructions assign only local variables, and call only code that does likewise."""
+    """Return whether instructions have no side effects: they assign only locals and call only pure code."""
     unknown_calls = 0
     for op in ops:
         if op.kind in _EFFECTS or op.changes_operand:
@@ -89,7 +97,7 @@ def only_computes(ops: Sequence[Instruction], code: CodeType, namespace: Namespa
 
 
 def is_pure_callee(value: object) -> bool:
-    """Return whether a value is a function of the model that only computes, or the class of a record."""
+    """Return whether calling a value has no side effects, as for a pure helper or a dataclass."""
     if type(value) is FunctionType:
         code = original_code(value.__code__)
         return is_user_code(code, value.__globals__) and not may_have_effects(code, value.__globals__)
@@ -99,7 +107,10 @@ def is_pure_callee(value: object) -> bool:
 
 
 def may_have_effects(code: CodeType, namespace: Namespace) -> bool:
-    """Return whether a function may change something, other than by using its operands."""
+    """Return whether the bytecode of a function may have side effects.
+
+    Effects of merely using a value, such as advancing an iterator, are left to `note_operand`.
+    """
     if id(code) not in _effects:
         _effects[id(code)] = True, code  # the answer for a recursive call
         is_pure = is_generated(code) or only_computes(instructions_of(code), code, namespace)
@@ -108,20 +119,29 @@ def may_have_effects(code: CodeType, namespace: Namespace) -> bool:
 
 
 def note_effect() -> None:
-    """Instrumented code calls this on entry to such a function, while `skipping` is not empty."""
+    """Report a possible side effect. If the run is skipping a choice point, it must be repeated.
+
+    Instrumented code calls this on entry to each function for which `may_have_effects` is true.
+    """
     attempt = running_attempt()
     if attempt and attempt in skipping:
         attempt.abandon_shortcuts()
 
 
 def note_callee(value: object) -> None:
-    """Like `note_effect`, for each global function that other code calls. The program may replace one."""
+    """Call `note_effect` unless a global function that is about to be called is pure.
+
+    This is tested at run time, because the program may have replaced the function.
+    """
     if not is_pure_callee(value):
         note_effect()
 
 
 def note_receiver(value: object) -> object:
-    """Like `note_effect`, for the object of one of `READING_METHODS`. A queue has ``get`` too."""
+    """Return the receiver of one of `READING_METHODS`, and call `note_effect` unless it is built in.
+
+    For example, ``get`` only reads a dict, but it changes a queue.
+    """
     cls = type(value)
     is_built_in = cls.__module__ in {"builtins", "collections"} or is_internal(cls.__module__)
     if not (is_built_in and isinstance(value, str | tuple | list | dict | set | frozenset)):
@@ -130,7 +150,7 @@ def note_receiver(value: object) -> object:
 
 
 def note_source(iterable: object) -> object:
-    """Instrumented code calls this with the outermost iterable of a generator expression."""
+    """Return the iterable of a generator expression, and record whether it is a plain container."""
     if attempt := running_attempt():
         attempt.has_fresh_source = _is_container(type(iterable))
     return iterable
@@ -144,7 +164,10 @@ def _is_container(cls: type) -> bool:
 
 
 def note_operand(value: object) -> object:
-    """Like `note_effect`, for each value in all other code. Merely using some values changes them."""
+    """Return a value that is about to be used, and call `note_effect` if using it may change it.
+
+    Examples are an iterator and a `defaultdict`.
+    """
     cls: type = type(value)
     if cls in _ATOMS:
         return value
@@ -156,7 +179,7 @@ def note_operand(value: object) -> object:
 
 @lru_cache(1024, typed=True)
 def _changes_when_used(cls: type) -> bool:
-    """Return whether an instance is an iterator, may fill itself, or may be called as a ``key``."""
+    """Return whether using an instance may have a side effect, as for an iterator or a `defaultdict`."""
     members = {name: member for base in cls.__mro__ for name, member in vars(base).items()}
     fills_keys = ("__missing__" in members and cls is not Counter) or cls is MappingProxyType
     fills_attributes = any(isinstance(member, cached_property) for member in members.values())
@@ -168,7 +191,7 @@ on_finish(_changes_when_used.cache_clear)
 
 
 def are_interchangeable(equal: Sequence[Any]) -> bool:
-    """Return whether nothing but ``is`` can tell some equal values apart, as it can ``1`` and ``True``."""
+    """Return whether some equal values differ only in identity. ``1`` and ``True`` differ in type."""
     first = equal[0]
     cls = type(first)
     if all(value is first for value in equal):
@@ -181,6 +204,7 @@ def are_interchangeable(equal: Sequence[Any]) -> bool:
 
 
 def _ignores_order(function: Any, items: list[Any]) -> bool:
+    """Return whether a reducer such as `sum` or `min` gives one result for all orders of these items."""
     kinds = set(map(type, items))
     if function is sum:
         return kinds <= {int, bool}
@@ -215,7 +239,11 @@ def for_sets(function: Any) -> Callable[..., Any]:
 
 
 def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any]:
-    """Wrap one of `REDUCERS` likewise for a generator expression that passes `is_simple_generator`."""
+    """Wrap one of `REDUCERS`, so that a generator expression over a set needs no choice point.
+
+    The expression must pass `is_simple_generator`. If its order turns out to matter, the run is marked to be
+    repeated. `limit` is the largest number of items to take.
+    """
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
@@ -255,7 +283,7 @@ _NEUTRAL = {all: True, any: False, sum: 0}
 
 
 def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[Any]:
-    """Yield the items of a generator expression, and tell its scan which turns affect the result."""
+    """Yield the items of a generator expression, and report each that is not `neutral` to the `Scan`."""
     frame = generator.gi_frame
     for item in generator:
         is_neutral = type(item) in {bool, int} and item == neutral
@@ -265,7 +293,7 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
 
 
 def _in_any_order(result: Any, attempt: Attempt) -> Any:
-    """Return a new set, without an order if it would otherwise show the one in which it was filled."""
+    """Return a set that was filled without a choice point, as a stand-in if its order could show that."""
     if not all(map(has_stable_hash, result)):
         return result
     slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many
@@ -277,7 +305,10 @@ def _in_any_order(result: Any, attempt: Attempt) -> Any:
 
 
 def options_in(iterable: Iterable[Any], limit: int) -> list[Any]:
-    """List some options of `choose`. A simple generator over a set needs no other orders."""
+    """Return up to `limit` options of `choose` as a list.
+
+    A simple generator expression over a set is not a choice point here, because the options are sorted later.
+    """
     frame = iterable.gi_frame if type(iterable) is GeneratorType else None
     if frame and is_simple_generator(original_code(frame.f_code), frame.f_globals):
         options: list[Any] = for_generators(_as_options, limit)(iterable)

@@ -58,7 +58,10 @@ class _Timer:
 
 
 def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
-    """Call a function; raise TimeoutError if it does not return. `key` identifies the call, unless None."""
+    """Call a function and return its result. Raises CallTimeoutError after `MAX_CALL_SECONDS`.
+
+    A later call with the same `key` times out sooner, and with the same traceback. The key may be None.
+    """
     timer = _Timer()
     timer.limit = MAX_CALL_SECONDS
     if _timeouts and key in _timeouts:
@@ -78,7 +81,10 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
 
 
 def _first_interruption(error: BaseException) -> TracebackType | None:
-    """Return the traceback into the endless code. The watchdog may interrupt the cleanup after it too."""
+    """Return the traceback of the place where the watchdog first interrupted the model's code.
+
+    The watchdog may also have interrupted the cleanup that followed.
+    """
     while not user_location(error) and isinstance(error.__context__, Interrupted):
         error = error.__context__
     drop_calls_by_seatrial(error)

@@ -15,7 +15,10 @@ from seatrial.objects.state.snapshot import Freezer, Thawer
 
 
 class Borrowed:
-    """The copies of borrowed objects in the current step. `named` returns a process by its name."""
+    """Detects changes to objects that are both in the state and outside it, during one step.
+
+    `named` returns a process by its name.
+    """
 
     def __init__(self, named: Callable[[str], Any]) -> None:
         self._named = named
@@ -23,11 +26,14 @@ class Borrowed:
         self._copies: list[tuple[Any, Any, str]] = []
 
     def clear(self) -> None:
-        """Start a new step."""
+        """Forget the watched objects, at the start of a new step."""
         self._parts, self._copies = {}, []
 
     def watch(self, thawer: Thawer, numbers: Sequence[int], field: str) -> None:
-        """Watch the borrowed objects that thawing a field has added."""
+        """Save snapshots of the borrowed objects that a thawer has built so far, for `check_unchanged`.
+
+        `numbers` are the numbers of all borrowed objects in the state, and `field` is named in errors.
+        """
         for number in numbers:
             if number < len(thawer.numbered) and id(value := thawer.numbered[number]) not in self._parts:
                 freezer = Freezer()

@@ -23,7 +23,11 @@ _globals: dict[int, tuple[CodeType, dict[str, Any]]] = {}
 
 
 def register(objects: Iterable[tuple[Any, str, str]], *, is_new_model: bool) -> None:
-    """Make constants of objects, each given with a module and a preferred name."""
+    """Register objects as constants of the current scope, so that snapshots refer to them by name.
+
+    Each object is given with its module and preferred name. Unless `is_new_model`, an object that is already
+    registered keeps its name.
+    """
     enums = {"Truth", "Unset"}
     for value, module, name in objects:
         if is_new_model or id(value) not in SCOPE.get().constants:
@@ -37,6 +41,7 @@ def register(objects: Iterable[tuple[Any, str, str]], *, is_new_model: bool) -> 
 
 
 def _add(value: object, module: str, name: str) -> Constant:
+    """Register one constant and return it. A name that is taken gets a suffix such as ``#2``."""
     for number in count(1):
         unique = name if number == 1 else f"{name}#{number}"
         owner = SCOPE.get().names.setdefault((module, unique), value)
@@ -61,7 +66,10 @@ def is_importable(definition: Any) -> bool:
 
 
 def constant_of(value: Any, name: tuple[str, str] | None = None) -> Constant:
-    """Return the constant for a class or function, or for any object with a module and name."""
+    """Return the `Constant` that refers to an object, and register it if it is new.
+
+    `name` is its module and name, which default to those of a class or function.
+    """
     if known := SCOPE.get().constants.get(id(value)):
         return known
     if name is None and name_of(value) in SCOPE.get().names and not is_importable(value):

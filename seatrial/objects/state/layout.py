@@ -32,7 +32,7 @@ def is_library(module: object) -> bool:
 
 
 class Layout:
-    """The facts about a class that snapshots need, computed once."""
+    """Describes where the instances of a class keep their data: slots, a dict or a built-in base."""
 
     def __init__(self, cls: Any) -> None:
         self.native: Any = next(filter(_is_native, cls.__mro__))
@@ -83,12 +83,14 @@ layout_of: Callable[[type], Layout] = cache(Layout)
 
 
 def _is_native(cls: type) -> bool:
+    """Return whether a class is implemented in C."""
     if not cls.__flags__ & _HEAP_TYPE or cls.__flags__ & _IMMUTABLE_TYPE:
         return True
     return getattr(vars(cls).get("__new__"), "__self__", None) is cls
 
 
 def _is_frozen(cls: Any) -> bool:
+    """Return whether a class forbids assigning attributes, as a frozen dataclass does."""
     if hasattr(cls, "__pydantic_fields_set__"):
         return bool(cls.model_config.get("frozen")) and not cls.__private_attributes__
     if getattr(getattr(cls, "__dataclass_params__", None), "frozen", False):

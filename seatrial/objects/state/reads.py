@@ -1,4 +1,7 @@
-"""Remove what merely reading an object adds to it, so that it can be compared with an unread copy."""
+"""Undo the side effects of reading an object, so that it can be compared with an unread copy.
+
+Reading a `cached_property` stores its result, and looking up a key in a `defaultdict` adds an entry.
+"""
 
 import gc
 from collections import defaultdict, deque

@@ -61,7 +61,10 @@ def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
 
 
 def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
-    """Return the code for a function that is rebuilt in each step, where the monitor cannot find it."""
+    """Return code in instrumented form if it belongs to the model, and otherwise unchanged.
+
+    This is for functions that are rebuilt in each step, which the monitor cannot find to instrument them.
+    """
     from seatrial.objects.runtime.instrument import instrument_code  # noqa: PLC0415  # slow to import
 
     if is_user_code(code, namespace):

@@ -14,7 +14,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 @define(eq=False)
 class Scope:
-    """The results of scanning a model's code and objects."""
+    """What snapshots need to know about one model, such as which objects keep their identity."""
 
     constants: dict[int, Constant] = Factory(dict)
     """The objects that keep their identity, by id."""
@@ -34,7 +34,7 @@ class Scope:
     """If so, the order of each object in a message or a choice so far."""
 
     def derive(self) -> "Scope":
-        """Return a scope for another build of the same model, in which constants remain constants."""
+        """Return a new scope for another build of the same model, which starts with the same constants."""
         return Scope(dict(self.constants), dict(self.external_objects), properties=list(self.properties))
 
 

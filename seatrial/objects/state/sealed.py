@@ -29,7 +29,7 @@ def _asks_only_for_presence(name: str) -> bool:
 
 
 class _Key(str):
-    """A name that notices a lookup, even one by C code, because the dictionary has to compare it."""
+    """A dict key that calls `check` when it is looked up, because the dict then has to compare it."""
 
     __slots__ = ("check",)
     check: Callable[[str], object]
@@ -44,7 +44,10 @@ class _Key(str):
 
 
 class SealedFields(dict[str, Any]):
-    """Calls `check`, which may refuse, with each name that is looked up, or with ``__dict__`` for all."""
+    """An instance dictionary that reports every lookup, even one by C code, to a callback.
+
+    `check` gets the name that is looked up, or ``"__dict__"`` if all are used. It may raise an error.
+    """
 
     def __init__(self, values: Mapping[str, Any], check: Callable[[str], object]) -> None:
         self._check = check

@@ -69,9 +69,14 @@ _FIELDS_SET = "__pydantic_fields_set__"
 
 
 class Freezer:
-    """Takes the snapshots of one state or one `message`, and tracks the aliases between them.
+    """Converts the values of one state or one message to snapshots, and records aliases between them.
 
-    The order of an object's attributes counts with `keeps_order`, or in a state whose model could observe it.
+    Mutable objects are numbered as they are met. A second reference to one becomes `Again` with its number.
+
+    Args:
+        message: Whether the values are the arguments of a message or the options of a choice.
+        keeps_order: Whether the order of an object's attributes counts. It always does in a state whose
+            model could observe it.
     """
 
     def __init__(self, *, message: bool = False, keeps_order: bool = False) -> None:
@@ -114,7 +119,7 @@ class Freezer:
         return [value for value in self._earlier + self._objects if id(value) not in self._shareable]
 
     def restart_numbering(self) -> None:
-        """Give the objects so far negative numbers, so that later ones count from 0."""
+        """Number later objects from 0 again. The objects that were already frozen get negative numbers."""
         self._earlier, self._objects = self._objects, []
         for key in self._numbers:
             self._numbers[key] -= len(self._earlier)
@@ -153,7 +158,7 @@ class Freezer:
         self._objects.append(value)
 
     def _known(self, value: object) -> Any:
-        """Return a reference to an object that is already numbered or is a constant, else None."""
+        """Return the snapshot of an object that was already frozen (an alias) or is a constant, else None."""
         key = id(value)
         if key in self._numbers:
             if key in self._unbuilt:
@@ -335,6 +340,7 @@ class Freezer:
             return False
 
     def _by_layout(self, value: Any, layout: Layout) -> Object:
+        """Freeze an instance by reading its attributes and built-in contents, without running its code."""
         native, attributes = layout.native, layout.attributes(value)
         if layout.is_frozen and _FIELDS_SET in attributes:
             attributes[_FIELDS_SET] = frozenset(set.__iter__(attributes[_FIELDS_SET]))
@@ -350,6 +356,7 @@ class Freezer:
         )
 
     def _by_protocol(self, value: Any, layout: Layout) -> Any:
+        """Freeze an object through ``__reduce_ex__`` or a registered reducer, as `copy` would copy it."""
         cls = type(value)
         if cls is weakref.ref and self._is_message:
             raise ModelError(f"{self._where} has a weak reference; send the object itself")
@@ -394,7 +401,10 @@ class Freezer:
         *,
         can_change: bool,
     ) -> Object:
-        """Freeze the parts of an object in the order in which `Thawer` rebuilds them."""
+        """Return the `Object` snapshot of a value, given the recipe that rebuilds it.
+
+        The parts are frozen in the order in which `Thawer` rebuilds them, so that both number them alike.
+        """
         where, unbuilt = self._where, self._unbuilt
         if can_change:
             self._number(value)
@@ -431,7 +441,10 @@ class Freezer:
         return snapshot
 
     def _check_sent_order(self, snapshot: Object) -> None:
-        """Refuse an object that the model could tell from an earlier one, although a trace could not."""
+        """Raise ModelError if an equal object was sent earlier with its attributes in another order.
+
+        This applies only if the model can observe that order. A trace could not tell the two objects apart.
+        """
         scope = SCOPE.get()
         if scope.observes_order and scope.sent_orders.setdefault(snapshot, snapshot.order) != snapshot.order:
             raise ModelError(
@@ -549,7 +562,10 @@ _FREEZERS = _Freezers(_BUILT_IN_FREEZERS)
 
 
 class Thawer:
-    """Rebuilds the values of one `Freezer`, in the same order. `named` returns a process by its name."""
+    """Builds new values from snapshots. Thaw them in the order in which one `Freezer` took them.
+
+    `named` returns the object that stands for a process, given its name.
+    """
 
     def __init__(self, named: Callable[[ProcessId], Any], *, message: bool = False) -> None:
         self._named = named
@@ -559,7 +575,7 @@ class Thawer:
 
     @property
     def numbered(self) -> list[Any]:
-        """The objects so far that can have aliases."""
+        """The mutable objects that were thawed so far, indexed by their numbers in the snapshots."""
         return self._objects
 
     def thaw(self, snapshot: Any) -> Any:
@@ -568,14 +584,14 @@ class Thawer:
         return snapshot if thaw is None else thaw(self, snapshot)
 
     def restart_numbering(self) -> None:
-        """Do as `Freezer.restart_numbering` did at this point."""
+        """Number later objects from 0 again. Call this where the `Freezer` called its own method."""
         self._earlier, self._objects = self._objects, []
 
     def _alias(self, snapshot: Again) -> Any:
         return (self._earlier if snapshot.number < 0 else self._objects)[snapshot.number]
 
     def substitute(self, replacements: Mapping[int, Any]) -> None:
-        """Resolve later aliases of some thawed objects, given by id, to other objects."""
+        """Make later aliases of some thawed objects refer to replacements, which are given by id."""
         self._objects = [replacements.get(id(value), value) for value in self._objects]
 
     def _each(self, snapshots: Iterable[Any]) -> list[Any]:

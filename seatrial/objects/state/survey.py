@@ -1,4 +1,9 @@
-"""Find the classes, functions and sentinels that a model can reach, before any snapshot is taken."""
+"""Find the classes, functions and sentinels that a model can reach, before any snapshot is taken.
+
+A snapshot copies values, but some objects must keep their identity. With a global ``EMPTY = object()``, the
+test ``self.slot is EMPTY`` must still be true after the state has been frozen and thawed. A `ModelSurvey`
+walks from the processes through their fields, classes and code, and registers such objects as constants.
+"""
 
 from argparse import Namespace
 from collections import deque
@@ -44,6 +49,7 @@ class Reach(IntEnum):
 
 
 def _is_foreign(module: object) -> bool:
+    """Return whether a module belongs to a library or a tool, and so not to the model."""
     name = str(module)
     return is_library(name) or (name.partition(".")[0] in _TOOLS and not name.startswith("seatrial.examples"))
 
@@ -54,7 +60,10 @@ def _is_foreign_class(cls: type) -> bool:
 
 
 class ModelSurvey:
-    """A breadth-first walk from some roots through fields, classes, code and the variables it mentions."""
+    """The objects that a model can reach from some roots, found by a breadth-first walk.
+
+    The walk follows fields, classes, functions and the variables that their code mentions.
+    """
 
     def __init__(self, roots: Iterable[object], reach: Reach = Reach.FIELD) -> None:
         self.generators: list[tuple[CodeType, dict[str, Any]]] = []
@@ -119,7 +128,10 @@ class ModelSurvey:
                 yield from held_values(value)
 
     def register(self, *, is_new_model: bool = False) -> None:
-        """Make constants of the objects whose identity matters."""
+        """Register the classes, functions and sentinels that were found as constants of the scope.
+
+        The other objects that steps or properties mention are recorded as `Scope.external_objects`.
+        """
         definitions, instances = [], []
         for value, reach, name in self._found.values():
             if isinstance(value, type) or (isinstance(value, FunctionType) and reach > Reach.FIELD):
@@ -132,12 +144,14 @@ class ModelSurvey:
         constants.register([*definitions, *instances], is_new_model=is_new_model)
 
     def _is_in_model(self, value: Any) -> bool:
+        """Return whether the walk has found a value, or one of the items of that container."""
         members = value.values() if type(value) is dict else value if type(value) in {list, tuple} else ()
         return id(value) in self._found or any(
             id(member) in self._found and not callable(member) for member in members
         )
 
     def _is_sentinel(self, value: Any, reach: Reach) -> bool:
+        """Return whether an instance must keep its identity in snapshots, instead of being copied."""
         cls: Any = type(value)
         if isinstance(value, (Named, Enum, ModuleType, *_WRAPPERS)) or isroutine(value):
             return False
@@ -223,7 +237,7 @@ class ModelSurvey:
 
 
 def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
-    """Yield the objects that a value holds, each with a name for readers."""
+    """Yield the items and attributes of a value, each after a label such as ``name[0]``."""
     layout = layout_of(type(value))
     if isinstance(value, dict):
         for index, (key, item) in enumerate(dict.items(value)):

@@ -28,7 +28,7 @@ set_fields = vars(Named)["__dict__"].__set__
 
 @frozen(cache_hash=True)
 class Who(Opaque):
-    """A process reference, distinct from the string with its name."""
+    """The snapshot of a reference to a process. It differs from the string with the process's name."""
 
     name: ProcessId
 
@@ -37,7 +37,7 @@ class Who(Opaque):
 
 
 class Truth(TextEnum):
-    """A bool, distinct from 1 and 0."""
+    """The snapshot of a bool. It differs from the snapshots of 1 and 0."""
 
     NO = False
     YES = True
@@ -77,7 +77,7 @@ class Unset(TextEnum):
 
 @frozen(cache_hash=True)
 class Number(Opaque):
-    """A float, as text: 1.0 differs from 1, and NaN equals itself."""
+    """The snapshot of a float. It is text, so that 1.0 differs from 1 and NaN equals itself."""
 
     text: str
 
@@ -87,7 +87,7 @@ class Number(Opaque):
 
 @frozen(cache_hash=True)
 class Member(Opaque):
-    """An enum member with the name of its class, distinct from the value that it equals."""
+    """The snapshot of an enum member, with the name of its class. It differs from the member's value."""
 
     of: str
     member: Any
@@ -98,7 +98,7 @@ class Member(Opaque):
 
 @frozen(cache_hash=True)
 class Octets(Opaque):
-    """Bytes, decoded as Latin-1."""
+    """The snapshot of a bytes object, decoded as Latin-1."""
 
     text: str
 
@@ -108,7 +108,7 @@ class Octets(Opaque):
 
 @frozen(cache_hash=True)
 class Tuple(Opaque):
-    """A tuple. Lists are more common, so their snapshots are the plain tuples."""
+    """The snapshot of a tuple. Plain tuples are the snapshots of lists, which are more common."""
 
     items: tuple[Any, ...]
 
@@ -118,7 +118,7 @@ class Tuple(Opaque):
 
 @frozen(cache_hash=True)
 class FrozenSet(Opaque):
-    """A frozenset. The snapshot of a set is a plain frozenset."""
+    """The snapshot of a frozenset. Plain frozensets are the snapshots of sets."""
 
     items: frozenset[Any]
 
@@ -128,7 +128,7 @@ class FrozenSet(Opaque):
 
 @frozen(cache_hash=True)
 class Dict(Opaque):
-    """A dict, in insertion order."""
+    """The snapshot of a dict, with its items in insertion order."""
 
     pairs: tuple[tuple[Any, Any], ...]
 
@@ -153,7 +153,7 @@ def _sorted_by_process(pairs: tuple[tuple[Any, Any], ...]) -> tuple[tuple[Any, A
 
 @frozen(cache_hash=True)
 class Unordered(Dict):
-    """An `UnorderedDict`, sorted by key."""
+    """The snapshot of an `UnorderedDict`, with its items sorted by key."""
 
     pairs: tuple[tuple[Any, Any], ...] = field(converter=_sorted_by_process)
 
@@ -198,7 +198,7 @@ class Again(Opaque):
 
 @frozen(cache_hash=True)
 class Object(Opaque):
-    """Any other object: ``make(*arguments)``, filled as the copy protocol would fill it.
+    """The snapshot of any other object: the call ``make(*arguments)``, and the contents to fill in.
 
     `attributes` are sorted by name, and `order` is their original order if that differs. Only an object that
     `can_change` has aliases.

@@ -182,7 +182,7 @@ def _actions(  # noqa: PLR0917  # private
 
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
-    """Return a test for whether one of the calls is enabled and has no effect."""
+    """Return the test of whether one of some events is enabled at a process, but would change nothing."""
     involved = (process, *system.shared_objects[process])
 
     def project(local: Local) -> Hashable:
@@ -211,7 +211,10 @@ def _phrase(cls: type, method: str) -> str:
 
 
 def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
-    """Return the lists whose members start alike. A search with symmetry verifies that they behave alike."""
+    """Return the lists of processes that are candidates for symmetry reduction.
+
+    Their members have the same class and initial state. The search verifies that they also behave alike.
+    """
     starts = {name: dumps({**encode(state), "place_": ""}) for name, state in system.start.items()}
     text = "".join(starts.values())
 

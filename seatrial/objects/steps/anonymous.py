@@ -54,7 +54,7 @@ class Post:
 
 
 def with_mailbox(react: React, *, merges: bool) -> React:
-    """Extend a transition function to the mailbox."""
+    """Wrap a transition function so that the `Mailbox` pseudo-process records every step's messages."""
 
     def extended(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         sends: Messages = ()
@@ -83,14 +83,17 @@ def with_mailbox(react: React, *, merges: bool) -> React:
 
 
 def _posting(outcome: Any, sends: Messages) -> Any:
-    """Pass on the messages of a part, or those of an earlier one."""
+    """Return an outcome that passes messages on to the mailbox: `sends` if there are any, else its own."""
     if outcome is None or outcome is UNDECIDED or not (sends := sends or outcome.sends):
         return outcome
     return Outcome(outcome.local, outcome.sends, Post(outcome.passes, sends))
 
 
 def reading_mailbox(function: Callable[..., Any]) -> Callable[..., Any]:
-    """Adapt a function of tuples of process states to tuples that end with the mailbox."""
+    """Wrap a property's check so that it accepts tuples of local states that end with the mailbox.
+
+    The mailbox is removed, and its messages become the links of the first process.
+    """
 
     def merged(states: Sequence[Any]) -> tuple[State, ...]:
         if not states or type(states[-1]) is not Mailbox:

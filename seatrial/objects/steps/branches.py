@@ -1,4 +1,4 @@
-"""Derive the action for particular choices from the action whose step makes them."""
+"""Create the *branches* of an action: one action for each result of the `choose` calls in its step."""
 
 from collections.abc import Hashable, Iterator, Mapping, Sequence
 from functools import cache, cached_property
@@ -13,7 +13,7 @@ from seatrial.objects.steps.events import Chosen, Drop, With
 
 
 class Branches:
-    """The branches of a system's actions. `branch_of` returns the same object for the same arguments."""
+    """Creates and caches branches. ``branch_of(process, event, choices)`` returns the action for them."""
 
     def __init__(self, kinds: Sequence[ActionKind], stutters: Mapping[Hashable, Stutter]) -> None:
         self._kinds, self._stutters = kinds, stutters
@@ -24,6 +24,7 @@ class Branches:
         return {key: action for kind in self._kinds for action in kind.static for key in _events(action)}
 
     def _base(self, process: ProcessId, event: Event) -> Action:
+        """Return the action, without choices, in which a process handles an event."""
         if not hasattr(event, "message"):
             return self._static[process, event]
         actions = (kind.for_message(event.message) for kind in self._kinds if kind.for_message)
@@ -45,7 +46,10 @@ class Branches:
 
 
 def _events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
-    """Pair each process of an action with each of its events: one may be passed on by shared objects."""
+    """Yield every pair of a process and an event in an action.
+
+    An event may reach another process than the one that it is listed with, because shared objects pass it on.
+    """
     for process, _ in action.parts:
         for _, event in action.parts:
             yield process, event.event if isinstance(event, With) else event

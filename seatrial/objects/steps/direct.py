@@ -1,8 +1,13 @@
-"""The direct path: run steps on states that consist of cells, and memoize them by the values that they use.
+"""The direct path: run a step quickly, and reuse its result in every state that looks the same to it.
 
-It knows only how steps usually end: disabled, or with a successor that is the same in every order of their
-sets. Anything else raises `DetourError`, and `seatrial.objects.steps.step` runs the step again to find out
-what happened.
+The general path (`seatrial.objects.steps.step`) thaws every field before a step and freezes every field after
+it, although most steps use only a few. The direct path keeps a state as *cells*, one for each field, copies a
+field only when the step reads it, and memoizes the changes by the values that were read. For example,
+``self.term += 1`` runs once for each term, whatever the log contains.
+
+It handles only the usual outcomes: a step is disabled, or has a successor that is the same in every order of
+its sets. Anything else raises `DetourError`, and the general path runs the step again to find out what
+happened. Wherever the direct path gives a result, the general path must give the same one.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -53,7 +58,7 @@ _UNUSUAL = (Exception, ModelError)
 
 
 class _Actor:
-    """What the direct path keeps about one process and its shared objects."""
+    """The direct path's data for one process and its shared objects: their copiers, and a memo per event."""
 
     def __init__(
         self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool], runner: Runner
@@ -63,9 +68,16 @@ class _Actor:
         self.copiers = [own.copier for own in fields]
         self._images, self._shared = self.copiers[0].images, [*enumerate(self.copiers)][1:]
         self.calls: dict[int, _Call] = {}
-        """By the id of the event, which an invocation keeps alive. That is quicker than its hash."""
+        """The call and the memo of each event, by its id, which is quicker to look up than its hash.
+
+        The invocation keeps the event alive, so the id cannot be reused.
+        """
 
     def prepare(self, event: Event) -> _Call:
+        """Create, store and return the method call and the empty memo for an event.
+
+        Raises DetourError for a crash or a stop, which only the general path handles.
+        """
         if isinstance(event, Crash | Stop):
             raise DetourError
         invocation = self.stepper.invocation(event)
@@ -76,7 +88,7 @@ class _Actor:
         return call
 
     def images(self, states: StepStates) -> tuple[list[Image], Parts]:
-        """Return the image of each state, and all their parts in a row."""
+        """Return the `Image` of each state, and the parts of all their fields in one tuple."""
         image = self._images.get(id(states[0])) or self.copiers[0].image(states[0])
         images, parts = [image], image[1]
         for index, copier in self._shared:
@@ -85,6 +97,7 @@ class _Actor:
         return images, parts
 
     def effect(self, states: StepStates, images: list[Image], delta: _Delta) -> StepEffect:
+        """Return the `StepEffect` of applying a run's changes and messages to the states before it."""
         changes, sends = delta
         state = self.copiers[0].successor(images[0], changes[0]) if changes[0] else states[0]
         after: StepStates = (state,)
@@ -96,7 +109,7 @@ class _Actor:
 
 
 class DirectPath:
-    """Runs the steps of a system under one runner. `results` and `explore` work only inside `batch`."""
+    """Runs and memoizes the steps of a system. Call `results`, `explore` and `run` only inside `batch`."""
 
     def __init__(self, system: System, steppers: dict[str, Stepper], runner: Runner) -> None:
         self.runner, self._system = runner, system
@@ -121,12 +134,15 @@ class DirectPath:
         self._active: _Actor | None = None
         self._memoized = 0
         self.runs = 0
-        """The runs that the memo lacked."""
+        """How many times a step had to be run because the memo did not have its result."""
         self._outbox: list[Any] = []
         self._step: dict[str, Any] = {}
 
     def batch(self, function: Callable[[], T]) -> T:
-        """Call a function that runs any number of steps. Raises DetourError if one takes long."""
+        """Set up the context for running steps, call `function` in it, and return its result.
+
+        Raises DetourError if a single step takes long.
+        """
         self._copiers.trim()
         if self._generation != self._copiers.generation:
             self._generation = self._copiers.generation
@@ -142,11 +158,13 @@ class DirectPath:
             self._activate(None)
 
     def _forget(self) -> None:
+        """Drop all memoized runs."""
         self._memoized = 0
         for actor in self._actors.values():
             actor.calls.clear()
 
     def _activate(self, actor: _Actor | None) -> None:
+        """Let one actor's processes access their fields, and turn the previous ones back into references."""
         if self._active is not None:
             self._active.stepper.deactivate()
         self._active = actor
@@ -154,7 +172,10 @@ class DirectPath:
             actor.stepper.activate()
 
     def results(self, states: StepStates, event: Event) -> StepEffect | dict[Choices, Result] | None:
-        """Return the effect of a step, or those of its choices if it makes any, or None if it is disabled."""
+        """Return the effect of an event on a process and its shared objects, or None if it is disabled.
+
+        If the step calls `choose`, the result is a dict with the effect of each enabled sequence of choices.
+        """
         actor = self._actors[states[0].place_]
         call = actor.calls.get(id(event)) or actor.prepare(event)
         try:
@@ -172,7 +193,11 @@ class DirectPath:
     def explore(
         self, states: StepStates, event: Event, pending: list[Choices], runs: int = 0
     ) -> Iterator[tuple[Choices, StepEffect]]:
-        """Like `Stepper.explore`, from the `pending` choices. It may be resumed in a later batch."""
+        """Yield each enabled sequence of choices of a step with its effect, depth first.
+
+        `pending` is the stack of choice prefixes that remain to be run, and `runs` counts the runs so far.
+        The iterator may be resumed in a later batch.
+        """
         actor, generation = self._actors[states[0].place_], None
         try:
             while pending:
@@ -218,10 +243,12 @@ class DirectPath:
             raise DetourError from None
         return run, call[1].reads_of(parts, choices)
 
-    def _memoize(  # private, and keywords are slower
-        self, actor: _Actor, parts: Parts, call: _Call, choices: Choices
-    ) -> _Run:
-        """Run a step with some choices and the first option of all others, and store the run."""
+    def _memoize(self, actor: _Actor, parts: Parts, call: _Call, choices: Choices) -> _Run:
+        """Run a step that the memo lacks, store the run, and return it.
+
+        The run makes the given choices, and takes the first option of any further ones. It first tries to
+        track single items of containers, and falls back to whole fields if the code refuses a proxy.
+        """
         if actor is not self._active:
             self._activate(actor)
         if self._memoized > MAX_RESULTS:
@@ -248,6 +275,10 @@ class DirectPath:
     def _run_in_all_orders(
         self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices
     ) -> _Run:
+        """Run a step, repeat it in the other set orders that the budget allows, and return the run.
+
+        Raises DetourError if two orders give different results.
+        """
         runner = self.runner
         delta, options = self._run(actor, parts, invocation, choices, ())
         if runner.attempt.choices:
@@ -263,10 +294,14 @@ class DirectPath:
                 raise DetourError
         return run
 
-    def _run(  # as above
+    def _run(
         self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Choices]]:
-        """Run a step once. Return its changes, or None if it is disabled, and the options that it met."""
+        """Run a step once, with the set orders of a plan.
+
+        Return its changes, or None if it is disabled, and the options of each `choose` beyond the given
+        choices.
+        """
         step = self._step
         runner = self.runner
         was_partial = False
@@ -282,7 +317,9 @@ class DirectPath:
                 raise DetourError
             if fields.tracks and runner.attempt.may_notice_proxies:
                 raise DetourError
-        if was_partial and runner.attempt.may_bypass_attributes:  # it may have missed a field
+        if was_partial and runner.attempt.may_bypass_attributes:
+            # Code that bypasses attribute access may have missed a field that was not loaded yet, so this
+            # event gets all its fields from now on.
             memo = StepMemo(actor.fields, [False] * len(actor.fields), can_track=False)
             actor.calls[id(invocation.event)] = invocation, memo
             raise DetourError
@@ -290,7 +327,7 @@ class DirectPath:
         return delta, step["options"]
 
     def _delta(self, actor: _Actor, result: object) -> _Delta:
-        """Return what the run that has just returned `result` has done."""
+        """Return the changed fields and the messages of the run that has just returned `result`."""
         if result is not None and type(result) is not Sent:
             if type(result) is CoroutineType:
                 result.close()  # or Python would warn that it was never awaited

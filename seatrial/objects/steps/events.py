@@ -56,7 +56,10 @@ class Chosen:
 
 @frozen(cache_hash=True)
 class With:
-    """An event with the states of a process's shared objects. Each appends its own to `seen` in turn."""
+    """An event that collects the states of shared objects on its way to the process that handles it.
+
+    Each shared object appends its own state to `seen`.
+    """
 
     event: Event
     seen: tuple[State, ...] = ()
@@ -75,7 +78,7 @@ class Offer:
 
 @frozen(cache_hash=True)
 class Become:
-    """The event that writes back shared objects. Each takes the first state and passes on the rest."""
+    """The event that writes back new states. Each receiver takes the first and passes on the rest."""
 
     states: tuple[State, ...]
 
@@ -86,7 +89,7 @@ def without_choices(event: Event) -> Event:
 
 
 def call_of(event: Event) -> Call:
-    """Return the call that an event stands for."""
+    """Return the method name and arguments that an event calls. A crash or a stop gives ``restart``."""
     event = without_choices(event)
     payload: Any = event.message.payload if isinstance(event, Receive) else event
     return payload if isinstance(payload, Call) else Call("restart")

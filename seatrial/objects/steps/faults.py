@@ -15,7 +15,10 @@ from seatrial.objects.system import System
 
 
 def parts_of(system: System, name: str, event: Event) -> Parts:
-    """Return the parts of an event at a process: read its shared objects, react, write them back."""
+    """Return the (process, event) pairs of the joint action in which a process handles an event.
+
+    Its shared objects first pass their states to it, and receive their new states afterwards.
+    """
     shared = list(map(ProcessId, system.shared_objects[name]))
     record: Parts = ((system.mailbox, Passed()),) if system.mailbox else ()
     if not shared:

@@ -61,7 +61,10 @@ def dequeue(links: Links, event: Dequeue, *, ordered: bool) -> Links | None:
 
 
 def drop(links: Links, message: Message, *, ordered: bool) -> dict[int, Links]:
-    """Return each distinct result of losing one copy of a message, by the copy's position on its link."""
+    """Return the sender's links after the loss of one copy of a message, by the position of that copy.
+
+    Positions count from 1. Of those that give equal links, only the first is included.
+    """
     queues, results = _queues(links), dict[Links, int]()
     queue = queues.get(message.destination, [])
     for index, payload in enumerate(queue):

@@ -89,7 +89,10 @@ class Reactions:
         return self._react(process, local, event, self._results)
 
     def react_all(self, queries: Sequence[Query]) -> list[Any]:
-        """Return what `react` would for the queries that the direct path answers, and else UNDECIDED."""
+        """Return the outcome of each query, as `react` would, but in one batch of the direct path.
+
+        The outcome is `UNDECIDED` for a query that needs the general path.
+        """
         outcomes: list[Any] = []
 
         def run(results: _Results) -> None:
@@ -125,6 +128,7 @@ class Reactions:
         return parts
 
     def direct_path(self) -> DirectPath | None:
+        """Return the direct path of this system, or None if it is disabled or a step was too slow for it."""
         if not FAST_PATHS.get():
             return None
         runner = runner_for(self._roots)
@@ -133,6 +137,7 @@ class Reactions:
         return self._path if runner.is_open else None
 
     def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
+        """Dispatch an event by its type, and return the outcome. `results` runs a step's method."""
         system, kind = self._system, type(event)
         if kind is Offer:
             seen = (*event.seen, local)
@@ -181,6 +186,7 @@ class Reactions:
             return {(): Refusal(str(error))}
 
     def _results(self, states: StepStates, event: Event) -> _Found:
+        """Run a step on the direct path or, if that cannot handle it, on the general path."""
         if path := self.direct_path():
             with suppress(DetourError):
                 return path.batch(partial(path.results, states, event))
@@ -190,7 +196,11 @@ class Reactions:
     def _step(
         self, states: StepStates, event: Event, results: _Results, owner: int = _FIRST
     ) -> Outcome | None:
-        """Run an event for the first of `states`, as the reaction of the one at index `owner`."""
+        """Run a step of the process ``states[0]``, and return its outcome, or None if it is disabled.
+
+        The other states are those of its shared objects. `owner` is the index of the state whose reaction
+        this is: the outcome has its new value, and passes the other new states on.
+        """
         system, local = self._system, states[0]
         choices: Choices = ()
         if type(event) is Chosen:
@@ -220,7 +230,7 @@ class Reactions:
         return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
-        """Keep the results of a step with choices for its branches, and return them."""
+        """Cache the results of a step that calls `choose`, for when its branches are taken. Return them."""
         if type(results) is dict and results:
             if self._kept_size > MAX_KEPT:
                 self._kept, self._kept_size = [{}, self._kept[0]], 0
@@ -231,7 +241,7 @@ class Reactions:
     def _branch(
         self, states: StepStates, event: Event, results: Mapping[Choices, Result], owner: int
     ) -> Outcome | None:
-        """Return the branches of a step that calls `choose`."""
+        """Return an outcome with an action for each sequence of choices of a step, or None if it has none."""
         process, keeps_idle = states[0].place_, type(event) is not Do
         branches = [
             self.branch_of(process, event, choices)
@@ -242,7 +252,10 @@ class Reactions:
         return Branching(unchanged.local, (), unchanged.passes, tuple(branches)) if branches else None
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
-        """Lose a message. If it matters which copy is lost, each position is a branch."""
+        """Remove a lost message from its sender's links, and return the outcome.
+
+        If it matters which of several copies is lost, the outcome has a branch for each position.
+        """
         plain = without_choices(event)
         results = drop(local.links_, plain.message, ordered=self._system.ordered)
         if isinstance(event, Chosen):
@@ -254,7 +267,11 @@ class Reactions:
         return _relinked(local, next(iter(results.values()), None))
 
     def sending(self, effect: StepEffect) -> tuple[StepStates, Messages]:
-        """Return the states and messages of a step as the network needs them: anonymous, or in the links."""
+        """Return the new states and the messages of a step, adapted to the system's network.
+
+        Anonymous messages lose their sender. Otherwise, they are added to the sender's links if it records
+        them.
+        """
         system, (local, *shared), sends = self._system, effect.states, effect.sends
         if system.anonymous_messages:
             sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
@@ -264,7 +281,10 @@ class Reactions:
         return (local, *shared), sends
 
     def _passing(self, states: tuple[Any, ...], sends: Messages, owner: int) -> Outcome:
-        """Return an outcome with the first or the last of some states, which passes the others on."""
+        """Return an outcome whose local state is ``states[owner]``, and which writes back the others.
+
+        The other states are passed to the following parts of the action in a `Become` event.
+        """
         others = states[1:] if owner == _FIRST else states[:-1]
         if owner == _FIRST or len(others) > 1:
             return Outcome(states[owner], sends, Become(others) if others else _DONE)
@@ -288,4 +308,5 @@ def _can_run(local: State, event: Event) -> bool:
 
 
 def _relinked(local: State, links: Any) -> Outcome | None:
+    """Return the outcome that gives a state new links, or None if `links` is None."""
     return None if links is None else Outcome(with_links(local, links))

@@ -63,7 +63,10 @@ _Initial = tuple[dict[ProcessId, Outcome], tuple[Any, ...], tuple[str, ...]]
 
 
 def with_initial_states(compiled: core.System, system: System, reactions: Reactions) -> core.System:
-    """Return a compiled system that starts after its `initially` methods. Raises WrongUsage if one fails."""
+    """Return a compiled system whose initial states are the results of its `initially` methods.
+
+    Raises WrongUsage if such a method fails, or if no initial state remains.
+    """
     starts = system.starts = _Starts(compiled, system, reactions)
     if not starts.calls:
         return compiled
@@ -140,14 +143,20 @@ class _Starts:
                 yield initial
 
     def are_combinations(self, count: int) -> bool:
-        """Return whether several methods make more than so many local states, and do so soon."""
+        """Return whether several `initially` methods together produce over `count` local states.
+
+        Only the first ``2 * count`` initial states are examined.
+        """
         if len(self.calls) < 2:
             return False
         sample = islice(self.initial_states(), 2 * count)
         return len({outcome.local for outcomes, _, _ in sample for outcome in outcomes.values()}) > count
 
     def _extend(self, initial: _Initial, index: int) -> Iterator[_Initial]:
-        """Yield the results of one method. It runs again only if the states that it can read have changed."""
+        """Yield each result of applying the `initially` method at an index to a partial initial state.
+
+        The method runs again only if the states that it can read have changed since its last run.
+        """
         outcomes, choices, labels = initial
         name = self.calls[index][0]
         before = [outcomes[ProcessId(other)] for other in (name, *self._system.shared_objects[name])]
@@ -156,7 +165,7 @@ class _Starts:
             yield outcomes | changed, choices + choice, labels + label
 
     def _run(self, before: list[Outcome], index: int) -> Iterator[_Initial]:
-        """Yield what each result of one method adds to an initial state."""
+        """Run the `initially` method at an index, and yield the changed states, choices and labels."""
         name, events = self.calls[index]
         changes: list[_Initial] = []
         states = tuple([outcome.local for outcome in before])
@@ -180,7 +189,10 @@ class _Starts:
             self._last_results[index] = before, changes
 
     def prepare(self) -> Iterator[None]:
-        """Compute the branches, and yield after each. An interrupted enumeration leaves no partial result."""
+        """Create an action for each initial state, and yield after each so that the caller can interrupt.
+
+        An interrupted enumeration leaves no partial list of actions.
+        """
         if self._branches:
             return
         branches: list[Action] = []

@@ -59,7 +59,11 @@ _Call = Callable[..., Any]
 
 
 class Invocation:
-    """The call of a process's method for an event. `call` is None if each call needs its own arguments."""
+    """The method and arguments with which a process handles an event.
+
+    `call` is the result of `bind` if it can be reused, and None if each run needs new copies of the
+    arguments.
+    """
 
     __slots__ = ("_process", "_system", "call", "event", "method")
 
@@ -70,7 +74,7 @@ class Invocation:
         self.call = self.bind() if is_constant else None
 
     def bind(self) -> tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]:
-        """Return the method with new copies of its arguments."""
+        """Return the function to call, and new copies of its positional and keyword arguments."""
         process, payload, is_message = self._process, call_of(self.event), isinstance(self.event, Receive)
         cls, name = type(process), payload.method
         thawer = Thawer(self._system.participants.__getitem__, message=is_message)
@@ -84,7 +88,7 @@ class Invocation:
 
 
 class Stepper:
-    """Runs any step of one process, under the full guard unless its code has a `Proof`."""
+    """Runs the steps of one process on the general path, which handles failures and explains errors."""
 
     def __init__(self, system: System, name: str) -> None:
         self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Choices]] = {}
@@ -101,12 +105,12 @@ class Stepper:
             activate()
 
     def deactivate(self) -> None:
-        """Turn them back into references."""
+        """Turn the process and its shared objects back into references, whose fields are private."""
         for deactivate in self._deactivations:
             deactivate()
 
     def messages(self, outbox: Iterable[tuple[str, Call]]) -> tuple[Message, ...]:
-        """Return the messages that a run has sent."""
+        """Convert the destinations and calls in a run's outbox to messages from this process."""
         return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
@@ -139,7 +143,7 @@ class Stepper:
                 yield (), self._refusal(event, error)
 
     def explore(self, run: Callable[[Choices], _Run[Any]], event: Event) -> Iterator[tuple[Choices, Any]]:
-        """Traverse the tree of choices, depth first."""
+        """Call `run` for every sequence of choices, depth first, and yield the enabled ones with results."""
         pending, runs = list[Choices]([()]), 0
         while pending:
             choices, runs = pending.pop(), runs + 1
@@ -157,7 +161,11 @@ class Stepper:
                 yield choices, result
 
     def _results_in_any_order(self, states: StepStates, event: Event) -> list[tuple[Choices, Result]]:
-        """Allow the order of a set to decide which choices lead to which result, but not the results."""
+        """Return all results of a step whose options of `choose` depend on the order of a set.
+
+        The order may decide which choices lead to which result. Raises OrderError if it changes the set of
+        results.
+        """
 
         def attempt(call: _Call) -> list[tuple[Choices, Result]]:
             return [*self.explore(lambda choices: self._attempt(states, event, choices, call), event)]
@@ -178,7 +186,7 @@ class Stepper:
         return self._outcome(event, run[0]), run[1]
 
     def _outcome(self, event: Event, result: Result | None) -> object:
-        """Return what must not depend on the order of a set. It excludes the text of an error."""
+        """Return the part of a result that must be equal in all set orders, which omits an error's text."""
         if not isinstance(result, StepEffect):
             return result and Failure
         if isinstance(event, Do) and result.is_idle:
@@ -186,6 +194,11 @@ class Stepper:
         return result.states, self._system.sends_key(result.sends)
 
     def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run[Result]:
+        """Run a step once with the given choices, from freshly thawed states.
+
+        Return its result, or None if it is disabled, and the options of each `choose` beyond the given
+        choices.
+        """
         system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
         step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
         step["choices"], step["options"] = [*reversed(choices)], []
@@ -227,13 +240,13 @@ class Stepper:
             self._system.load(process, state, self._system.participants)
 
     def _store(self, states: StepStates) -> StepStates:
-        """Return the states of the processes. One that has not changed is the same object as before."""
+        """Freeze the processes after a step. An unchanged process keeps its state object from `states`."""
         freezers = dict[str, Freezer]()
         frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
         return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])
 
     def _call(self, event: Event, call: _Call) -> None:
-        """Call the method for an event through the monitor's `call`."""
+        """Apply an event to the process: stop it, crash it, or call its method through the guard `call`."""
         process = self._processes[0]
         if isinstance(event, Stop):
             object.__setattr__(process, "is_stopped", True)
@@ -251,7 +264,11 @@ class Stepper:
 
 
 def branches_after(choices: Choices, options: Iterable[Choices]) -> tuple[Choices, list[Choices]]:
-    """Return all choices of a run that met more options, and the starts of the other runs, last first."""
+    """Return the complete choices of a run, and the choice prefixes that remain to be run.
+
+    The run was given `choices`, and took the first of each further tuple of `options`. The prefixes are in
+    stack order, so the last is to be run first.
+    """
     others = []
     for alternatives in options:
         others += [(*choices, option) for option in alternatives[:0:-1]]
@@ -279,7 +296,7 @@ def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
 
 
 def _check_result(result: object, event: Event) -> None:
-    """Raise ModelError if the body of a method has not run, or if a sender may be relying on its result."""
+    """Raise ModelError if a step returned a coroutine or a generator, or a handler returned a value."""
     if isinstance(result, Coroutine | Generator):
         result.close()
     if isinstance(result, Coroutine | Generator | AsyncGenerator):

@@ -39,7 +39,7 @@ class Cursor:
 
 
 def cursor(iterable: Any) -> Any:
-    """Return a `Cursor` for an iterable that needs one, and any other unchanged."""
+    """Return a `Cursor` over a dict, a dict view or a deque. Any other iterable is returned unchanged."""
     container = dict_behind(iterable) if type(iterable) in VIEWS else iterable
     cls = type(canonical(container) if isinstance(container, dict) else container)
     if getattr(cls, "__iter__", None) in {dict.__iter__, OrderedDict.__iter__, deque.__iter__}:

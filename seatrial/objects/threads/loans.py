@@ -21,7 +21,7 @@ _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LI
 
 
 def register_shared(shared: Iterable[object], survey: ModelSurvey) -> None:
-    """Record which fields of shared objects a thread's variables may refer to."""
+    """Record the fields of shared objects that the model may reassign. A `Loan` cannot refer to those."""
     for owner in shared:
         SCOPE.get().reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
 
@@ -42,7 +42,7 @@ class Loan:
 
 
 class _Conversion:
-    """Replaces values in the variables of a thread and of its helpers, preserving aliases."""
+    """The base class for replacing the values in a thread's variables, while preserving aliases."""
 
     def __init__(self) -> None:
         self._done: dict[int, tuple[Any, Any]] = {}

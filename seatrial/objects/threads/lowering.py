@@ -56,13 +56,13 @@ _EVALUATED_FIRST: dict[type, str] = {
 
 
 class Lowering:
-    """Lowers the blocks of one function."""
+    """Rewrites the statements of one generator function so that each ``yield`` is a plain statement."""
 
     def __init__(self) -> None:
         self._numbers = count(1)
 
     def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:
-        """Return a lowered block. Unsupported uses of ``yield`` stay as they are."""
+        """Return equivalent statements with only plain ``yield`` statements. Unsupported ones are kept."""
         result: list[ast.stmt] = []
         for statement in statements:
             text = summary(statement)
@@ -91,7 +91,10 @@ class Lowering:
 
 
 def _delegate(statement: Any) -> list[Any]:
-    """Hoist a ``yield from`` that a statement evaluates before anything else."""
+    """Rewrite a statement that begins by evaluating ``yield from`` as a loop over a `Frame`.
+
+    Return the replacement statements, or an empty list if the statement has no such form.
+    """
     parent, attribute, node = None, "", statement
     if isinstance(node, ast.AugAssign) and isinstance(node.target, ast.Name):
         parent, attribute, node = node, "value", node.value
@@ -111,6 +114,7 @@ def _delegate(statement: Any) -> list[Any]:
 
 
 def _with(node: ast.With, number: str) -> list[Any]:
+    """Return the ``try`` statement, and the calls around it, that are equivalent to a ``with`` statement."""
     item, *rest = node.items
     body = [ast.copy_location(ast.With(rest, node.body), node)] if rest else node.body
     target = item.optional_vars or ast.copy_location(ast.Name(generated_name("unused"), ast.Store()), node)
@@ -118,7 +122,10 @@ def _with(node: ast.With, number: str) -> list[Any]:
 
 
 def _detach(clauses: list[Any], number: str) -> list[Any]:
-    """Make clauses record that they were chosen, and return ``if`` statements with their bodies."""
+    """Move the bodies that yield out of ``case`` or ``except`` clauses, and return them as ``if`` branches.
+
+    Each such clause then only records that it was chosen.
+    """
     branches: list[Any] = []
     for index, clause in enumerate(clauses):
         if contains(clause.body, YIELDS):
@@ -131,7 +138,7 @@ def _detach(clauses: list[Any], number: str) -> list[Any]:
 
 
 def _handlers(node: ast.Try, number: str) -> list[Any]:
-    """Move the handlers that yield behind their ``try`` statement."""
+    """Return a ``try`` statement followed by those of its handlers that yield, or nothing if none does."""
     yielding = [handler for handler in node.handlers if contains(handler.body, YIELDS)]
     for handler in yielding:
         inner = {*walk(part for part in walk(handler.body) if isinstance(part, ast.ExceptHandler))}
@@ -146,7 +153,10 @@ def _handlers(node: ast.Try, number: str) -> list[Any]:
 
 
 def _finally(node: ast.Try, number: str) -> list[Any]:
-    """Move a ``finally`` block behind its ``try`` statement, and then repeat the jump that led to it."""
+    """Return statements that run a ``finally`` block after its ``try`` statement instead of inside it.
+
+    They end by repeating the ``return``, ``break``, ``continue`` or ``raise`` that left the ``try``.
+    """
     final, node.finalbody = node.finalbody, []
     jumps = _Jumps(number)
     jumps.generic_visit(node)

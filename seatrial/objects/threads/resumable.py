@@ -1,4 +1,13 @@
-"""Compile and run generator functions whose position and variables are ordinary values."""
+"""Compile and run generator functions whose position and variables are ordinary values.
+
+A search must copy, compare and hash a thread that is paused at a ``yield``, and Python cannot do that with a
+generator. A `Resumable` therefore recompiles the function's source. `lowering` simplifies its statements,
+`variables` finds the variables that are live at each ``yield``, and `rewriting` produces a plain function
+that jumps to one ``yield`` and returns at the next.
+
+For example, a thread that is paused in ``x = self.n; yield; self.n = x + 1`` is just the number of that
+``yield`` and the value of ``x``. Only live variables are kept, so dead ones do not multiply the states.
+"""
 
 import __future__
 
@@ -55,7 +64,10 @@ class YieldPoint(NamedTuple):
 
 
 class Resumable:
-    """A generator function that can resume at any yield point in `stops`, counted from 1; 0 is its start."""
+    """A generator function, recompiled so that it can be resumed at any ``yield`` from saved variables.
+
+    Position 0 is its start, and position n is ``stops[n - 1]``.
+    """
 
     def __init__(self, code: CodeType, namespace: dict[str, Any], *, is_thread: bool = False) -> None:
         tree = parse(code, namespace)
@@ -108,7 +120,10 @@ class Resumable:
         return f"_{self._owner.lstrip('_')}{name}" if is_private else name
 
     def _compile(self, code: CodeType, tree: ast.FunctionDef, restored: list[str]) -> CodeType:
-        """Compile inside a function, for the closure, and inside a class, for private names."""
+        """Compile the rewritten function, with code that restores some variables, and return its code.
+
+        It is compiled inside a function, for the closure, and inside a class, for private names.
+        """
         lines = [
             f"def outer({', '.join((*code.co_freevars, *self._captured))}):",
             f" class _{self._owner}:",
@@ -131,7 +146,10 @@ class Resumable:
     def resume(
         self, receiver: object, position: int, saved: dict[str, Any], closure: Mapping[str, CellType]
     ) -> Any:
-        """Run to the next ``yield`` and return a `Suspension`, or to the end and return the result."""
+        """Run from a position with the `saved` variables. `receiver` is the first argument.
+
+        Return a `Suspension` at the next ``yield``, or the function's result if it ends.
+        """
         cells = {
             name: saved.pop(key, None) or (CellType(saved[name]) if name in saved else CellType())
             for name, key in self._captured.items()
@@ -156,7 +174,11 @@ class Resumable:
         return FunctionType(self._code, self._namespace, None, None, closure)
 
     def label(self, suspension: Suspension, *, named_only: bool = False) -> str | None:
-        """Return the label of a position. That of a helper takes precedence if it was given explicitly."""
+        """Return the label of the ``yield`` at which a function is suspended.
+
+        An explicit label in a helper that it delegates to takes precedence. With `named_only`, the result is
+        None instead of a generated label such as ``"yield 2"``.
+        """
         stop, call = self.stops[suspension.position - 1], suspension.variables.get(CALL)
         own = stop.label if stop.is_named or not named_only else None
         return (call and call.label(named_only=True)) or own
@@ -225,7 +247,7 @@ def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str
 
 
 class Frame:
-    """The state of a generator that a thread delegates to."""
+    """The position and variables of a helper generator in ``yield from``, in a form that can be frozen."""
 
     def __init__(self, generator: Any) -> None:
         iter(generator)  # raises what ``yield from`` would
@@ -273,7 +295,10 @@ def _enter(manager: Any) -> Any:
 
 
 def _interruption() -> Any:
-    """Return the class of the current exception if it abandons the step, as a failed `require` does."""
+    """Return the class of the current exception if the model must not catch it, and otherwise ``()``.
+
+    An example is the exception with which a failed `require` abandons the step.
+    """
     cls: Any = sys.exc_info()[0]
     is_ours = cls.__module__.startswith("seatrial.") and not issubclass(cls, Exception)
     return cls if is_ours or cls in {KeyboardInterrupt, MemoryError} else ()

@@ -39,7 +39,7 @@ except $runtime.interruption():
 
 
 class Rewriting:
-    """Rewrites the blocks of one function."""
+    """Rewrites the statements of one lowered generator so that they can skip ahead to a ``yield``."""
 
     def __init__(self) -> None:
         self.yields: dict[ast.Yield, str] = {}

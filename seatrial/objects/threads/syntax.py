@@ -42,7 +42,11 @@ def generated_name(name: str) -> str:
 
 
 def template(source: str, location: ast.AST, **parts: Any) -> list[Any]:
-    """Build statements at a location. ``$name`` is a generated variable; each part replaces its name."""
+    """Parse source text into statements that have the line numbers of the node `location`.
+
+    ``$name`` in the text stands for a generated variable. Each keyword argument is a node or a list of
+    statements, which replaces the placeholder of that name.
+    """
 
     class Substitution(ast.NodeTransformer):
         def visit_Name(self, node: ast.Name) -> Any:
@@ -67,12 +71,12 @@ def walk(nodes: Iterable[ast.AST]) -> Iterator[Any]:
 
 
 def contains(nodes: Iterable[ast.AST], cls: Any) -> bool:
-    """Return whether `walk` finds a node of a class."""
+    """Return whether some nodes contain a node of a class, outside nested functions and classes."""
     return any(isinstance(node, cls) for node in walk(nodes))
 
 
 def summary(statement: ast.stmt) -> str:
-    """Return the first line of a statement as it was written; for an endless loop, that of its body."""
+    """Return the first line of a statement, for traces. For ``while True``, it is that of the body."""
     if hasattr(statement, "summary"):
         return str(statement.summary)
     if isinstance(statement, ast.While) and isinstance(statement.test, ast.Constant):

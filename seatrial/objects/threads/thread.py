@@ -76,9 +76,10 @@ def make_thread(cls: type) -> None:
 
 
 def link_threads(processes: Collection[object], shared: type, survey: ModelSurvey) -> None:
-    """Give the threads of a system what depends on the whole model: shared fields and helpers' labels.
+    """Complete the threads of a system with facts that depend on the whole model.
 
-    `survey` lists the classes and functions that the model can reach.
+    This records which fields of `shared` instances may be reassigned, and adds the ``yield`` labels of helper
+    generators to each thread that delegates. `survey` lists the code that the model can reach.
     """
     register_shared((process for process in processes if isinstance(process, shared)), survey)
     bases = {base for process in processes for base in type(process).__mro__}
@@ -150,7 +151,7 @@ def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
 
 
 def _is_wrapper(method: Any) -> bool:
-    """Return whether a method passes on the generator of another, as decorators do."""
+    """Return whether a method returns the generator of another function, as a decorator's wrapper does."""
     if not isinstance(method, FunctionType) or method.__code__.co_flags & (CO_VARARGS | CO_VARKEYWORDS):
         return True
     return not isgeneratorfunction(method) and (
@@ -160,7 +161,10 @@ def _is_wrapper(method: Any) -> bool:
 
 
 def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
-    """Compile a generator method. Also return the next statement by label, and the variables to save."""
+    """Compile a generator method, and return a function that runs it from one label to the next.
+
+    The other two results are the text of the next statement by label, and the variables to save.
+    """
     code = original_code(method.__code__)
     resumable = Resumable(code, method.__globals__, is_thread=True)
     closure = dict(zip(code.co_freevars, method.__closure__ or (), strict=True))
@@ -183,6 +187,8 @@ def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], li
 
 
 def _advance_through_wrapper(method: Any) -> Advance:
+    """Return a function that runs a decorated generator method from one label to the next."""
+
     def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
         frame = saved.get(CALL)
         if frame is None:

@@ -30,6 +30,10 @@ def live_variables(body: Sequence[ast.stmt]) -> dict[ast.AST, Names]:
 def _live_before(  # noqa: C901, PLR0912  # one case per statement
     block: Sequence[ast.stmt], live: Names, exits: _Exits, found: dict[ast.AST, Names]
 ) -> Names:
+    """Return the variables that are live before a block, given those that are `live` after it.
+
+    The live variables at each ``yield`` in the block are added to `found`.
+    """
     for node in reversed(block):
         live |= exits.anywhere
         match node:
