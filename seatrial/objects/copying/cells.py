@@ -73,22 +73,16 @@ class Outline:
         keys: The parts of its indexes, keys or attribute names.
     """
 
-    __slots__ = ("_subscripts", "cls", "keys", "make")
+    __slots__ = ("cls", "keys", "make")
 
     def __init__(self, make: Any, cls: type, keys: tuple[Part, ...]) -> None:
         self.make = make
         self.cls = cls
         self.keys = keys
-        self._subscripts: dict[Any, tuple[Any, Part]] | None = None
 
     def subscripts(self) -> dict[Any, tuple[Any, Part]]:
         """Return a new dict that maps each key of the container to the pair of that key and its part."""
-        if self._subscripts is not None:
-            return self._subscripts.copy()
-        found = {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
-        if all(map(_is_shared, self.keys)):  # a process is another object in a property than in a step
-            self._subscripts = found.copy()
-        return found
+        return {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
 
 
 class Edit(NamedTuple):
@@ -368,7 +362,6 @@ class Cells:
     def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], Cell]:
         cells, note = self._cells, self._mutable_ids.append
         constants = self._constants
-        shared_cell = self._shared.get
 
         def of_set(value: Any) -> Cell:
             if is_mirror:
@@ -378,8 +371,7 @@ class Cells:
             note(identity)
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
-                known = frozenset(map(shared_cell, map(id, members)))
-                members = frozenset(self._immutable_parts(members)) if None in known else known
+                members = frozenset(self._immutable_parts(members))
             return cells[_set, members]  # type: ignore[no-any-return]
 
         return of_set

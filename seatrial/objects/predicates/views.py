@@ -21,9 +21,6 @@ from seatrial.objects.state.snapshot import PLAIN
 from seatrial.objects.state.values import Unset, set_fields
 from seatrial.objects.system import Read, State, System, as_position, thread_labels
 
-MAX_VIEWS = 1 << 12
-"""How many values of one process keep their copies, for each property."""
-
 _ABSENT, _UNSET = object(), Unset.UNSET
 
 Side = Mapping[Hashable, str]
@@ -80,7 +77,7 @@ class NeedsAllFields(BaseException):
 
 
 class CachedViews(Views):
-    """Copies whose fields are loaded on first use. Mutable values are kept for later calls.
+    """Copies of processes that serve many calls, and load their fields from cells on first use.
 
     `close` raises NeedsAllFields if the property did anything else with a process.
 
@@ -101,7 +98,6 @@ class CachedViews(Views):
         """The processes of which the current call has read a field."""
         self.mutable: list[tuple[Any, Cell]] = []
         """Each value that the current call could change, with its cell."""
-        self._generation = self._copiers.generation
         self._fields = [_Fields(self, key, name) for side in sides for key, name in side.items()]
         self._as_loaded = [fields.loaded for fields in self._fields]
         self._objects = {fields.key: fields.view for fields in self._fields}
@@ -112,8 +108,8 @@ class CachedViews(Views):
         SCOPE.set(self.system.scope)
         self._copiers.trim()
         self.cells.named, self.states = self.named, states
-        if self._generation != self._copiers.generation or self.is_abandoned:
-            self._generation, self.is_abandoned = self._copiers.generation, False
+        if self.is_abandoned:
+            self.is_abandoned = False
             for fields in self._fields:
                 fields.forget()
         for fields in self.loaded:
@@ -145,7 +141,7 @@ class _Fields(dict[str, Any]):
     Its ``__getitem__`` serves as the attribute reader of the process, so a loaded field is read in C.
     """
 
-    __slots__ = ("_bits", "_copies", "_labels", "_members", "_name", "_views", "key", "loaded", "view")
+    __slots__ = ("_bits", "_labels", "_members", "_name", "_views", "key", "loaded", "view")
 
     def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
         system, self._views, self.key, self._name = views.system, views, key, name
@@ -154,14 +150,11 @@ class _Fields(dict[str, Any]):
         self._bits = {field: views.footprint.bit((key, field)) for field in system.start[name].names_}
         self._members = dict(item for base in type(self.view).__mro__[::-1] for item in vars(base).items())
         self.loaded: dict[str, Any] = {}
-        self._copies: dict[tuple[str, int], tuple[Any, Cell, Any]] = {}
-        """The copy, cell and snapshot of a value, by its field and the id of that snapshot."""
         self._labels = thread_labels(type(self.view)) if views.is_proven else frozenset()
         self.forget()
 
     def forget(self) -> None:
         self.clear()
-        self._copies.clear()
         set_fields(self.view, self)
         set_role(self.view, VIEW, self.__getitem__, self._abandon)
 
@@ -185,23 +178,16 @@ class _Fields(dict[str, Any]):
         if type(value) in PLAIN:
             if name == "at":
                 value = as_position(type(self.view), value)
-        elif value is _ABSENT and self._can_keep_method(name):
-            value = object.__getattribute__(self.view, name)  # a method, which is often called again
         elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
             return self._read_other(name)
         else:
-            value, cell, _ = self._copies.get((name, id(value))) or self._copy(name, value)
+            value, cell = self._copy(value)
             if cell.build:
                 views.mutable.append((value, cell))
         if not self.loaded:
             views.loaded.append(self)
         self[name] = self.loaded[name] = value
         return value
-
-    def _can_keep_method(self, name: str) -> bool:
-        """Python binds a method anew for each access, which unproven code could notice with ``is``."""
-        is_method = type(self._members.get(name)) is FunctionType
-        return is_method and self._views.is_proven and name not in WHOLE_OBJECT
 
     def _read_other(self, name: str) -> Any:
         """Read an attribute that is not a field."""
@@ -214,8 +200,8 @@ class _Fields(dict[str, Any]):
             return descriptor.func(self.view)  # caching would change the state
         return object.__getattribute__(self.view, name)
 
-    def _copy(self, name: str, snapshot: Any) -> tuple[Any, Cell, Any]:
-        """Build and cache a field's value from its snapshot. Return the value, its cell and the snapshot.
+    def _copy(self, snapshot: Any) -> tuple[Any, Cell]:
+        """Build a field's value from its snapshot, and return the value and its cell.
 
         The guard is suspended meanwhile, because the value's constructors and hashes are not part of the
         property.
@@ -225,12 +211,10 @@ class _Fields(dict[str, Any]):
         try:
             if type(hook) is FunctionType:
                 sys.setprofile(None)
-            if len(self._copies) >= MAX_VIEWS:
-                self._copies.clear()
             used, self._views.used = self._views.used, 0
             cell = self._views.cells.of_snapshot(snapshot)
-            entry = self._copies[name, id(snapshot)] = copy_of(cell), cell, snapshot
-            if self._views.used:  # the copy depends on another field, so it cannot be kept
+            entry = copy_of(cell), cell
+            if self._views.used:  # the copy depends on another field, so its cell cannot be reused
                 self._abandon()
             self._views.used = used
             return entry  # noqa: TRY300  # the finally block applies to it

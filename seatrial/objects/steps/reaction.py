@@ -80,7 +80,6 @@ class Reactions:
         self._kept: list[dict[tuple[StepStates, Event], dict[Choices, Result]]] = [{}, {}]
         self._kept_size = 0
         self._roots = system.roots
-        self._write_backs: dict[int, Become] = {}
         self._path: DirectPath | None = None
         self._shared = {name for name, process in system.participants.items() if isinstance(process, Shared)}
 
@@ -286,14 +285,7 @@ class Reactions:
         The other states are passed to the following parts of the action in a `Become` event.
         """
         others = states[1:] if owner == _FIRST else states[:-1]
-        if owner == _FIRST or len(others) > 1:
-            return Outcome(states[owner], sends, Become(others) if others else _DONE)
-        # The engine compares this event with earlier ones, which is quick if they are the same object.
-        if (event := self._write_backs.get(id(others[0]))) is None:
-            if len(self._write_backs) >= MAX_KEPT:
-                self._write_backs.clear()
-            event = self._write_backs[id(others[0])] = Become(others)
-        return Outcome(states[-1], sends, event)
+        return Outcome(states[owner], sends, Become(others) if others else _DONE)
 
 
 def _is_idle(result: object) -> bool:
