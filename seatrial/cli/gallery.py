@@ -43,7 +43,7 @@ ZOO = "zoo"
     help="Read traces from DIR. [default: ./traces if it exists, else the built-in traces]",
 )
 @click.option("--course", metavar="NAME", help="Build only the course with this name.")
-@click.option("--homework", is_flag=True, help="Build only the lessons, without their solutions.")
+@click.option("--homework", is_flag=True, help="Build only the lessons, without hints or answers.")
 @click.option("--regenerate", is_flag=True, help="Run every mutation test first and save its counterexample.")
 @click.option("--play", is_flag=True, help="Also write pages for continuing from any step (takes minutes).")
 @click.option(
@@ -87,8 +87,10 @@ def gallery(
     courses = load_courses(traces, drivers) if course is None else (find_course(traces, course, drivers),)
     lessons = tuple(lesson for item in courses for lesson in item.lesson)
     if homework and not lessons:
-        raise WrongUsage("there are no lessons for --homework; add a course.toml, or remove --homework")
-    if homework:  # a lecture or the shortest counterexample of a mutant would solve some exercises
+        raise WrongUsage(
+            "there are no lessons for --homework; choose a course that has some, or remove --homework"
+        )
+    if homework:  # the lecture and the other traces would give away more solutions
         courses = tuple(evolve(item, lecture=()) for item in courses)
     paths = course_trace_files(traces, *courses) if course or homework else trace_files(traces)
     pages_per_trace = 2 if play else 1

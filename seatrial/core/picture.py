@@ -1,6 +1,6 @@
 """`Picture`, the drawing of a whole state as rows of hosts, which `Description.picture` returns."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from itertools import pairwise
 from typing import Any, Literal
 
@@ -13,6 +13,10 @@ Wire = Literal["connected", "cut", "unused"]
 def _hashable(items: Iterable[Any]) -> tuple[Any, ...]:
     """Accept a list too, although drawings are cached by host."""
     return tuple(items)
+
+
+def _hashable_rows(rows: Iterable[Iterable[Any]]) -> tuple[tuple[Any, ...], ...]:
+    return tuple(map(tuple, rows))
 
 
 @frozen
@@ -157,6 +161,26 @@ def requests_in(routes: Iterable[Route]) -> list[list[Route]]:
     return requests
 
 
+def skip_missing_stops(hops: Iterable[Route], drawn: Container[str]) -> list[Route]:
+    """Return the numbered hops of a request for a picture that has only the `drawn` stops.
+
+    A hop from a missing stop, such as a load balancer, starts where the request came from instead. The
+    numbers of the remaining hops have no gaps.
+    """
+    came_from: dict[str, str] = {}
+    numbers: dict[int, int] = {}
+    kept = []
+    for hop in hops:
+        source = came_from.get(hop.stops[0], hop.stops[0])
+        target = hop.stops[-1]
+        if target not in drawn:
+            came_from[target] = source
+        elif source in drawn:
+            number = numbers.setdefault(hop.number, len(numbers) + 1)
+            kept.append(evolve(hop, stops=(source, *hop.stops[1:]), number=number))
+    return kept
+
+
 def main_routes(routes: Sequence[Route]) -> tuple[Route, ...]:
     """Return the routes to draw for several steps, with the senders marked that began them.
 
@@ -191,11 +215,11 @@ class Picture:
         >>> picture = Picture(((client,), (server,)), (Fact("the client gets no answer", is_alarming=True),))
     """
 
-    rows: tuple[tuple[Host, ...], ...]
-    facts: tuple[Fact, ...] = ()
+    rows: tuple[tuple[Host, ...], ...] = field(converter=_hashable_rows)
+    facts: tuple[Fact, ...] = field(default=(), converter=_hashable)
     star: str = ""
     workload: str = ""
     absent: str = ""
-    zones: tuple[Zone, ...] = ()
+    zones: tuple[Zone, ...] = field(default=(), converter=_hashable)
     client: str = ""
     routes: tuple[Route, ...] = field(default=(), converter=_hashable, eq=False)

@@ -1,11 +1,11 @@
 """Describe a `Picture` and its requests to ``cluster.js``, which lays them out for the size of the window."""
 
-from collections.abc import Sequence
+from collections.abc import Container, Sequence
 from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.picture import Host, Part, Picture, Route
+from seatrial.core.picture import Host, Part, Picture, Route, skip_missing_stops
 from seatrial.render.bilingual import text_pair
 from seatrial.render.pictures.detail import essentials
 
@@ -15,6 +15,8 @@ def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> 
     if picture.client:  # only a whole cluster has so many programs
         hops = [hop for request in requests for hop in request]
         picture = essentials(evolve(picture, routes=hops))
+    hosts = [host for row in picture.rows for host in row]
+    drawn = {picture.client, *(stop for host in hosts for item in (host, *host.parts) for stop in item.ids)}
     return {
         "rows": [[_host(host) for host in row] for row in picture.rows],
         "zones": [
@@ -26,7 +28,7 @@ def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> 
         ],
         "client": picture.client,
         "star": text_pair(picture.star),
-        "requests": [_request(hops) for hops in requests],
+        "requests": [_request(hops, drawn) for hops in requests],
     }
 
 
@@ -58,8 +60,9 @@ def _part(part: Part) -> dict[str, Any]:
     }
 
 
-def _request(hops: Sequence[Route]) -> dict[str, Any]:
+def _request(hops: Sequence[Route], drawn: Container[str]) -> dict[str, Any]:
+    kept = skip_missing_stops(hops, drawn)
     return {
         "label": text_pair(hops[0].label),
-        "hops": [{"ends": hop.stops, "number": hop.number, "isRefused": hop.is_refused} for hop in hops],
+        "hops": [{"ends": hop.stops, "number": hop.number, "isRefused": hop.is_refused} for hop in kept],
     }

@@ -253,9 +253,9 @@ def _load(file: Path, drivers: Collection[str]) -> Course:
         raise WrongUsage(f"{file} cannot be read: {error}") from error
     except BaseValidationError as error:
         raise WrongUsage(f"{file} is damaged: {describe_invalid(error)}") from error
-    if not course.parts and "lesson" not in content:
+    if not content.keys() & {"lesson", "lecture"}:
         raise WrongUsage(f"{file} has no lesson; add a [[lesson]] or a [[lecture]]")
-    _check_names(course.lesson, "lesson", file)
+    _check_names(course.lesson, "lesson", file)  # `load_course` reads one file alone
     for lecture in course.lecture:
         _check_lecture(lecture, file)
     for lesson in course.lesson:
@@ -271,8 +271,10 @@ def _check_lecture(lecture: Lecture, file: Path) -> None:
         raise WrongUsage(f"{file}: the lecture {lecture.name} has no screen; add a [[lecture.screen]]")
     _check_names(lecture.screen, "screen", file)
     for screen in lecture.screen:
-        if screen.cite and screen.lemma is not None:
-            raise WrongUsage(f"{file}: the screen {screen.name} has lemma and cite; remove one")
+        if sum(map(bool, (screen.focus, screen.lemma, screen.cite))) > 1:
+            raise WrongUsage(
+                f"{file}: the screen {screen.name} can have only one of focus, lemma and cite; remove the others"
+            )
 
 
 def _check_task(task: Task, source: str) -> None:
@@ -285,8 +287,8 @@ def _check_task(task: Task, source: str) -> None:
         model = find_scenario(task.scenario).failure_model()
         if model is None or task.goal not in model.goals:
             raise WrongUsage(
-                f'{source} has events, so it needs a goal of a whole cluster; set goal = "outage", '
-                'or name one such as "writes-succeed"'
+                f"{source} has events, but {task.goal!r} is not a goal of a whole cluster; "
+                'set goal = "outage", or name one such as "writes-succeed"'
             )
 
 

@@ -95,7 +95,7 @@ class GalleryEntry:
 
     @property
     def live_url(self) -> str | None:
-        """The URL that opens the trace in a live player when a step's number is appended, if there is one."""
+        """The URL of the trace in a live player, to which a step number is appended, or None."""
         return self.play[0] if self.play and self.play[1] is None else None
 
     def href_at(self, step: int) -> str:

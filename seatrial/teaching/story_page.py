@@ -221,10 +221,14 @@ def story_html(
     states = []
     for state, console in zip(graph.states, consoles, strict=True):
         encoded = _encode_state(console, is_exact=False)
-        unmet = state.unmet
+        outage = state.outage
+        is_solved = bool(outage)
         if goal and goal.property in failure_model_of(case).goals:
-            unmet = state.failures.get(goal.property)
-        states.append({**encoded, "controls": [], "outage": unmet and text_pair(unmet.message)})
+            is_solved = goal.property in state.failures
+            outage = state.failures[goal.property].message if is_solved else outage
+        states.append(
+            {**encoded, "controls": [], "outage": outage and text_pair(outage), "isSolved": is_solved}
+        )
     for source, incident, target, _ in graph.edges:
         states[source]["controls"].extend(
             {
@@ -237,7 +241,9 @@ def story_html(
         )
     fewest = _fewest_failures(states, depth)
     if goal is not None and fewest is None:
-        raise WrongUsage(f"{case.name} has no outage within a depth of {depth}; raise it")
+        raise WrongUsage(
+            f"{case.name} has no outage within a depth of {depth} that solves the task; raise its events"
+        )
     data = {
         "states": states,
         "depth": depth,
@@ -264,7 +270,7 @@ def _fewest_failures(states: Sequence[dict[str, Any]], depth: int) -> int | None
             for index, count in reached
             for control in states[index]["controls"]
         }
-    return min((count for index, count in reached if states[index]["outage"]), default=None)
+    return min((count for index, count in reached if states[index]["isSolved"]), default=None)
 
 
 def play_command(case: Case) -> str:

@@ -73,7 +73,7 @@ def accepted_failures(lesson):
             for moves, state in reached.items()
             for control in state["controls"]
         }
-    return {moves for moves, state in reached.items() if state["outage"]}
+    return {moves for moves, state in reached.items() if state["isSolved"]}
 
 
 def accepted_steps(task):

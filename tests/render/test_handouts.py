@@ -56,7 +56,7 @@ def test_the_summary_of_a_story_numbers_the_hops_of_one_request():
 
 
 def test_each_panel_of_a_lesson_has_the_request_of_its_caption():
-    (walkthrough,) = LESSONS["kubectl-apply"].watch
+    walkthrough = LESSONS["kubectl-apply"].watch[0]
     narrative = narrate(replay("kubectl-apply"))
     moments = with_requests(narrative, [moment for _, moment in match_pictures(walkthrough, narrative)])
     first_hops = [[hop.stops[0] for hop in at.picture.routes if hop.number == 1] for at in moments]

@@ -35,7 +35,8 @@ from seatrial.support.text import say
 def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = False) -> Narrative:
     """Return the narrative of a replayed trace. Text needs no pictures, which are slow to make.
 
-    With `is_safe`, the caller has checked that the run violates no property, so only witnesses are evaluated.
+    With `is_safe`, the caller has checked that the run violates no safety property, so only witnesses are
+    evaluated.
     """
     trace, scenario, reproduces = replayed.trace, replayed.scenario, replayed.finding is not None
     parameters = replayed.parameters

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from attrs import evolve
 
-from seatrial.core.picture import Route
+from seatrial.core.picture import Route, skip_missing_stops
 from seatrial.render.pictures.blocks import SMALL, Area, Block, circle, overlay, rectangle, svg_element, text
 
 LANE, CHANNEL = 8.0, 6.0
@@ -28,12 +28,13 @@ def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequen
     """Yield a mark for each actor and an arrow for each hop. Stops that are not in `areas` are passed."""
     for area in dict.fromkeys(areas[route.actor] for route in routes if route.actor in areas):
         yield rectangle(area.right - area.left, area.bottom - area.top, "actor", rx=4).at(area.left, area.top)
-    paths = ([areas[stop] for stop in route.stops if stop in areas] for route in routes)
+    hops = skip_missing_stops((route for route in routes if route.number), areas)
+    unnumbered = (route for route in routes if not route.number)
+    paths = ([areas[stop] for stop in route.stops if stop in areas] for route in (*unnumbered, *hops))
     for source, target in dict.fromkeys(hop for path in paths for hop in pairwise(path)):
         yield arrow(_corners(source, target, rows))
-    for route in routes:
-        if route.number and {*route.stops} <= areas.keys():
-            yield _badge(route, areas[route.stops[0]], areas[route.stops[-1]])
+    for hop in hops:
+        yield _badge(hop, areas[hop.stops[0]], areas[hop.stops[-1]])
 
 
 def _badge(hop: Route, source: Area, target: Area) -> Block:

@@ -62,14 +62,14 @@ def picture_series(
     pictures = [picture for pair in changes for picture in pair if picture]
     width = max([width, *map(picture_width, pictures)])
 
-    @cache  # most steps of a run change only the routes
+    @cache  # most steps change only the routes, which are ignored when pictures are compared
     def hosts(picture: Picture, previous: Picture | None) -> Block:
         return draw_changes([(evolve(picture, routes=()), previous)], language, width)[0]
 
-    # A single picture need not be hashable, and a numbered request may move the client.
+    # A numbered request may move the client, so its hosts are drawn anew.
     blocks = [
         draw_changes([(picture, previous)], language, width)[0]
-        if len(changes) == 1 or any(route.number for route in picture.routes)
+        if any(route.number for route in picture.routes)
         else with_routes(hosts(picture, previous), picture.routes)
         for picture, previous in changes
     ]

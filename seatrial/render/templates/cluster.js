@@ -153,16 +153,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
       stage.style.setProperty("--size", `${size}rem`);
       if (stage.scrollHeight <= stage.clientHeight && stage.scrollWidth <= stage.clientWidth) break;
     }
-    // A stop that the picture lacks, such as a load balancer, is passed.
-    const hops = [];
-    const drawnAs = new Map();
-    for (const hop of request?.hops ?? []) {
-      const [source, target] = [drawnAs.get(hop.ends[0]) ?? hop.ends[0], hop.ends[1]];
-      if (!stops.has(target)) drawnAs.set(target, source);
-      else if (stops.has(source)) hops.push({ ...hop, ends: [source, target], names: [source, target].map((id) => stops.get(id).name) });
-    }
-    const numbers = [...new Set(hops.map(({ number }) => number))];
-    hops.forEach((hop) => { hop.number = numbers.indexOf(hop.number) + 1; }); // a passed stop leaves no gap
+    const hops = (request?.hops ?? []).map((hop) => ({ ...hop, names: hop.ends.map((id) => stops.get(id).name) }));
     drawLines(grid, hops);
     return hops;
   };

@@ -1,6 +1,8 @@
 // Shows one screen of a lecture at a time, with a live player in a frame below it. See `seatrial.teaching._lecture`.
 (() => {
   "use strict";
+  const PATIENCE_MS = 400; // how long a player may take to open a screen before the still picture replaces it
+  const MAX_PLAYED_STEPS = 3;
   const query = (selector) => document.querySelector(selector);
   const root = document.documentElement;
   const { gettext } = createFormatter(JSON.parse(query("#narrative").textContent).messages, []);
@@ -10,6 +12,7 @@
   let current = screens[0];
   let frame = null; // the frame of the current screen
   let isTakenOver = false;
+  let patience; // the timer for PATIENCE_MS
 
   // Only a web server gives a page access to its frames. Without one, the still pictures are shown.
   const playerOf = (screen) => (location.protocol === "file:" ? undefined : screen.dataset.player);
@@ -28,15 +31,31 @@
     if (page.documentElement.dataset.lang !== root.dataset.lang) page.querySelector(`[data-speak="${root.dataset.lang}"]`)?.click();
     if (root.dataset.theme) page.documentElement.dataset.theme = root.dataset.theme;
   };
+  // A player that waits for Python still shows an earlier screen, which must not appear below this sentence.
+  const watchOpening = () => {
+    const isOpening = () => Boolean(frame?.contentDocument.querySelector("[data-opening]"));
+    clearTimeout(patience);
+    if (!isOpening()) document.body.classList.remove("waiting");
+    patience = setTimeout(() => document.body.classList.toggle("waiting", isOpening()), PATIENCE_MS);
+  };
+  // The teacher may have changed settings that would alter the following screens.
+  const resetPlayer = (page) => {
+    page.querySelector(':is(#single, #inspect)[aria-pressed="true"]')?.click();
+    page.querySelector("dialog")?.close();
+    page.querySelectorAll("#speed").forEach((select) => { select.value = "1"; });
+  };
   const createFrame = (url) => {
     const created = createElement("iframe", { src: url, title: gettext("The live model") });
     created.addEventListener("load", () => {
       const page = created.contentDocument;
       // The players replace their elements whenever they draw.
       new MutationObserver(() => emphasize(page)).observe(page.body, { childList: true, subtree: true });
+      new MutationObserver(watchOpening).observe(page.documentElement, { attributeFilter: ["data-opening"] });
+      page.querySelector("header").hidden = true; // the lecture's settings apply
       page.addEventListener("keydown", onKey, { capture: true });
       copySettings(page);
       emphasize(page);
+      watchOpening();
       created.classList.add("loaded");
       created.contentWindow.dispatchEvent(new Event("resize")); // the picture can now fill the frame
     });
@@ -52,7 +71,8 @@
     const url = new URL(player + step, location.href).href;
     frame = frames.get(page) ?? createFrame(url);
     frames.set(page, frame);
-    frame.playFrom = isContinued && !reducedMotion.matches ? Number(previous.dataset.step) : undefined; // read by running.js
+    const isPlayed = isContinued && !reducedMotion.matches;
+    frame.playFrom = isPlayed ? Math.max(previous.dataset.step, step - MAX_PLAYED_STEPS) : undefined; // read by running.js
     if (frame.contentWindow.location.href === "about:blank") {
       frame.contentWindow.location.replace(url); // it is still loading an earlier screen
       return;
@@ -75,12 +95,16 @@
   };
   const show = (position) => {
     const previous = isTakenOver ? null : current;
-    if (isTakenOver) frame.blur(); // the keys belong to the lecture again
+    if (isTakenOver) {
+      resetPlayer(frame.contentDocument);
+      frame.blur(); // the keys belong to the lecture again
+    }
     current = screens[Math.max(0, Math.min(position, screens.length - 1))];
     isTakenOver = false;
     frame = null;
     if (playerOf(current)) openPlayer(previous);
     draw();
+    watchOpening();
     history.replaceState(null, "", `#${encodeURIComponent(current.dataset.screen)}`);
   };
   const takeOver = () => {

@@ -101,6 +101,7 @@
     furthest = opened.script ? opened.script.steps * opened.script.stepTime : isLive ? 0 : stretch.end;
     view = createRunningView(opened, formatter, { onMove: isLive ? makeMove : null, onInspect: inspect, isInspecting });
     query("main").hidden = false;
+    document.documentElement.removeAttribute("data-opening");
     pauseTime = Infinity;
     const playFrom = window.frameElement?.playFrom; // set by lecture.js
     if (playFrom !== undefined && opened.script && stretch.frames[0].time === 0) {
@@ -320,6 +321,7 @@
   document.addEventListener("keydown", ({ key }) => key === "Escape" && subject && inspect(null));
   const followLink = ({ hash }) => {
     link = null; // the old run must not overwrite this address
+    document.documentElement.setAttribute("data-opening", ""); // until then, a lecture shows a still picture
     if (!site && /^#\d\//.test(hash)) location.replace(`./${hash}`);
     else if (!site && hash.startsWith("#story/")) location.replace(`story${hash}`);
     else if (/^#(v2\/|v3\/check=\w+\/model=)/.test(hash)) openCluster(hash);

@@ -99,7 +99,7 @@
     if (finding) lines.push(paragraph(`${finding[0]} ${gettext("is violated here")}`, "quiet"));
     else if (violation) lines.push(paragraph(`${violation[0]} ${gettext("is violated here")}: ${localize(violation[1])}`, "outage"));
     if (outage) lines.push(paragraph(gettext("An outage: {}", localize(outage)), "outage"));
-    if (outage && packed.fewest !== null) lines.push(verdict());
+    if (outage && packed.fewest !== null) lines.push(current.isSolved ? verdict() : paragraph(gettext("That is not the outage that this exercise asks for.")));
     if (about.model < packed.model) lines.push(paragraph(gettext("This link plays on the model of an earlier release."), "quiet"));
     if (!isLive && !current.controls.length) lines.push(paragraph(gettext("This file ends here. Undo a move or start over."), "quiet"));
     query("#said").replaceChildren(...lines);
@@ -136,7 +136,7 @@
   const drawStage = () => {
     const { scene, controls } = current;
     const { requests } = scene;
-    const index = chosenRequest ?? Math.max(0, requests.findLastIndex(({ hops }) => hops[0].ends[0] === scene.client));
+    const index = chosenRequest ?? Math.max(0, requests.findLastIndex(({ hops }) => hops[0]?.ends[0] === scene.client));
     const buttons = new Map(controls.filter(({ target }) => target).map(({ target, move, text }) => (
       [target, renderButton(target, "", () => advance(move), { title: localize(text), ariaLabel: localize(text) })]
     )));
@@ -171,7 +171,7 @@
     bar.mark(stops.includes(current.about.bugStep) ? [stops.indexOf(current.about.bugStep) / last] : []);
     const isInTrace = origin.trace && !current.path.length;
     bar.show(position, last, isInTrace ? { label: gettext("step {} of {}", current.step, current.about.stops.at(-1)) } : {});
-    if (!isOpening) history.replaceState(null, "", address());
+    if (!query("[data-opening]")) history.replaceState(null, "", address());
     if (focused) (query(`[data-focus="${CSS.escape(focused)}"]`) ?? query("#stage")).focus({ preventScroll: true });
   };
 
@@ -194,7 +194,8 @@
   };
 
   // Input
-  let isOpening = false; // a link stays in the address until it has opened
+  // A link stays in the address until it has opened. Until then, a lecture shows a still picture.
+  const markOpening = (isOpening) => document.documentElement.toggleAttribute("data-opening", isOpening);
   const readLink = async (hash) => {
     if (!hash.startsWith("#v")) return { story: hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : "" };
     const checked = readCheckedLink(hash);
@@ -230,10 +231,10 @@
       location.replace(`./${hash}`); // a link to single steps
       return;
     }
-    isOpening = true;
+    markOpening(true);
     handler(async () => {
       await open(await readLink(hash));
-      isOpening = false;
+      markOpening(false);
     })();
   };
   const moving = (target) => handler((value) => current && seek(target(positions(), value)));
@@ -246,14 +247,13 @@
   });
   const restart = (fields) => handler(async () => {
     await open(fields);
-    isOpening = false;
+    markOpening(false);
   })();
   SHAPE.forEach((select) => select.addEventListener("change", () => restart({ cluster: SHAPE.map(({ value }) => value).join(":") })));
   query("#again").addEventListener("click", () => restart(origin));
   query("#save-trace").addEventListener("click", handler(saveTrace));
   query("#save-test").addEventListener("click", handler(async () => download("test_story.py", testSource(isLive ? await post(current, "opening") : packed))));
   query("#single")?.addEventListener("click", handler(() => { query("#single").ariaPressed = String(!isSingle()); }));
-  query("header").hidden = window.parent !== window; // a lecture has its own
   new MutationObserver(handler(() => {})).observe(document.documentElement, { attributeFilter: ["data-lang"] });
   addEventListener("resize", () => current && drawStage());
   addEventListener("hashchange", loadFromUrl);
