@@ -3,11 +3,11 @@
 import re
 import sys
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import repeat
 from operator import is_
-from typing import Any
+from typing import Any, TypeVar
 
 from attrs import evolve, field, frozen
 
@@ -48,6 +48,8 @@ from seatrial.registry.local import LocalName
 from seatrial.support.former import former_fields
 from seatrial.support.text import Identifier, as_typed, say
 
+T = TypeVar("T")
+
 OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
 
 
@@ -83,17 +85,37 @@ class CaseSettings:
     asked: str | None = None
     related: "tuple[CaseSettings, ...]" = ()
 
+    def selected_names(self) -> list[str]:
+        """Return the names in `property`, with hyphens for underscores."""
+        return [] if self.property is None else read_names(self.property.replace("_", "-"))
+
 
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
-    """Add the scenarios that have the mutant's features. One of them replaces a scenario that refuses it."""
+    """Add the scenarios that have the mutant's features.
+
+    The first of them replaces a scenario that refuses the mutant, or that lacks the selected property.
+    """
     if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
         return settings
     scenario = resolve_scenario(settings.scenario)
-    first, *others = scenario.scenarios_for(settings.mutant)
+    candidates = scenario.scenarios_for(settings.mutant)
+    names = settings.selected_names()
+    first, *others = [other for other in candidates if all(map(other.named, names))] or candidates
     selected = evolve(settings, scenario=first.name, name=None, asked=scenario.name)
     # The user's properties may not suit the others.
     related = tuple(evolve(selected, scenario=other.name, properties=()) for other in others)
     return evolve(settings if first.name == scenario.name else selected, related=related)
+
+
+def try_related(
+    settings: CaseSettings, attempt: Callable[[CaseSettings], T], on_refusal: Callable[[str], None]
+) -> Iterator[T]:
+    """Yield the result of `attempt` for each related scenario. `on_refusal` gets a sentence on any other."""
+    for other in settings.related:
+        try:
+            yield attempt(other)
+        except WrongUsage as error:
+            on_refusal(say("{} could not run: {}.", other.scenario, str(error)))
 
 
 @former_fields(watch="rule_monitor", apart="secondary")
@@ -415,8 +437,6 @@ def _assemble(
     _validate_properties(scenario, name, system)
     if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
-    if settings.asked is not None:
-        scenario = _with_optional_steps(scenario, system)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if selection is not None:
         selected = _select_properties(scenario, selection)
@@ -456,15 +476,6 @@ def _assemble(
         fixed=fixed,
         origin=origin,
     )
-
-
-def _with_optional_steps(scenario: Scenario, system: System) -> Scenario:
-    """Require nothing built in to occur, in a scenario whose bounds the user has not chosen.
-
-    A correct rule may refuse an operation, or need larger bounds. The recovery check notices a real stall.
-    """
-    built_in = [prop.name for prop in scenario.properties if prop.source is None]
-    return evolve(scenario, never=(*scenario.never, *built_in, *(kind.name for kind in system.kinds)))
 
 
 def _select_properties(scenario: Scenario, names: str) -> tuple[Property | LivenessProperty, ...]:

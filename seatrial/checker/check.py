@@ -247,6 +247,10 @@ def find_unexercised(
     exempt = {*never, *case.scenario.excused(case.parameters, taken), *_excused_by_size(case)}
     if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
         exempt |= {*absent} - {*case.added}
+    if case.origin and case.origin.asked and (calls := case.rule_calls()) and calls.deviations:
+        # The user has not chosen this scenario, and a correct rule may refuse an operation or need larger
+        # bounds. The recovery check notices a real stall. A rule that never differed excuses nothing.
+        exempt |= {*absent} - {*case.added, *case.origin.selected_names()}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
     exempt |= implied_exemptions(properties, exempt) - {*case.added}
     return tuple(name for name in absent if name not in exempt)

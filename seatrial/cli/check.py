@@ -27,6 +27,7 @@ from seatrial.cli.options import (
     WORKERS,
     addition_options,
     case_options,
+    is_given,
     language_option,
     never_option,
     report_options,
@@ -226,9 +227,9 @@ def check(  # noqa: PLR0917  # click passes every option by name
             fair=not no_fairness,
             open_checkpoint=open_checkpoint,
             chooses_mode=chooses_mode,
-            may_reduce=not (_is_given("engine") or open_checkpoint or cluster or start_from),
+            may_reduce=not (is_given("engine") or open_checkpoint or cluster or start_from),
             may_reduce_first=not deepens,
-            processes=workers if _is_given("workers") else cpu_count(),
+            processes=workers if is_given("workers") else cpu_count(),
         )
         listener = Listener(
             on_search_start=on_search_start,
@@ -301,11 +302,7 @@ def _search_options() -> dict[str, Any]:
     """Return the given options that affect the search, besides the scenario's parameters."""
     values = click.get_current_context().params
     others = {"scenario", "given", *REPORT_OPTIONS}
-    return {name: value for name, value in values.items() if name not in others and _is_given(name)}
-
-
-def _is_given(option: str) -> bool:
-    return click.get_current_context().get_parameter_source(option) is not click.core.ParameterSource.DEFAULT
+    return {name: value for name, value in values.items() if name not in others and is_given(name)}
 
 
 def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:
@@ -317,11 +314,11 @@ def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: 
 
 def _check_event_options(engine: str, *, should_deepen: bool) -> None:
     """Refuse the options that ``--events`` would ignore, even if they are given with their default."""
-    if _is_given("workers"):
+    if is_given("workers"):
         raise WrongUsage(
             "--workers counts CPUs, and --events uses one; for the cluster's size, use --worker-nodes"
         )
-    if engine != "reference" and _is_given("engine"):
+    if engine != "reference" and is_given("engine"):
         raise WrongUsage("--events always uses the reference engine; remove --engine")
     if should_deepen:
         raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")

@@ -262,3 +262,8 @@ availability_option = click.option(
     default="0.99",
     help="Probability that a host is up, such as 0.99 or 99/100. [default: 0.99]",
 )
+
+
+def is_given(option: str) -> bool:
+    """Return whether the user has set an option of the running command, even to its default."""
+    return click.get_current_context().get_parameter_source(option) is not click.core.ParameterSource.DEFAULT

@@ -23,6 +23,7 @@ from seatrial.cli.options import (
     WEIGHT,
     addition_options,
     case_options,
+    is_given,
     language_option,
     never_option,
     report_options,
@@ -134,10 +135,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     given = with_resumed_model(scenario, given)
 
     model = resolve_scenario(scenario)
-    has_default_runs = (
-        click.get_current_context().get_parameter_source("runs") is click.core.ParameterSource.DEFAULT
-    )
-    if has_default_runs and model.failure_model() and not (time_limit or open_checkpoint):
+    if model.failure_model() and not (is_given("runs") or time_limit or open_checkpoint):
         # Fewer runs could miss a violation by the user's code that an earlier release has found.
         if properties or start_from or ":" in scenario or ":" in (mutant or ""):
             print_error(
@@ -202,10 +200,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
 
 def _warn_unused(names: Collection[str], reason: str) -> None:
     """Warn of each of these options that was given. Earlier releases accept them, so this is no error."""
-    context = click.get_current_context()
-    for option in context.command.params:
-        name = str(option.name)
-        if name in names and context.get_parameter_source(name) is click.core.ParameterSource.COMMANDLINE:
+    for option in click.get_current_context().command.params:
+        if option.name in names and is_given(option.name):
             print_error(f"warning: {option.opts[0]} has no effect, because {reason}")
 
 

@@ -1,17 +1,17 @@
 """The sampled searches that follow the examples of a `Fuzz` test."""
 
-from collections.abc import Iterator, Mapping
+from functools import partial
+from itertools import chain
 from pathlib import Path
 
 from attrs import evolve
 
-from seatrial.checker.case import Case, build_case
+from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.search._stop import CTRL_C
-from seatrial.core.errors import WrongUsage
 from seatrial.core.view import warn_without_raising
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
@@ -27,7 +27,12 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         return
     model = models.select(max(coverage.sizes, key=weight))
     given = models.sizes.given(model.size)
-    for case in _cases(model.case, given):
+    related = try_related(
+        models.sizes.settings,
+        lambda settings: build_case(evolve(settings, given=given, is_random=False)),
+        partial(warn_without_raising, stacklevel=1),
+    )
+    for case in chain([model.case], related):
         samples = sample(
             case,
             given,
@@ -62,14 +67,3 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     if not finding.is_unsafe and fuzz.recovery_steps is None:
         lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
     warn_without_raising("\n".join(lines), 1)
-
-
-def _cases(case: Case, given: Mapping[str, object]) -> Iterator[Case]:
-    """Yield a test's case, and then one for each scenario that its mutant selects."""
-    yield case
-    assert case.origin is not None
-    for settings in case.origin.related:
-        try:
-            yield build_case(evolve(settings, given=given, is_random=False))
-        except WrongUsage as error:
-            warn_without_raising(f"{settings.scenario} could not run: {error}", 1)

@@ -9,6 +9,7 @@ from seatrial import Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
+from seatrial.core._exposure import RUNS
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
 
@@ -110,7 +111,7 @@ def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_pat
     exposure = scenario.exposures()[name]
     report = unwrapped(run_in_process(capsys, "check", topology, "--mutant", name, "--max-states", 1).out)
     options = [f"--{key} {value}" for key, value in exposure.parameters.items()]
-    command = " ".join(["simulate", topology, "--mutant", name, *options, f"--runs {exposure.runs}"])
+    command = " ".join(["simulate", topology, "--mutant", name, *options, f"--runs {RUNS}"])
     if exposure.obstacle is not None:
         assert f"because {exposure.obstacle}; to see it, run seatrial zoo {name}" in report
         # A violation would refute the explanation.

@@ -2,13 +2,10 @@
 
 from collections.abc import Iterator
 
-from attrs import evolve
-
 from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker.case import Case
-from seatrial.checker.report import Report
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -23,14 +20,10 @@ def add(question: Question, known: Known) -> Known:
 
         case = finding.case if finding and finding.case else report.case
         command = how_to_repeat("check", case, question.given, [("--property", question.settings.property)])
-        return known.with_report(with_remarks(report, *command))
+        return known.with_remarks(*command)
     if has_passed(report):
-        return known.with_report(with_remarks(report, *why_it_survived(question, report.case)))
+        return known.with_remarks(*why_it_survived(question, report.case))
     return known
-
-
-def with_remarks(report: Report, *remarks: str) -> Report:
-    return evolve(report, case=report.case.with_remarks(*remarks))
 
 
 def why_it_survived(question: Question, case: Case) -> Iterator[str]:

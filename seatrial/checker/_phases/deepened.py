@@ -111,8 +111,7 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
     runs = 0
     frontier = Frontier(first, tries_parameters=is_requested)
     if frontier.smallest() is None:
-        warnings = (*first.case.warnings, NOTHING_GROWS)
-        return evolve(first, case=evolve(first.case, warnings=warnings)) if is_requested else first
+        return evolve(first, case=first.case.with_remarks(NOTHING_GROWS)) if is_requested else first
     with suppress(KeyboardInterrupt, LimitReached), keeping_failure() as shrinking:
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None

@@ -54,6 +54,10 @@ class Known:
     def with_report(self, report: Report) -> "Known":
         return evolve(self, report=report)
 
+    def with_remarks(self, *remarks: str) -> "Known":
+        """Add sentences to those that follow the verdict of the report."""
+        return self.with_report(evolve(self.report, case=self.report.case.with_remarks(*remarks)))
+
 
 def has_passed(report: Report) -> bool:
     """Return whether a search has visited every state without finding a violation."""

@@ -17,8 +17,9 @@ INCOMPLETE.
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
+from typing import TYPE_CHECKING
 
-from attrs import evolve, frozen
+from attrs import evolve
 
 from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
 from seatrial.checker._phases import first, readings, sampled
@@ -26,25 +27,25 @@ from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import Run
 from seatrial.checker._phases.searches import Searches
-from seatrial.checker.case import Case, build_case, resolve_scenario
+from seatrial.checker.case import Case, CaseSettings, build_case, resolve_scenario
 from seatrial.checker.check import assert_replays
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
+from seatrial.core._exposure import RUNS
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
-from seatrial.core.lists import read_names
 from seatrial.core.parameter import EventsParameter
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_listed
 from seatrial.support.text import Identifier, say
 
+if TYPE_CHECKING:
+    from seatrial.checker.fuzzing.plan import Simulation
+
 UNCHANGED_SHARE = 0.1
 """The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
-
-RUNS = 100
-"""The random runs. They are the first ones of ``seatrial simulate``, which therefore repeats a finding."""
 
 
 def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
@@ -54,148 +55,130 @@ def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
     return bool(find_listed(scenario.name)) and not scenario.is_outdated(given)
 
 
-@frozen
-class _Modes:
-    """What a question needs.
-
-    Attributes:
-        model: The failure model of the scenario.
-        division: How the scenario divides the user's parameters among the methods.
-        searches_states: Whether the first method runs.
-        goals: The names that only a search over events knows.
-        step_parameters: The user's parameters, without those that only concern events.
-    """
-
-    model: type[FailureModel]
-    division: Division
-    searches_states: bool
-    goals: frozenset[str]
-    step_parameters: Mapping[str, object]
+def _division(question: Question) -> Division:
+    """Return how the scenario divides the user's parameters among the methods."""
+    return _model(question).divide(question.given, is_new=question.settings.start_from is None)
 
 
-def _modes_of(question: Question) -> _Modes:
-    settings = question.settings
-    scenario = resolve_scenario(settings.scenario)
-    model = scenario.failure_model()
+def _model(question: Question) -> type[FailureModel]:
+    model = resolve_scenario(question.settings.scenario).failure_model()
     assert model is not None
-    goals = frozenset({*model.goals, model.interim_goal.name})
-    names = [*_selected(question), *question.never]
-    events_only = {item.name for item in scenario.parameters if isinstance(item, EventsParameter)}
-    step_parameters = {name: value for name, value in question.given.items() if name not in events_only}
+    return model
+
+
+def _step_settings(question: Question) -> CaseSettings:
+    """Return the user's settings without the parameters that only a search over events reads."""
+    scenario = resolve_scenario(question.settings.scenario)
+    given = dict(question.given)
+    for parameter in scenario.parameters:
+        if isinstance(parameter, EventsParameter):
+            given.pop(parameter.name, None)
+    return evolve(question.settings, given=given)
+
+
+def search_states(question: Question, known: Known) -> Known:
+    """Search all states within the scenario's budget, if that may end and events were not asked for."""
+    settings = _step_settings(question)
+    model = _model(question)
+    names = [*settings.selected_names(), *(name.replace("_", "-") for name in question.never)]
     asks_for_events = (
         question.categories is not None
-        or step_parameters != question.given
-        or any(name.replace("_", "-") in goals for name in names)
+        or settings.given != question.given
+        or not {*model.goals, model.interim_goal.name}.isdisjoint(names)
     )
+    has_own_question = settings.mutant or settings.properties or settings.property or question.limits.deadlock
     # With the usual bounds, a search of the correct rules neither finishes nor finds anything.
     may_end = (
-        not question.given.keys().isdisjoint(model.budgets)
-        or bool(names or settings.mutant or settings.properties or question.limits.deadlock)
+        has_own_question
+        or question.never
+        or not question.given.keys().isdisjoint(model.budgets)
         or settings.start_from is not None
         or question.engine != Engine()
         or not question.fair
     )
-    division = model.divide(question.given, is_new=settings.start_from is None)
-    return _Modes(model, division, may_end and not asks_for_events, goals, step_parameters)
-
-
-def _selected(question: Question) -> list[str]:
-    return read_names(question.settings.property) if question.settings.property else []
-
-
-def search_states(question: Question, known: Known) -> Known:
-    """Search all states within the scenario's budget."""
-    modes = _modes_of(question)
-    if not modes.searches_states and modes.division.parameters == question.given:
+    is_skipped = asks_for_events or not may_end
+    if is_skipped and _division(question).parameters == question.given:
         return known
     # This refuses an invalid value now, although an outage may end the check before any method uses it.
-    case = build_case(evolve(question.settings, given=modes.step_parameters, property=None))
-    if not modes.searches_states:
+    case = build_case(evolve(settings, property=None))
+    if is_skipped:
         return known
     run = Run(question.given, question.limits, is_first=True)
-    if case.scenario.is_outdated(case.parameters):  # a story of an early release, whose model has no events
-        return known.with_report(known.searches.run_once(run))
-    budget = modes.model.state_budget(case.scenario.with_defaults(case.parameters))
-    if not (case.mutant or case.added or question.settings.property or question.limits.deadlock):
-        budget = round(budget * UNCHANGED_SHARE)
-    report = known.searches.run_once(run.at_most(budget))
-    if report.result.violated and report.trace is None:  # the budget has ended just before the trace
-        report = known.searches.run_once(run)
-    return known.with_report(report)
+    if not case.is_outdated:  # the model of an early release's story has no events to take over
+        budget = model.state_budget(case.scenario.with_defaults(case.parameters))
+        share = 1 if has_own_question or case.mutant or case.added else UNCHANGED_SHARE
+        report = known.searches.run_once(run.at_most(round(budget * share)))
+        if report.trace or not report.result.violated:  # the budget may end just before the trace
+            return known.with_report(report)
+    return known.with_report(known.searches.run_once(run))
 
 
 def search_events(question: Question, known: Known) -> Known:
     """Search sequences of events, unless the search of states has an answer or they cannot give one."""
-    modes = _modes_of(question)
-    events = modes.division.events
-    has_workers = question.engine.workers != 1
-    explored = known.report if known.has_report else None
-    if explored is not None:
-        case = explored.case
-        if not _is_out_of_states(explored) or not events or case.witness or question.limits.deadlock:
-            return known
-        never = [name for name in question.never if name in case.added]
-        question = evolve(question, engine=Engine(), never=never)
+    division = _division(question)
     scenario = resolve_scenario(question.settings.scenario)
     replaced = [
         item.option
         for item in scenario.parameters
-        if item.name in question.given
-        and modes.division.parameters.get(item.name) != question.given[item.name]
+        if division.parameters.get(item.name) != question.given.get(item.name)
     ]
-    if has_workers:
+    if question.engine.workers != 1:
         replaced.append("--workers")
-    parameters = modes.division.parameters if events else question.given  # without events, this is refused
+    explored = None
+    if known.has_report:
+        report = known.report
+        if not _may_continue(question, report) or not division.events or report.case.witness:
+            return known
+        explored = report.result
+        never = [name for name in question.never if name in report.case.added]
+        question = evolve(question, engine=Engine(), never=never)
+    if division.events:  # otherwise the search refuses the user's parameters
+        question = evolve(question, settings=evolve(question.settings, given=division.parameters))
     question = evolve(
         question,
-        settings=evolve(question.settings, given=parameters),
         extent=Extent.ONE_SEARCH,
         first_limits=question.limits,
         engine=evolve(question.engine, workers=1),
-        events=max(events, 1),
+        events=max(division.events, 1),
     )
     known = evolve(known, searches=Searches(question, known.searches.listener))
     known = readings.compare(question, first.search(question, known))
-    report = evolve(
-        known.report, explored=explored.result if explored else None, replaced_options=tuple(replaced)
-    )
-    return known.with_report(report)
+    return known.with_report(evolve(known.report, explored=explored, replaced_options=tuple(replaced)))
 
 
-def _is_out_of_states(report: Report) -> bool:
+def _may_continue(question: Question, report: Report) -> bool:
+    """Return whether the search of states has used up its budget, and another method can take over."""
     stop = report.result.stop
-    return stop is not None and stop.reason is StopReason.STATES and not report.result.violated
+    is_out_of_states = stop is not None and stop.reason is StopReason.STATES
+    return is_out_of_states and not (report.result.violated or question.limits.deadlock)
 
 
 def sample(question: Question, known: Known) -> Known:
     """Make random runs, if the question has parts that the searches have not covered."""
-    modes = _modes_of(question)
     report = known.report
+    only_sampled = list(_division(question).uncovered)
     if report.survival is None:
-        is_due = _is_out_of_states(report) and not question.limits.deadlock
+        is_due = _may_continue(question, report)
     else:
         has_own_code = question.categories is None and bool(report.case.mutant or report.case.added)
-        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or bool(modes.division.uncovered))
+        is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or bool(only_sampled))
     if not is_due:
         return known
-    from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing import _runs, plan, widening  # noqa: PLC0415  # slow to import
 
-    names = [name.replace("_", "-") for name in _selected(question)]
-    goals = modes.goals.intersection(names)
-    others = ",".join(name for name in _selected(question) if name.replace("_", "-") not in goals)
-    settings = evolve(question.settings, given=modes.step_parameters, property=others or None, is_random=True)
+    settings, goals, other_goals = _runs.split_selection(evolve(_step_settings(question), is_random=True))
     case = build_case(settings)
-    only_sampled = list(modes.division.uncovered)
     if exposure := case.scenario.exposures().get(case.mutant or ""):
         # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
         with suppress(WrongUsage):
-            case = build_case(evolve(settings, given={**exposure.parameters, **modes.step_parameters}))
+            case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))
             only_sampled += [name for name in exposure.parameters if name not in question.given]
-    # Only a recovery judges goals. It must leave out those that the user's selection leaves out.
-    unselected = [goal.name for goal in case.scenario.settled_goals() if names and goal.name not in goals]
-    never = [*question.never, *unselected]
-    samples = _run_at_random(case, only_sampled, never, has_recoveries=bool(goals) or not names)
-    report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
+    recovery_steps = case.scenario.recovery_steps if goals or not settings.property else 0  # for the goals
+    simulation = _runs.run_at_random(
+        case, plan.Plan(RUNS, recovery_steps=recovery_steps), never=[*question.never, *other_goals]
+    )
+    report = evolve(report, rule_calls=widening.most_deviating(report.rule_calls, case.rule_calls()))
+    samples = _samples_of(case, simulation, only_sampled)
     return sampled.with_samples(question, evolve(known, report=report, samples=samples))
 
 
@@ -205,7 +188,7 @@ def require_enough_events(question: Question, known: Known) -> Known:
     Random runs cannot make up for that, because they accept an outage that ends with its repair.
     """
     report = known.report
-    exceeded = _modes_of(question).division.exceeded
+    exceeded = _division(question).exceeded
     if report.survival is None or report.result.verdict is not Verdict.HOLDS or not exceeded:
         return known
     parameters = report.case.scenario.parameters
@@ -216,15 +199,8 @@ def require_enough_events(question: Question, known: Known) -> Known:
     return known.with_report(stopped(report, Stop(StopReason.UNDECIDED, reason)))
 
 
-def _run_at_random(
-    case: Case, only_sampled: Collection[str], never: Collection[str], *, has_recoveries: bool
-) -> Samples:
-    """Make the random runs. `only_sampled` has the parameters that the report must name beside them."""
-    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415  # slow to import
-    from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
-
-    plan = Plan(runs=RUNS, recovery_steps=case.scenario.recovery_steps if has_recoveries else 0)
-    simulation = run_at_random(case, plan, never=never)
+def _samples_of(case: Case, simulation: "Simulation", only_sampled: Collection[str]) -> Samples:
+    """Summarize the random runs. `only_sampled` has the parameters that the report must name beside them."""
     recovery = simulation.recovery
     finding = None
     if simulation.violation is not None:

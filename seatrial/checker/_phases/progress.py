@@ -53,8 +53,7 @@ def check(question: Question, known: Known) -> Known:
                 options = options_of(scenario, parameters, always=scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
                 command = command_line("simulate", case.name, case.mutant, *options, *plan)
-                warnings = (*case.warnings, finding, Identifier(command))
-                return known.with_report(evolve(report, case=evolve(case, warnings=warnings)))
+                return known.with_remarks(finding, Identifier(command))
     return known
 
 

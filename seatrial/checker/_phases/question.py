@@ -62,8 +62,8 @@ class Question:
 
     @property
     def is_restricted(self) -> bool:
-        """Whether the user asks only about one search, or about short runs."""
-        return bool(self.limits.depth) or self.extent is Extent.ONE_SEARCH
+        """Whether the user asks only about short runs, or about one search of their own scenario."""
+        return bool(self.limits.depth) or (self.extent is Extent.ONE_SEARCH and self.settings.asked is None)
 
     @property
     def later_limits(self) -> Limits:

@@ -6,12 +6,10 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import CaseSettings, follow_mutant
+from seatrial.checker.case import CaseSettings, follow_mutant, try_related
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
 from seatrial.checker.reproduction import how_to_repeat
-from seatrial.core.errors import WrongUsage
-from seatrial.support.text import say
 
 RUNS_SHARE = 0.02
 MIN_RUNS = 20
@@ -25,20 +23,20 @@ def simulate_with_related(
 
     The scenarios get equal shares of a time limit.
     """
-    first = follow_mutant(CaseSettings(scenario, given, options["mutant"], start_from=options["start_from"]))
+    first = follow_mutant(
+        CaseSettings(
+            scenario, given, options["mutant"], options["property"], start_from=options["start_from"]
+        )
+    )
     plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 + len(first.related)))
     report = simulate(first.scenario, given, plan, asked=first.asked, **options)
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
-    options.update(properties=(), open_checkpoint=None)
+    options.update(properties=(), open_checkpoint=None, asked=scenario)
     remarks: list[str] = []
-    for settings in first.related:
-        if _is_final(report):
-            break
-        try:
-            other = simulate(settings.scenario, given, short, asked=settings.asked, **options)
-        except WrongUsage as error:
-            remarks.append(say("{} could not run: {}.", settings.scenario, str(error)))
-            continue
+    others = try_related(
+        first, lambda other: simulate(other.scenario, given, short, **options), remarks.append
+    )
+    while not _is_final(report) and (other := next(others, None)):
         if _is_final(other):
             report = other
         else:

@@ -5,13 +5,27 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import Case
+from seatrial.checker.case import Case, CaseSettings, resolve_scenario
 from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.property import Property
+
+
+def split_selection(settings: CaseSettings) -> tuple[CaseSettings, set[str], set[str]]:
+    """Separate the goals of a recovery from the properties that the user has selected.
+
+    Returns the settings without those goals, the selected goals, and the goals that the selection leaves out.
+    """
+    if settings.property is None:
+        return settings, set(), set()
+    names = settings.selected_names()
+    goals = {goal.name for goal in resolve_scenario(settings.scenario).settled_goals()}
+    if selected := goals.intersection(names):
+        settings = evolve(settings, property=",".join(name for name in names if name not in goals) or None)
+    return settings, selected, goals - selected
 
 
 def run_at_random(

@@ -16,9 +16,9 @@ from attrs import evolve, frozen
 
 from seatrial._compat.stored_names import stored_report
 from seatrial.checker._finding import FindingKind
-from seatrial.checker.case import Case, CaseSettings, build_case, resolve_scenario, unbuilt_case
+from seatrial.checker.case import Case, CaseSettings, build_case, unbuilt_case
 from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
-from seatrial.checker.fuzzing._runs import shrunk, walk_case
+from seatrial.checker.fuzzing._runs import shrunk, split_selection, walk_case
 from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
     Plan,
@@ -53,7 +53,6 @@ from seatrial.checker.start import given_parameters
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.former import former_fields
@@ -251,10 +250,8 @@ def simulate(
     of `seatrial.checker.check.check`. `default_recovery` takes the length of recoveries from the scenario.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
-    goals = {goal.name for goal in resolve_scenario(scenario).settled_goals()} if property else set()
-    selected_goals, others = _split_selection(property, goals)
-    selection = (others or None) if selected_goals else property
-    settings = CaseSettings(scenario, given, property=selection, is_random=True, **more)
+    settings = CaseSettings(scenario, given, property=property, is_random=True, **more)
+    settings, selected_goals, other_goals = split_selection(settings)
     try:
         case = budget.call(partial(build_case, settings))
     except LimitReached as error:
@@ -266,7 +263,7 @@ def simulate(
     check_exemptions(case, never)
     _check_goals(case, selected_goals, never)
     check_weights(case.system, plan.weights, case.name)
-    never = {*never, *disabled_kinds(plan.weights), *goals.difference(selected_goals)}
+    never = {*never, *disabled_kinds(plan.weights), *other_goals}
     shortened, trace = None, None
     identity: dict[str, Json] = {
         "scenario": case.name,
@@ -338,12 +335,6 @@ def simulate(
         wide,
         demands_recovery=not default_recovery,
     )
-
-
-def _split_selection(selection: str | None, goals: Collection[str]) -> tuple[list[str], str]:
-    """Return the selected goals, and the selection without them."""
-    names = [] if selection is None else read_names(selection)
-    return [name for name in names if name in goals], ",".join(name for name in names if name not in goals)
 
 
 def _check_property(case: Case, plan: Plan, name: str | None) -> None:

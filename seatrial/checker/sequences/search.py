@@ -29,7 +29,6 @@ from seatrial.checker.start import ReplayedStory, recorded_run, start_of
 from seatrial.checker.view_property import ViewCheck
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import FailureModel, Merging
-from seatrial.core.lists import read_names
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
@@ -81,7 +80,7 @@ def check_sequences(
         story = evolve(story, is_checked=False)
     case = build_case(evolve(settings, property=None, start_from=story and story.without_steps()))
     model = failure_model_of(case)
-    names = [] if settings.property is None else read_names(settings.property.replace("_", "-"))
+    names = settings.selected_names()
     _check_names(case, names, never)
     goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
     values = case.scenario.with_defaults(case.parameters)

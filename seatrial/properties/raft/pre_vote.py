@@ -39,7 +39,7 @@ def term_begins_with_a_candidate(servers: tuple[Server, ...]) -> PropertyResult:
     in_latest_term = [server for server in servers if server.durable.current_term == latest]
     if latest == 0 or any(server.durable.voted_for == server.id for server in in_latest_term):
         return None
-    return say("{} is in term {}, in which nobody was a candidate", in_latest_term[0].id, latest)
+    return say("{} is in term {}, in which no server holds its own vote", in_latest_term[0].id, latest)
 
 
 @sometimes(Shape.STEP, Server, cites="Ongaro's dissertation §9.6; etcd#8499")

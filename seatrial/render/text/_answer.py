@@ -42,8 +42,6 @@ LABELS = {
 }
 """The row of each kind of caveat. Those without one stand alone, below the rows."""
 
-KINDS_IN_SCOPE_LINES = frozenset({CaveatKind.ASSUMPTION, CaveatKind.SCOPE})
-
 
 @frozen(kw_only=True)
 class Answer:
@@ -59,6 +57,7 @@ class Answer:
         seconds: The time of all searches.
         next_step: What to try next.
         scope_lines: The model and the caveats about it, as the labelled lines of a pipe.
+        scope_caveats: The caveats that those lines state in full, and that a pipe therefore omits.
     """
 
     headline: str
@@ -70,6 +69,7 @@ class Answer:
     seconds: float
     next_step: str | None
     scope_lines: Sequence[str] = ()
+    scope_caveats: Sequence[Caveat] = ()
 
     @property
     def suggestions(self) -> list[Suggestion]:
@@ -140,10 +140,7 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     lines += [(line, None) for line in (*exhibits, "")]
     if statistics and answer.scope_lines:
         # Programs read these labelled lines, so a pipe has them in place of the rows that say the same.
-        others = answer.caveats
-        # Only a search over events has assumptions. The caveats of others are worded unlike their lines.
-        if any(caveat.kind is CaveatKind.ASSUMPTION for caveat in others):
-            others = [caveat for caveat in others if caveat.kind not in KINDS_IN_SCOPE_LINES]
+        others = [caveat for caveat in answer.caveats if caveat not in answer.scope_caveats]
         lines += [(line, None) for text in answer.scope_lines for line in sentence_lines(text, language)]
         lines.append(("", None))
         lines += _rows(evolve(answer, model=None, caveats=others), language)

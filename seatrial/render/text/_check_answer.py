@@ -52,6 +52,7 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report, is_saved=is_saved),
         scope_lines=_scope_lines(report),
+        scope_caveats=report.survival.caveats if report.survival else (),
     )
 
 

@@ -452,7 +452,8 @@ def suggest_bounds(report: Report) -> str:
     at_zero = [
         parameter
         for parameter in parameters
-        if parameter.name in bounds - reached and values[parameter.name] == 0
+        if parameter.name in bounds - reached or (parameter.is_switch and parameter.wide)
+        if values[parameter.name] == 0
     ]
     sizes = [
         parameter

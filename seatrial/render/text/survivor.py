@@ -3,6 +3,7 @@
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.reproduction import command_line, options_of
+from seatrial.core._exposure import RUNS
 from seatrial.core._suggestion import Promise, suggest_command
 from seatrial.render.phrases import describe_deviation
 from seatrial.support.text import Identifier, joined, say
@@ -37,5 +38,5 @@ def describe_exposure(case: Case) -> str | None:
         zoo = suggest_command(f"seatrial zoo {case.mutant}", Promise.SUCCESS)
         return say("this cluster hides the bug, because {}; to see it, run {}", exposure.obstacle, zoo)
     options = options_of(case.scenario, exposure.parameters)
-    command = command_line("simulate", case.name, case.mutant, *options, "--runs", str(exposure.runs))
+    command = command_line("simulate", case.name, case.mutant, *options, "--runs", str(RUNS))
     return say("to expose the bug, run {}", suggest_command(command, Promise.VIOLATION))

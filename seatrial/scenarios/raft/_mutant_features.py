@@ -99,12 +99,16 @@ def declared_features(protocol: type) -> Features:
 def feature_scenarios(protocol: type) -> list[str]:
     """Return the scenario with a mutant's own features, and then the one that adds their partners.
 
+    A variant that no feature selects runs only in its preset. If the mutant has further features, those run
+    separately, without that variant.
+
     A partner is left out if it redefines an overridden rule. The mutant was not written for that version of
     the rule, so it would replace the partner's behaviour and be blamed for the result.
     """
-    if presets := [name for cls, name in PRESETS.items() if issubclass(protocol, cls)]:
-        return presets
     own = declared_features(protocol)
+    presets = {name: declared_features(cls) for cls, name in PRESETS.items() if issubclass(protocol, cls)}
+    if own in presets.values():
+        return list(presets)
     if own & MEMBERSHIP:  # learners only add changes, so a scenario without them would find nothing more
         own |= {Feature.LEARNERS}
     rules = _own_rules(protocol)
@@ -116,7 +120,7 @@ def feature_scenarios(protocol: type) -> list[str]:
             after = rules_for(larger)
             if all(getattr(before, rule, None) is getattr(after, rule, None) for rule in rules):
                 combined = larger
-    return ["+".join(["raft", *_names(features)]) for features in dict.fromkeys((own, combined)) if features]
+    return [*presets, *("+".join(["raft", *_names(each)]) for each in dict.fromkeys((own, combined)) if each)]
 
 
 def listed_features(features: Features) -> str:

@@ -265,7 +265,7 @@ def test_violation_messages() -> None:
     )
     assert pre_candidate_keeps_its_term(pre_candidate(), pre_candidate(voted_for=N2)) is None
     assert term_begins_with_a_candidate((follower(term=2), follower(N2, term=2, voted_for=N3))) == (
-        "n1 is in term 2, in which nobody was a candidate"
+        "n1 is in term 2, in which no server holds its own vote"
     )
     assert term_begins_with_a_candidate((follower(term=1), candidate(N2, term=2))) is None
     assert term_begins_with_a_candidate((follower(term=0),)) is None

@@ -76,18 +76,6 @@ def _stage(choices: Sequence[Any]) -> frozenset[str]:
     return frozenset(part for choice in choices for part in choice if part in STAGES)
 
 
-def _events_for(given: Mapping[str, object], *, is_new: bool) -> int:
-    """Return the length of the sequences that suits the budgets which the user has given."""
-    if given.get("deaths") == given.get("cuts") == 0 and not any(given.get(name) for name in OPTIONAL_FAULTS):
-        return 0
-    # Someone who allows two host failures wants to know what happens after the second. No sequence may
-    # exceed a budget that was given, however, and a story may have used a part of one. Pairs of stopped
-    # programs are too many.
-    budgets = [given[name] for name in COUNTED_FAILURES if given.get(name)]
-    counts = [count for count in budgets if isinstance(count, int)]
-    return 2 if is_new and counts and min(counts) > 1 and not given.get("stops") else 1
-
-
 class ClusterFailures(StagedVerbs):
     """The `FailureModel` of ``kubernetes-stacked`` and ``kubernetes-external``."""
 
@@ -145,7 +133,15 @@ class ClusterFailures(StagedVerbs):
             del kept["containers"]
         if "stops" in given:  # the number of events limits them, but those of a story count too
             kept["stops"] = 1 if is_new and given["stops"] != 0 else given["stops"]
-        events = _events_for(given, is_new=is_new)
+        counts = {
+            name: count for name in COUNTED_FAILURES if isinstance(count := given.get(name), int) and count
+        }
+        # Someone who allows two host failures wants to know what happens after the second. No sequence may
+        # exceed a budget that was given, however, and a story may have used a part of one. Pairs of stopped
+        # programs are too many.
+        events = 2 if is_new and min(counts.values(), default=0) > 1 and not given.get("stops") else 1
+        if given.get("deaths") == given.get("cuts") == 0 and not any(map(given.get, OPTIONAL_FAULTS)):
+            events = 0
         # For each budget, the most that a sequence uses. Every search over events tries all placements.
         tried = {**dict.fromkeys((*SWITCHES, "stops"), events), "placements": 1}
         uncovered = [
@@ -153,9 +149,6 @@ class ClusterFailures(StagedVerbs):
             for name, value in given.items()
             if value != kept.get(name) and not (isinstance(value, int) and value <= tried.get(name, 0))
         ]
-        counts = {
-            name: count for name in COUNTED_FAILURES if isinstance(count := given.get(name), int) and count
-        }
         exceeded = [name for name, count in counts.items() if count > events]
         if not exceeded and sum(counts.values()) > events:  # such as a lost host together with a partition
             exceeded = list(counts)
