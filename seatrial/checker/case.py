@@ -162,9 +162,24 @@ class Case:
         The values are seatrial's choice rather than the user's, so they add nothing to `fixed`.
         """
         assert self.origin is not None
-        given = {**self.scenario.with_defaults(self.parameters), **values}
+        given = {**self.values, **values}
         case = build_case(evolve(self.origin, given=given, **changes))
         return evolve(case, fixed=self.fixed, ambiguous=self.ambiguous)
+
+    @property
+    def values(self) -> dict[str, Any]:
+        """The value of every parameter, including the optional ones that `parameters` omits."""
+        return self.scenario.with_defaults(self.parameters)
+
+    @property
+    def shown_parameters(self) -> dict[str, int | str | None]:
+        """The `parameters`, with their values as users type them."""
+        return self.scenario.display_values(self.parameters)
+
+    def parameters_at_zero(self) -> list[Parameter]:
+        """Return the parameters whose value is 0, which usually turns a fault or a feature off."""
+        values = self.values
+        return [parameter for parameter in self.scenario.parameters if values[parameter.name] == 0]
 
     @property
     def whole_system(self) -> System:
@@ -189,8 +204,7 @@ class Case:
     @property
     def has_own_bounds(self) -> bool:
         """Whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
-        is_built_in = any(test.mutant.name == self.mutant for test in self.scenario.mutation_tests)
-        return is_built_in or self.start is not None or self.witness is not None
+        return bool(self.scenario.find_mutation_test(self.mutant) or self.start or self.witness)
 
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""
@@ -198,7 +212,7 @@ class Case:
 
     def settings(self) -> dict[str, Json]:
         """Return what identifies the case in a checkpoint, besides its names."""
-        values = self.scenario.display_values(self.scenario.with_defaults(self.parameters))
+        values = self.scenario.display_values(self.values)
         settings: dict[str, Json] = {
             "added properties": self.added,
             "start": self.start and self.start.trace.id,
@@ -363,7 +377,7 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
         name = keyword if keyword in names else str(keyword).replace("_", "-")
         name = labelled.get(name, name)
         if name not in names:
-            shown = [parameter.label or parameter.name for parameter in scenario.parameters]
+            shown = [parameter.shown_name for parameter in scenario.parameters]
             known = shown if "-" in str(keyword) else [name.replace("-", "_") for name in shown]
             raise scenario.unknown_parameter(str(keyword), known)
         if name in written:
@@ -376,9 +390,7 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
         }
     except WrongUsage as error:
         options = {
-            parameter.option: written.get(
-                parameter.name, (parameter.label or parameter.name).replace("-", "_")
-            )
+            parameter.option: written.get(parameter.name, parameter.shown_name.replace("-", "_"))
             for parameter in scenario.parameters
         }
         text = re.sub(r"--(set )?[\w-]+", lambda match: options.get(match[0], match[0]), str(error))

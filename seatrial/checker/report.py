@@ -60,8 +60,7 @@ class SearchSummary:
         if result.verdict is Verdict.VACUOUS and not is_first:
             result = evolve(result, verdict=Verdict.HOLDS)
         uncalled = () if case.coverage is None else case.coverage.never_called()
-        parameters = case.scenario.display_values(case.parameters)
-        return cls(purpose, parameters, result, report.rule_calls, uncalled)
+        return cls(purpose, case.shown_parameters, result, report.rule_calls, uncalled)
 
     def as_json(self) -> Json:
         """Return an item of ``other_searches`` in the JSON report."""
@@ -265,7 +264,7 @@ class Report:
         report = {
             "verdict": self.verdict,
             "scenario": case.name,
-            "parameters": case.scenario.display_values(case.parameters),
+            "parameters": case.shown_parameters,
             "mutant": case.mutant,
             "engine": result.engine,
             "workers": result.workers,

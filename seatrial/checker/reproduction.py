@@ -101,9 +101,8 @@ def _as_search(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``check`` or ``zoo`` command that finds the trace, if there is one."""
     parameters = scenario.from_stored(trace.parameters)
     if (trace.id, trace.property) in search_results():
-        if any(
-            test.mutant.name == trace.mutant and not test.is_exhaustible for test in scenario.mutation_tests
-        ):
+        test = scenario.find_mutation_test(trace.mutant)
+        if test and not test.is_exhaustible:
             return f"seatrial zoo {trace.mutant}"
     elif not _is_found_by_search(trace, parameters):
         return None

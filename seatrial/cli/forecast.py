@@ -13,7 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
-from seatrial.render.text.next_step import MAX_QUICK_EVENTS, format_option
+from seatrial.render.text.next_step import MAX_QUICK_EVENTS, format_options
 
 PATIENCE = 5.0
 """Seconds that a search may go on beyond `SMALL_STATES` without a warning."""
@@ -133,8 +133,7 @@ def _simulation(scenario: Scenario, given: Mapping[str, object], options: Mappin
 
 
 def _command(verb: str, scenario: Scenario, given: Mapping[str, object]) -> str:
-    typed = (format_option(item, given[item.name]) for item in scenario.parameters if item.name in given)
-    return " ".join(["seatrial", verb, shlex.quote(scenario.name), *typed])
+    return f"seatrial {verb} {shlex.quote(scenario.name)} {format_options(scenario, given)}".rstrip()
 
 
 @define

@@ -77,9 +77,14 @@ class Parameter:
         return "N"
 
     @property
+    def shown_name(self) -> str:
+        """The name that users type and read: the `label`, or else the `name`."""
+        return self.label or self.name
+
+    @property
     def option(self) -> str:
         """The command-line option: ``--NAME``, or ``--set NAME`` if that is reserved or invalid."""
-        name = self.label or self.name
+        name = self.shown_name
         is_free = name not in RESERVED_NAMES and name.replace("-", "_").isidentifier()
         return f"--{name}" if is_free else f"--set {name}"
 
@@ -183,6 +188,12 @@ class EventsParameter(OptionalParameter):
 def is_lower(bound: int | str | None, other: int | str | None) -> bool:
     """Compare two bounds, where None is no limit."""
     return isinstance(bound, int) and (other is None or (isinstance(other, int) and bound < other))
+
+
+def without_events_parameters(parameters: Iterable[Parameter], values: Values) -> dict[str, Any]:
+    """Return the values of all but the instances of `EventsParameter`."""
+    omitted = {parameter.name for parameter in parameters if isinstance(parameter, EventsParameter)}
+    return {name: value for name, value in values.items() if name not in omitted}
 
 
 def refuse_without_events(parameters: Iterable[Parameter], given: Collection[str]) -> None:

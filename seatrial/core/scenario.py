@@ -426,6 +426,11 @@ class Scenario:
         """
         return None
 
+    def find_mutation_test(self, mutant: type | str | None) -> MutationTest | None:
+        """Return the scenario's own test of a mutant class or name, if it has one."""
+        tests = (test for test in self.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))
+        return next(tests, None)
+
     def scenarios_for(self, mutant: type | str) -> "Sequence[Scenario]":
         """Return the scenarios in which a check of this one tries a mutant, in order."""
         return (self,)

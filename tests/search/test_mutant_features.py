@@ -20,8 +20,11 @@ from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
 from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario, scenarios
+from seatrial.render.text.report import suggest_bounds
 
 LEARNERS = "single-change+learners"
+LEASES = "pre-vote+check-quorum"
+READS = "read-index+sessions"
 
 
 def plan_of(scenario, mutant, **more):
@@ -48,6 +51,15 @@ def report_of(capsys, *words):
         (changes.OwnQuorum, ["raft+single-change+joint+learners"]),
         (changes.JointWithSnapshots, ["raft+joint+learners+snapshots"]),
         (changes.LongLease, ["raft-reads-lease"]),
+        (
+            changes.LeasesWithPreVote,
+            [
+                "raft",
+                "raft-reads-lease",
+                f"raft+{LEASES}+{READS}",
+                f"raft+{LEASES}+{LEARNERS}+snapshots+{READS}",
+            ],
+        ),
         ("prevote-raises-term", ["raft-prevote"]),
         ("vote-twice", ["raft"]),
     ],
@@ -118,6 +130,41 @@ def test_a_selected_scenario_is_not_vacuous_for_a_rule_that_needs_other_bounds()
     assert "vacuous" == search(settings.scenario, mutant=settings.mutant).verdict
 
 
+def test_a_selected_scenario_is_vacuous_if_the_users_bounds_leave_the_change_untested():
+    """No leader of a single server ever lacks a quorum, so this rule is never called."""
+    with pytest.raises(CheckFailed, match="VACUOUS") as failure:
+        check("raft", mutant=changes.ErasesVote, servers=1, deepen=False)
+    assert "raft+check-quorum" == failure.value.report.case.name
+
+
+@pytest.mark.parametrize("command", ["check", "simulate"])
+def test_a_property_of_the_feature_selects_its_scenario(capsys, command):
+    words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--property", "term-begins-with-a-candidate")
+    report = report_of(capsys, command, "raft", *words)
+    assert (f"raft+{LEASES}", "violated") == (report["scenario"], report["verdict"])
+    assert "term-begins-with-a-candidate" == report["trace"]["property"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.CountsLearners])
+def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutant):
+    with pytest.raises(CheckFailed, match="A sampled run found this violation") as failure:
+        check("raft", mutant=mutant, deepen=False)
+    assert "check-quorum" in failure.value.report.case.name
+
+
+@pytest.mark.slow
+def test_a_mutant_of_leases_also_runs_with_its_other_feature():
+    with pytest.raises(CheckFailed) as failure:
+        check("raft", mutant=changes.LeasesWithPreVote, deepen=False)
+    assert "pre-vote" in failure.value.report.case.name
+
+
+def test_the_advice_on_bounds_names_a_switch_that_is_off():
+    report = search("raft+transfer", mutant=changes.RefusesTransfers)
+    assert "--transfers" in suggest_bounds(report).partition("set to 0: ")[2].partition(";")[0]
+
+
 def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():
     report = check(two_phase_commit, mutant=Forgetful, crashes=0)
     assert "Your options turn off crashes" in report.case.remarks()[0]
@@ -163,6 +210,17 @@ def test_a_preset_that_passes_a_mutant_says_what_it_is_for():
 )
 def test_a_preset_that_sounds_strict_finds_figure_8(preset):
     check(preset, mutant=changes.CommitsOldTerms, violates="leader-completeness")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("preset", ["raft-faults", "raft-partition"])
+@pytest.mark.parametrize(
+    "mutant", ["commit-old-term-by-count", pytest.param("stale-term-ack-counted", marks=pytest.mark.deep)]
+)
+def test_a_preset_that_sounds_strict_finds_a_built_in_mutant(preset, mutant):
+    with pytest.raises(CheckFailed) as failure:
+        check(preset, mutant=mutant)
+    assert find_scenario("raft").find_mutation_test(mutant).killed_by == failure.value.trace.property
 
 
 def test_the_first_screen_lists_every_feature():

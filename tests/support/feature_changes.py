@@ -102,6 +102,11 @@ class LongLease(LeaseReads):
         return False
 
 
+class LeasesWithPreVote(LeaseReads, PreVote):
+    def message_term(self, payload):
+        return payload.term
+
+
 # Correct variants
 
 

@@ -28,16 +28,14 @@ def add(question: Question, known: Known) -> Known:
 
 def why_it_survived(question: Question, case: Case) -> Iterator[str]:
     """Name the faults and features that the user has turned off, or has left out by naming a scenario."""
-    values = case.scenario.with_defaults(case.parameters)
     off = [
-        Identifier(parameter.label or parameter.name)
-        for parameter in case.scenario.parameters
-        if parameter.name in question.given and values[parameter.name] == 0
-        if parameter.is_fault or parameter.wide != 0 or parameter.default_value(values) != 0
+        Identifier(parameter.shown_name)
+        for parameter in case.parameters_at_zero()
+        if parameter.name in question.given
+        if parameter.is_fault or parameter.wide != 0 or parameter.default_value(case.values) != 0
     ]
     if off:
         yield say("Your options turn off {}, so a bug that needs any of that cannot show.", joined(", ", off))
     is_followed = question.settings.related or question.settings.asked
-    has_own_test = any(test.mutant.name == case.mutant for test in case.scenario.mutation_tests)
-    if case.mutant and not is_followed and not has_own_test:
+    if case.mutant and not is_followed and not case.scenario.find_mutation_test(case.mutant):
         yield from case.scenario.survivor_remarks(case.mutant)

@@ -37,8 +37,8 @@ def search(question: Question, known: Known) -> Known:
         return known.with_report(searches.run(plain))
     scenario = resolve_scenario(question.settings.scenario)
     mutant = question.settings.mutant
-    tests = (test for test in scenario.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))
-    given = {**next((test.parameters for test in tests), {}), **question.given}
+    test = scenario.find_mutation_test(mutant)
+    given = {**test.parameters, **question.given} if test else question.given
     if not is_valid(scenario, given):  # the search explains what is invalid
         return known.with_report(searches.run(plain))
     values = scenario.complete(given)

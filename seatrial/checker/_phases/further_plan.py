@@ -131,7 +131,7 @@ def _with_fewer_faults(
 ) -> Iterator[Job]:
     """A larger fault budget includes the smaller ones, with which the searches can be finished."""
     scenario = first.case.scenario
-    values = scenario.with_defaults(first.case.parameters)
+    values = first.case.values
     faults = [item.name for item in scenario.parameters if item.is_fault and item.name in given]
     for further in declared if faults else ():
         own = scenario.with_defaults(further.parameters)
@@ -147,7 +147,7 @@ def _with_fewer_faults(
 def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, object]) -> Iterator[Job]:
     case = first.case
     scenario = case.scenario
-    values = scenario.with_defaults(case.parameters)
+    values = case.values
     sizes = [item for item in scenario.parameters if item.name in given and item.wide != 0]
     raised = [item for item in sizes if is_lower(item.default_value(values), values[item.name])]
     for further in searches:
@@ -185,9 +185,10 @@ def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, objec
     if first.result.engine == REFERENCE:
         return MAX_REFERENCE_STATES
     scenario = first.case.scenario
-    values = scenario.with_defaults(first.case.parameters)
     defaults = scenario.with_defaults(scenario.complete({}))
-    return further.max_states if all(values[name] == defaults[name] for name in given) else MAX_STATES
+    return (
+        further.max_states if all(first.case.values[name] == defaults[name] for name in given) else MAX_STATES
+    )
 
 
 def _is_allowed(
@@ -195,16 +196,15 @@ def _is_allowed(
 ) -> bool:
     """Return whether a search agrees with the parameters that the user has set."""
     scenario = case.scenario
-    values = scenario.with_defaults(case.parameters)
     essential = further.parameters.keys() - further.flexible - further.capped
-    if any(further.parameters[name] != values[name] for name in given if name in essential):
+    if any(further.parameters[name] != case.values[name] for name in given if name in essential):
         return False
     return is_valid(scenario, passed) and scenario.complete(passed) != case.parameters
 
 
 def _changed_settings(further: FurtherSearch, case: Case) -> list[Parameter]:
     """Return the parameters by which a search adds a fault or changes the cluster."""
-    values = case.scenario.with_defaults(case.parameters)
+    values = case.values
     lifted = further.reduction.bounds if further.reduction else {}
     changed = []
     for parameter in case.scenario.parameters:

@@ -36,7 +36,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.core._exposure import RUNS
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
-from seatrial.core.parameter import EventsParameter
+from seatrial.core.parameter import without_events_parameters
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_listed
 from seatrial.support.text import Identifier, say
@@ -68,12 +68,8 @@ def _model(question: Question) -> type[FailureModel]:
 
 def _step_settings(question: Question) -> CaseSettings:
     """Return the user's settings without the parameters that only a search over events reads."""
-    scenario = resolve_scenario(question.settings.scenario)
-    given = dict(question.given)
-    for parameter in scenario.parameters:
-        if isinstance(parameter, EventsParameter):
-            given.pop(parameter.name, None)
-    return evolve(question.settings, given=given)
+    parameters = resolve_scenario(question.settings.scenario).parameters
+    return evolve(question.settings, given=without_events_parameters(parameters, question.given))
 
 
 def search_states(question: Question, known: Known) -> Known:
@@ -105,7 +101,7 @@ def search_states(question: Question, known: Known) -> Known:
         return known
     run = Run(question.given, question.limits, is_first=True)
     if not case.is_outdated:  # the model of an early release's story has no events to take over
-        budget = model.state_budget(case.scenario.with_defaults(case.parameters))
+        budget = model.state_budget(case.values)
         share = 1 if has_own_question or case.mutant or case.added else UNCHANGED_SHARE
         report = known.searches.run_once(run.at_most(round(budget * share)))
         if report.trace or not report.result.violated:  # the budget may end just before the trace
@@ -214,8 +210,7 @@ def _samples_of(case: Case, simulation: "Simulation", only_sampled: Collection[s
             assert_replays(finding.trace)
         finding = evolve(finding, is_verdict=finding.is_violation)
     recoveries = len(range(0, simulation.runs, recovery.interval)) if recovery else 0
-    values = case.scenario.with_defaults(case.parameters)
     counts = Sample(
-        {name: values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
+        {name: case.values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
     )
     return Samples((counts,), finding, simulation.stop)

@@ -17,7 +17,7 @@ def compare(question: Question, known: Known) -> Known:
     if question.events is None or case.start is None or report.result.verdict is Verdict.INCOMPLETE:
         return known
     for name, value in open_readings(case.start.trace, case.scenario, question.given).items():
-        if value == case.scenario.with_defaults(case.parameters)[name]:
+        if value == case.values[name]:
             continue
         with suppress(WrongUsage):  # the story's steps rule that setting out
             run = Run({**question.given, name: value}, question.first_limits, is_first=True)

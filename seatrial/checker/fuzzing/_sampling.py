@@ -88,7 +88,7 @@ def sample(
 
 def limits_size(case: Case, given: Collection[str]) -> bool:
     """Return whether the user has set a size bound, other than to raise it."""
-    values = case.scenario.with_defaults(case.parameters)
+    values = case.values
     bounds = (item for item in case.scenario.parameters if item.name in given and item.wide != 0)
     return not all(is_lower(item.default_value(values), values[item.name]) for item in bounds)
 

@@ -131,7 +131,7 @@ def smallest_case(case: Case, larger: Mapping[str, int | None], actions: Sequenc
 
     if not larger or has_actions({}):
         return case
-    own = case.scenario.with_defaults(case.parameters)
+    own = case.values
     raised = dict(larger)
     for name, highest in larger.items():
         lower = [own[name]] if highest is None else range(own[name], highest)

@@ -178,7 +178,7 @@ class ScriptedExecution(ABC):
 
     @property
     def parameters(self) -> Values:
-        return self.case.scenario.with_defaults(self.case.parameters)
+        return self.case.values
 
     def was_taken_by_hand(self, kind: str) -> bool:
         indices = (index for index, action in enumerate(self.actions) if action.kind == kind)

@@ -79,7 +79,7 @@ class WideRuns:
     def as_json(self) -> Json:
         """Return the parameters and the counts as a JSON object."""
         return {
-            "parameters": self.case.scenario.display_values(self.case.parameters),
+            "parameters": self.case.shown_parameters,
             "runs": self.simulation.runs,
             "steps": self.simulation.steps,
             "stopped_by": self.simulation.stopped_by,
@@ -183,7 +183,7 @@ class SimulationReport:
         report = {
             "verdict": self.verdict.value,
             "scenario": self.case.name,
-            "parameters": self.case.scenario.display_values(self.case.parameters),
+            "parameters": self.case.shown_parameters,
             "mutant": self.case.mutant,
             "engine": "simulation",
             "strategy": self.plan.strategy.value,

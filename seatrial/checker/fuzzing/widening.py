@@ -21,7 +21,7 @@ from seatrial.registry.catalogue import find_mutant
 def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
     """Return the parameters to raise, with their new values. Those named in `given` stay as they are."""
     scenario = case.scenario
-    values = scenario.with_defaults(case.parameters)
+    values = case.values
     raised: dict[str, int | None] = {}
     for parameter in scenario.parameters:
         current = values[parameter.name]
@@ -64,9 +64,9 @@ def most_deviating(*statistics: RuleCalls | None) -> RuleCalls | None:
 
 def size_bounds(case: Case) -> dict[str, int | None]:
     """Return the values of the parameters that have a wide value, by the names that users see."""
-    values = case.scenario.with_defaults(case.parameters)
+    values = case.values
     return {
-        parameter.label or parameter.name: values[parameter.name]
+        parameter.shown_name: values[parameter.name]
         for parameter in case.scenario.parameters
         if parameter.wide != 0
     }
@@ -82,12 +82,7 @@ def all_bounds(case: Case) -> dict[str, int | None]:
 
 def faults_off(case: Case) -> list[str]:
     """Return the faults whose budget is 0, with or without a parameter, by the names that users see."""
-    values = case.scenario.with_defaults(case.parameters)
-    names = [
-        parameter.label or parameter.name
-        for parameter in case.scenario.parameters
-        if parameter.is_fault and values[parameter.name] == 0
-    ]
+    names = [parameter.shown_name for parameter in case.parameters_at_zero() if parameter.is_fault]
     names += [name for name, limit in _system_limits(case).items() if name in FAULT_COUNTERS and limit == 0]
     return list(dict.fromkeys(names))
 

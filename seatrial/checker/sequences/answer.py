@@ -26,7 +26,7 @@ def survival_of(
         is_met = first_outage(graph, [goal]) is None
         statuses[goal] = ("holds" if covered == events else "unchecked") if is_met else "violated"
     outage = first_outage(graph, goals)
-    values = case.scenario.with_defaults(case.parameters)
+    values = case.values
     is_new = case.start is None
     interrupted = first_outage(graph, [model.interim_goal.name])
     causes = [incident for _, incident in interrupted.run.incidents] if interrupted and is_new else []

@@ -156,8 +156,7 @@ class Graph:
         """Add the other first states, unless the case continues a story."""
         if self.case.start:
             return
-        values = self.case.scenario.with_defaults(self.case.parameters)
-        others = failure_model_of(self.case).other_starts(values, events, self._start_merging)
+        others = failure_model_of(self.case).other_starts(self.case.values, events, self._start_merging)
         for path in map(Path.empty, chain([self.case], map(rebuild, others))):
             try:
                 run, model = self._open(path)
@@ -351,7 +350,7 @@ def graph_of(
     The graph's `case` has larger bounds, except for the parameters that the user has `given`.
     """
     model = failure_model_of(case)
-    changed = model.parameters_for(case.scenario.with_defaults(case.parameters), given, events)
+    changed = model.parameters_for(case.values, given, events)
     case = case.rebuilt(changed, start_from=None)
     graph = Graph(case, tuple(model.goals), Merging.DETAILED, categories, branches=False)
     graph.start()

@@ -83,8 +83,7 @@ def check_sequences(
     names = settings.selected_names()
     _check_names(case, names, never)
     goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
-    values = case.scenario.with_defaults(case.parameters)
-    changed = model.parameters_for(values, given, events, is_new=story is None)
+    changed = model.parameters_for(case.values, given, events, is_new=story is None)
     selected = ",".join(name for name in names if name not in goals)
     searched = _hook(model, "categories_for")(given, categories)
 
@@ -138,10 +137,9 @@ def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str])
     """Return the parameters that give the goals' trials room after a story."""
     if story is None:
         return {}
-    values = case.scenario.with_defaults(case.parameters)
     end = states_of(story.replayed.system, story.replayed.run)[-1]
     chosen = {*given, *case.fixed}
-    return dict(_hook(failure_model_of(case), "room_after")(values, chosen, end.locals))
+    return dict(_hook(failure_model_of(case), "room_after")(case.values, chosen, end.locals))
 
 
 def _with_room(rebuild: Rebuild, room: Mapping[str, Any]) -> tuple[Case, Mapping[str, Any]]:
@@ -215,9 +213,8 @@ def _has_symmetric_starts(case: Case, events: int, merging: Merging) -> bool:
     if case.start or merging is Merging.COARSE:
         return False
     model = failure_model_of(case)
-    values = case.scenario.with_defaults(case.parameters)
-    coarse = list(model.other_starts(values, events, Merging.COARSE))
-    return any(start not in coarse for start in model.other_starts(values, events, merging))
+    coarse = list(model.other_starts(case.values, events, Merging.COARSE))
+    return any(start not in coarse for start in model.other_starts(case.values, events, merging))
 
 
 def _is_requested_stop(result: Result, graph: Graph, limits: Limits) -> bool:

@@ -38,7 +38,7 @@ def _effects(graph: Graph, edges: Sequence[Edge]) -> Mapping[str, Effect]:
         unmet = {goal: failure.message for goal, failure in target.failures.items()}
         courses.append(Course(graph.states[edge.source].health, edge.interim.health, target.health, unmet))
     case = graph.case
-    return failure_model_of(case).effects(courses, case.scenario.with_defaults(case.parameters))
+    return failure_model_of(case).effects(courses, case.values)
 
 
 def _row(graph: Graph, edges: Sequence[Edge], order: Sequence[Incident]) -> Row:

@@ -17,6 +17,7 @@ from seatrial.render.text.further import (
     bounds_in_words,
     count_unfinished,
     doubt_line,
+    first_search,
     format_bounds,
     labelled,
     method_lines,
@@ -24,7 +25,7 @@ from seatrial.render.text.further import (
 )
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_scope, unfinished_lines
-from seatrial.support.text import Identifier, clauses, joined, say
+from seatrial.support.text import clauses, joined, say
 
 MAX_NAMES = 3
 """More properties than this are counted instead of named."""
@@ -43,7 +44,7 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
         findings=[*_findings(report)],
         model=model,
         checked=[
-            _first_search(report),
+            _main_search(report),
             *_explored(report),
             *_other_searches(report),
             *_sampled_searches(report),
@@ -94,7 +95,7 @@ def _findings(report: Report) -> Iterator[str]:
 
 def sampling_warning(report: Report) -> str | None:
     """Name the options that the verdict does not cover, if there are any."""
-    options = Identifier(" ".join(only_sampled(report)))
+    options = only_sampled(report)
     if not options:
         return None
     return say("The verdict does not cover {}, which events cannot use. Random runs have tried it.", options)
@@ -108,14 +109,14 @@ def _properties(names: Sequence[str]) -> str:
     return sentences.names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
 
-def _first_search(report: Report) -> str:
+def _main_search(report: Report) -> str:
     count = report.result.states
     size = say("{} state" if count == 1 else "{} states", f"{count:,}")
     if holding := _properties(_with_status(report, "holds")):
         size = say("{properties} in {states}", properties=holding, states=size)
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
-    bounds = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
+    bounds = format_bounds(bounds_in_words(report.case, first_search(report)))
     if report.case.scenario.failure_model():  # it has dozens of parameters, so omit those left unset
         bounds = format_parameters(report.case.scenario, report.case.parameters)
     return say("{}, with {}", size, bounds) if bounds else size
@@ -133,8 +134,7 @@ def _other_searches(report: Report) -> Iterator[str]:
     if finished:
         count = say("{} further search" if len(finished) == 1 else "{} further searches", len(finished))
         yield _with_extremes(count, report, [real_bounds(report.case, search) for search in finished])
-    first = report.case.scenario.display_values(report.case.parameters)
-    if report.deepened and any(bounds != first for bounds in report.deepened.clean):
+    if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
         yield _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
 
 
@@ -144,8 +144,8 @@ def _sampled_searches(report: Report) -> Iterator[str]:
         return
     runs = say("{} run" if samples.runs == 1 else "{} runs", f"{samples.runs:,}")
     text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
-    if options := " ".join(only_sampled(report)):
-        text = say("{}, with {}", text, Identifier(options))
+    if options := only_sampled(report):
+        text = say("{}, with {}", text, options)
     sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
     yield say("{}, with up to {} servers", text, max(sizes)) if sizes else text
 
@@ -153,7 +153,7 @@ def _sampled_searches(report: Report) -> Iterator[str]:
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
     """Add the highest value of each bound that some searches raise above that of the first."""
     highest: dict[str, int | None] = {}
-    for name, first in real_bounds(report.case, all_searches(report)[0]).items():
+    for name, first in real_bounds(report.case, first_search(report)).items():
         if isinstance(first, int):
             values = [search.get(name, first) for search in searches]
             largest = max((value for value in values if isinstance(value, int)), default=first)

@@ -98,7 +98,7 @@ def _tried(report: SimulationReport) -> Iterator[str]:
     if count := report.simulation.runs:
         runs = say("{} random run" if count == 1 else "{} random runs", f"{count:,}")
         runs = say("{} of up to {} (seed {})", runs, describe_length(report.plan.steps), report.plan.seed)
-        bounds = labelled(report.case, report.case.scenario.display_values(report.case.parameters))
+        bounds = labelled(report.case, report.case.shown_parameters)
         yield say("{}, with {}", runs, format_bounds(bounds)) if bounds else runs
     if report.wide is not None:
         wide = report.wide.simulation

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Mapping
 
+from attrs import evolve
+
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict
@@ -11,15 +13,15 @@ from seatrial.support.text import Identifier, as_typed, clauses, joined, say
 NETWORK_PARAMETERS = ("losses", "duplicates", "cuts", "in-flight", "copies")
 
 
+def first_search(report: Report) -> SearchSummary:
+    """Return the search that a report describes."""
+    own = evolve(report, result=report.own_result or report.result)
+    return SearchSummary.of(own, say("the first search"), is_first=True)
+
+
 def all_searches(report: Report) -> list[SearchSummary]:
     """Return the search that a report describes, and then the others."""
-    case = report.case
-    uncalled = () if case.coverage is None else case.coverage.never_called()
-    values = case.scenario.display_values(case.parameters)
-    first = SearchSummary(
-        say("the first search"), values, report.own_result or report.result, report.rule_calls, uncalled
-    )
-    return [first, *report.other_searches]
+    return [first_search(report), *report.other_searches]
 
 
 def count_unfinished(report: Report) -> int:
@@ -120,7 +122,7 @@ def cut_short_warning(report: Report) -> str | None:
 
 def _search_line(report: Report, search: SearchSummary) -> str:
     case = report.case
-    first = all_searches(report)[0]
+    first = first_search(report)
     if search.result.method:
         above = bounds_in_words(case, first)
         words = bounds_in_words(case, search)
@@ -153,8 +155,7 @@ def _added_coverage(report: Report) -> Iterator[str]:
     witnesses = sorted(reached.difference(report.result.witnesses))
     if witnesses:
         yield say("they also reach: {}", joined(", ", map(Identifier, witnesses)))
-    coverage = report.case.coverage
-    uncalled = () if coverage is None else coverage.never_called()
+    uncalled = first_search(report).uncalled_rules
     rules = [name for name in uncalled if any(name not in search.uncalled_rules for search in searches)]
     if rules:
         yield say("they also call: {}", joined(", ", map(Identifier, rules)))

@@ -3,7 +3,7 @@
 It usually names options to add rather than a whole command, because a report does not record every option.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from shlex import quote
 from typing import TYPE_CHECKING
 
@@ -14,7 +14,8 @@ from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import EventsParameter, Parameter, Restriction
+from seatrial.core.parameter import Parameter, Restriction, without_events_parameters
+from seatrial.core.scenario import Scenario
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
 from seatrial.support.text import Identifier, say
 
@@ -80,28 +81,19 @@ def after_events(report: Report) -> str:
         return say("try a larger model with {}", longer)
     if case.added or case.start:  # a whole command would have to repeat those options
         return say("try random runs with seatrial simulate")
-    events_only = {item.name for item in case.scenario.parameters if isinstance(item, EventsParameter)}
+    values = without_events_parameters(case.scenario.parameters, case.parameters)
     # The search over events has raised some budgets for its own use, so only those at 0 are the user's.
-    design = {
-        name: value
-        for name, value in case.parameters.items()
-        if name not in events_only and (name not in model.budgets or value == 0)
-    }
+    design = {name: value for name, value in values.items() if name not in model.budgets or value == 0}
     command = command_line("simulate", case.name, case.mutant, *options_of(case.scenario, design))
-    command = " ".join([command, *only_sampled(report), f"--runs {MORE_RUNS}"])
+    command = " ".join(filter(None, [command, only_sampled(report), f"--runs {MORE_RUNS}"]))
     return say("try more failures in random runs with {}", suggest_command(command))
 
 
-def only_sampled(report: Report) -> list[str]:
+def only_sampled(report: Report) -> str:
     """Return the options that the random runs of a check had, but its search over events could not take."""
     if report.survival is None or report.samples is None:
-        return []
-    group = report.samples.searches[0].group
-    return [
-        format_option(item, group[item.name])
-        for item in report.case.scenario.parameters
-        if item.name in group
-    ]
+        return ""
+    return format_options(report.case.scenario, report.samples.searches[0].group)
 
 
 def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
@@ -109,7 +101,7 @@ def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
     larger = next(_larger_models(report), None)
     mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
     if any(search.result.method for search in all_searches(report)):  # they already go as far as is quick
-        values = case.scenario.with_defaults(case.parameters)
+        values = case.values
         sizes = (item for item in case.scenario.parameters if item.wide == 0 and item.metavar == "N")
         options = [
             format_option(item, values[item.name])
@@ -146,18 +138,13 @@ def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | Non
 def _bounds_at_zero(case: Case) -> list[str]:
     """Return the options of the bounds that are 0, which typically rule out a kind of failure."""
     bounds = {bound.name.replace("_", "-") for bound in case.system.bounds}
-    values = case.scenario.with_defaults(case.parameters)
-    return [
-        parameter.option
-        for parameter in case.scenario.parameters
-        if parameter.name in bounds and values[parameter.name] == 0
-    ]
+    return [parameter.option for parameter in case.parameters_at_zero() if parameter.name in bounds]
 
 
 def _larger_models(report: Report) -> Iterator[str]:
     """Yield valid options that raise a parameter by one, starting with the bounds that were reached."""
     scenario = report.case.scenario
-    values = scenario.with_defaults(report.case.parameters)
+    values = report.case.values
     # The bound on a field is called process.field, and its parameter usually has the name of the field.
     reached = {name.rpartition(".")[2].replace("_", "-") for name in report.result.bounds_reached}
     finished = [
@@ -186,9 +173,15 @@ def format_option(parameter: Parameter, value: object) -> str:
     return Identifier(f"{parameter.option}{separator}{'none' if value is None else quote(str(value))}")
 
 
+def format_options(scenario: Scenario, values: Mapping[str, object]) -> str:
+    """Return the options that set some of a scenario's parameters, in the order of its help."""
+    options = (format_option(item, values[item.name]) for item in scenario.parameters if item.name in values)
+    return Identifier(" ".join(options))
+
+
 def restored_defaults(case: Case) -> Iterator[str]:
     """Yield the options that restore the parameters that make the model smaller than by default."""
-    values = case.scenario.with_defaults(case.parameters)
+    values = case.values
     for parameter in case.scenario.parameters:
         value = values[parameter.name]
         default = parameter.default_value(values)

@@ -18,6 +18,7 @@ from seatrial.render.text.further import (
     all_searches,
     bounds_in_words,
     count_unfinished,
+    first_search,
     format_bounds,
     real_bounds,
 )
@@ -135,7 +136,7 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     result = report.result
     parameters = format_parameters(report.case.scenario, relevant_parameters(report))
     if result.method and not result.violated:
-        parameters = format_bounds(bounds_in_words(report.case, all_searches(report)[0]))
+        parameters = format_bounds(bounds_in_words(report.case, first_search(report)))
     yield say("parameters: {}", parameters or "none")
     yield _size(result, verbose=verbose)
     if result.unreduced_states is not None:
@@ -225,7 +226,7 @@ def _rule_coverage(report: Report) -> Iterator[str]:
 def deepening_lines(report: Report) -> Iterator[str]:
     """Describe the bounds covered by iterative deepening, if it was used."""
     scenario = report.case.scenario
-    deepened, current = report.deepened, scenario.display_values(report.case.parameters)
+    deepened, current = report.deepened, report.case.shown_parameters
     if deepened is None:
         return
 
@@ -448,12 +449,12 @@ def suggest_bounds(report: Report) -> str:
     reached = _dashed(report.result.bounds_reached) - covered
     at_limit = [parameter for parameter in parameters if parameter.name in reached]
     without_option = reached - {parameter.name for parameter in at_limit}
-    values = report.case.scenario.with_defaults(report.case.parameters)
+    values = report.case.values
     at_zero = [
         parameter
-        for parameter in parameters
-        if parameter.name in bounds - reached or (parameter.is_switch and parameter.wide)
-        if values[parameter.name] == 0
+        for parameter in report.case.parameters_at_zero()
+        if parameter.name not in covered | reached
+        if parameter.name in bounds or (parameter.is_switch and parameter.wide)
     ]
     sizes = [
         parameter
@@ -477,7 +478,7 @@ def suggest_bounds(report: Report) -> str:
 
 def _lifted(report: Report) -> set[str]:
     """Return the parameters that a search has left without a limit, or has raised from 0."""
-    values = report.case.scenario.with_defaults(report.case.parameters)
+    values = report.case.values
     bounds = (item for search in all_searches(report) for item in real_bounds(report.case, search).items())
     return {name for name, bound in bounds if bound is None or (bound and values.get(name) == 0)}
 
@@ -497,7 +498,7 @@ def _zoo_hint(report: Report, calls: RuleCalls, test: MutationTest) -> str | Non
     same_mutant = name == report.case.mutant
     if not same_mutant and test.mutant.rule != calls.rule:
         return None
-    current = scenario.display_values(report.case.parameters)
+    current = report.case.shown_parameters
     tested = scenario.display_values(scenario.complete(test.parameters))
     others = {label_of(scenario, key): value for key, value in tested.items() if value != current.get(key)}
     if same_mutant and not others:

@@ -78,7 +78,7 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
     scenario = report.case.scenario
     meanings = meanings_of(scenario)
     cases = [report.case, *([report.wide.case] if report.wide else [])]
-    columns = [scenario.display_values(case.parameters) for case in cases]
+    columns = [case.shown_parameters for case in cases]
     rows: list[list[str]] = [
         [say("parameter"), say("value"), *([say("larger")] if report.wide else []), say("meaning")]
     ]

@@ -43,7 +43,7 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
 
     Return none if the scenario has a mutation test for it, or if it is no mutant of Raft.
     """
-    if any(mutant in (test.mutant.name, test.mutant.protocol) for test in scenario.mutation_tests):
+    if scenario.find_mutation_test(mutant):
         return []
     name = LocalName.of(mutant, mutant.__name__) if isinstance(mutant, type) else reference_name(mutant)
     try:
@@ -52,16 +52,12 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
         return []
     if not issubclass(protocol, Raft):
         return []
-    selected = feature_scenarios(protocol) if ":" in name else [_owner_of(name)]
+    if ":" in name:
+        selected = feature_scenarios(protocol)
+    else:
+        selected = [next(other.name for other in scenarios() if other.find_mutation_test(name))]
     candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
     return [other for other in candidates if _runs(other, name, protocol)]
-
-
-def _owner_of(mutant: str) -> str:
-    """Return the first scenario that has a mutation test with this name."""
-    return next(
-        other.name for other in scenarios() for test in other.mutation_tests if test.mutant.name == mutant
-    )
 
 
 def _runs(scenario: Scenario, mutant: str, protocol: type) -> bool:

@@ -121,8 +121,7 @@ class RaftScenario(Scenario):
         return f"features are part of the scenario's name, as in {base}+{feature}"
 
     def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
-        is_fixed = self.protocol is None or not issubclass(self.protocol, Membership)
-        return size_lesson(_members(parameters)) if is_fixed else ()
+        return () if self._has_membership else size_lesson(_members(parameters))
 
     def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
         servers = parameters.get("servers") or 3
@@ -175,13 +174,15 @@ class RaftScenario(Scenario):
         return [{"servers": size} for size in range(3, servers)] if servers >= 5 else ()
 
     def earlier_model(self) -> Scenario | None:
-        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
-        return with_removed_leaders(self) if has_membership else None
+        return with_removed_leaders(self) if self._has_membership else None
+
+    @property
+    def _has_membership(self) -> bool:
+        return issubclass(self.protocol or Raft, Membership)
 
     def _count_voters(self, values: Mapping[str, Any]) -> int | None:
         """Return the number of initial voters, if a parameter or the built system states it."""
-        has_membership = self.protocol is not None and issubclass(self.protocol, Membership)
-        if "members" in values or not (has_membership or commit_property(3) in self.properties):
+        if "members" in values or not (self._has_membership or commit_property(3) in self.properties):
             return _members(values)
         return self.build(values, None).constants.get("voters")
 
