@@ -17,11 +17,10 @@ INCOMPLETE.
 
 from collections.abc import Collection, Mapping
 from contextlib import suppress
-from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
+from seatrial.checker._finding import Sample, Samples
 from seatrial.checker._phases import first, readings, sampled
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
@@ -40,9 +39,6 @@ from seatrial.core.parameter import without_events_parameters
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_listed
 from seatrial.support.text import Identifier, say
-
-if TYPE_CHECKING:
-    from seatrial.checker.fuzzing.plan import Simulation
 
 UNCHANGED_SHARE = 0.1
 """The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
@@ -160,21 +156,19 @@ def sample(question: Question, known: Known) -> Known:
         is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or bool(only_sampled))
     if not is_due:
         return known
-    from seatrial.checker.fuzzing import _runs, plan, widening  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415
 
-    settings, goals, other_goals = _runs.split_selection(evolve(_step_settings(question), is_random=True))
+    settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
     case = build_case(settings)
     if exposure := case.scenario.exposures().get(case.mutant or ""):
         # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
         with suppress(WrongUsage):
             case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))
             only_sampled += [name for name in exposure.parameters if name not in question.given]
-    recovery_steps = case.scenario.recovery_steps if goals or not settings.property else 0  # for the goals
-    simulation = _runs.run_at_random(
-        case, plan.Plan(RUNS, recovery_steps=recovery_steps), never=[*question.never, *other_goals]
-    )
-    report = evolve(report, rule_calls=widening.most_deviating(report.rule_calls, case.rule_calls()))
-    samples = _samples_of(case, simulation, only_sampled)
+    has_goals = bool(goals) or not settings.property  # only a recovery judges them
+    samples = _run_at_random(case, only_sampled, [*question.never, *other_goals], has_recoveries=has_goals)
+    report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
     return sampled.with_samples(question, evolve(known, report=report, samples=samples))
 
 
@@ -195,14 +189,18 @@ def require_enough_events(question: Question, known: Known) -> Known:
     return known.with_report(stopped(report, Stop(StopReason.UNDECIDED, reason)))
 
 
-def _samples_of(case: Case, simulation: "Simulation", only_sampled: Collection[str]) -> Samples:
-    """Summarize the random runs. `only_sampled` has the parameters that the report must name beside them."""
+def _run_at_random(
+    case: Case, only_sampled: Collection[str], never: Collection[str], *, has_recoveries: bool
+) -> Samples:
+    """Make the random runs. `only_sampled` has the parameters that the report must name beside them."""
+    from seatrial.checker.fuzzing._runs import failure_of, run_at_random  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
+
+    plan = Plan(runs=RUNS, recovery_steps=case.scenario.recovery_steps if has_recoveries else 0)
+    simulation = run_at_random(case, plan, never=never)
     recovery = simulation.recovery
-    finding = None
-    if simulation.violation is not None:
-        trace = case.trace_of(simulation.violation)
-        finding = Finding(FindingKind.VIOLATION, simulation.violation, case=case, trace=trace)
-    elif simulation.unmet is not None and recovery is not None:
+    finding = failure_of(case, simulation)
+    if simulation.unmet and recovery:
         unmet = recovery.shrink(simulation.unmet)
         finding = evolve(unmet, case=recovery.case_of(unmet), trace=recovery.trace_of(unmet))
     if finding and finding.trace:

@@ -10,11 +10,11 @@ from contextlib import suppress
 
 from attrs import evolve
 
+from seatrial.checker._finding import Finding
 from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
 from seatrial.checker.case import Case, build_case
-from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
 
@@ -46,29 +46,23 @@ def check(question: Question, known: Known) -> Known:
         # The mutant may be unusable with these parameters, which the user did not set.
         with suppress(WrongUsage):
             wider = build_case(evolve(case.origin, given=parameters, property=None, properties=()))
-            finding, violation = _find_stall(wider)
-            if violation and may_widen and violation.property in built_in:
-                return known.with_report(violation_report(wider, violation, wider.trace_of(violation)))
-            if finding is not None and _find_stall(wider.rebuilt({}, mutant=None))[0] is None:
+            finding = _find_failure(wider)
+            if finding and finding.trace and may_widen and finding.property in built_in:
+                return known.with_report(violation_report(finding))
+            if finding and not _find_failure(wider.rebuilt({}, mutant=None)):
                 options = options_of(scenario, parameters, always=scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
                 command = command_line("simulate", case.name, case.mutant, *options, *plan)
-                return known.with_remarks(finding, Identifier(command))
+                return known.with_remarks(say("{} To see the run:", finding.sentence), Identifier(command))
     return known
 
 
-def _find_stall(case: Case) -> tuple[str | None, Violation | None]:
-    """Make the first runs of ``seatrial simulate``. Describe the one that fails, and return any violation."""
-    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415  # slow to import
+def _find_failure(case: Case) -> Finding | None:
+    """Make the first runs of ``seatrial simulate``, and return the one that fails."""
+    from seatrial.checker.fuzzing._runs import failure_of, run_at_random  # noqa: PLC0415  # slow to import
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
 
     if case.recovery() is None:
-        return None, None
-    simulation = run_at_random(case, Plan(runs=RUNS, seconds=MAX_SECONDS, recovery_steps=RECOVERY_STEPS))
-    unmet = simulation.unmet
-    if unmet is not None and not unmet.is_unsafe:
-        return say("This mutant can stop making progress: {}. To see the run:", unmet.violation.message), None
-    if failure := simulation.violation or unmet:
-        finding = say("With other bounds, this mutant violates {}. To see the run:", failure.property)
-        return finding, simulation.violation
-    return None, None
+        return None
+    plan = Plan(runs=RUNS, seconds=MAX_SECONDS, recovery_steps=RECOVERY_STEPS)
+    return failure_of(case, run_at_random(case, plan))

@@ -13,8 +13,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget
-from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
-from seatrial.checker.trace.file import Trace
+from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.trust import trust_options
 from seatrial.registry.local import LocalName
@@ -74,7 +73,7 @@ def _share_of(question: Question, share: float) -> Limits:
 
 def _sample_added_properties(question: Question, case: Case) -> Report | None:
     """Make random runs with the user's properties, size and faults. Return the report of a violation."""
-    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415
+    from seatrial.checker.fuzzing._runs import failure_of, run_at_random  # noqa: PLC0415
     from seatrial.checker.fuzzing._sampling import limits_size  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
     from seatrial.checker.fuzzing.widening import wide_values  # noqa: PLC0415
@@ -83,9 +82,9 @@ def _sample_added_properties(question: Question, case: Case) -> Report | None:
     bounds = [{}] if limits_size(case, question.given) else [{}, wide_values(case, question.given)]
     for values in bounds:
         sized = case.rebuilt(values)
-        violation = run_at_random(sized, Plan(runs=RUNS, seconds=limits.seconds), limits.memory).violation
-        if violation is not None:
-            return violation_report(sized, violation, sized.trace_of(violation))
+        simulation = run_at_random(sized, Plan(runs=RUNS, seconds=limits.seconds), limits.memory)
+        if finding := failure_of(sized, simulation):
+            return violation_report(finding)
     return None
 
 
@@ -96,8 +95,8 @@ def with_samples(question: Question, known: Known) -> Known:
     if samples is None or report.samples or report.result.violated:
         return known
     finding = samples.finding
-    if finding and finding.case and finding.is_verdict:
-        found = found_after(report, violation_report(finding.case, finding.violation, finding.trace))
+    if finding and finding.is_verdict:
+        found = found_after(report, violation_report(finding))
         result = evolve(found.result, interrupted=report.result.interrupted or samples.stop == CTRL_C)
         return known.with_report(evolve(found, result=result, samples=samples))
     if samples.stop and samples.stop.reason is StopReason.CTRL_C:
@@ -129,11 +128,13 @@ def _warning_of(finding: Finding, case: Case) -> list[str]:
     return [say("{} To see the run:", finding.sentence), Identifier(command)]
 
 
-def violation_report(case: Case, violation: Violation, trace: Trace | None) -> Report:
+def violation_report(finding: Finding) -> Report:
     """Return the report of a violation that a random run has found."""
+    assert finding.case is not None
+    violation = finding.violation
     steps = len(violation.actions)
     violated = (violation.property,)
     result = Result(
         Verdict.VIOLATED, RANDOM_RUNS, steps + 1, steps, steps, 0.0, violation=violation, violated=violated
     )
-    return Report(case, result, trace)
+    return Report(finding.case, result, finding.trace)

@@ -5,6 +5,7 @@ from typing import Any
 
 from attrs import evolve
 
+from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case, CaseSettings, resolve_scenario
 from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import recovery_check
@@ -39,6 +40,14 @@ def run_at_random(
         if simulation.violation is None:
             return simulation
         return evolve(simulation, violation=shrunk(case, simulation.violation))
+
+
+def failure_of(case: Case, simulation: Simulation) -> Finding | None:
+    """Return the failure that has ended the runs of a case. Unless it is in a recovery, it has a trace."""
+    violation = simulation.violation
+    if violation is None:
+        return simulation.unmet and evolve(simulation.unmet, case=case)
+    return Finding(FindingKind.VIOLATION, violation, case=case, trace=case.trace_of(violation))
 
 
 def walk_case(case: Case, plan: Plan, never: Collection[str] = (), **options: Any) -> Simulation:
