@@ -43,6 +43,7 @@ def check(question: Question, known: Known) -> Known:
 
 def _check_case(question: Question, known: Known, case: Case) -> Report:
     """Search a related scenario unless the user wants one search, and sample it unless a stall is known."""
+    assert case.origin is not None
     question = evolve(question, settings=case.origin, engine=evolve(question.engine, symmetric=False))
     inner = Known(Searches(question, known.searches.listener), known.deepening_deadline)
     report = Report(case, Result(Verdict.INCOMPLETE, question.engine.name, 0, 0, 0, 0.0), None)

@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import Course, Division, Effect, FieldKind, Incident, Merging
+from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
@@ -210,7 +210,11 @@ class ClusterFailures(StagedVerbs):
         ]
         return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
 
-    diagnose = staticmethod(diagnose)
+    @staticmethod
+    def diagnose(
+        values: Mapping[str, Any], view: Any, outage: Sequence[Incident] | None, goal: str | None
+    ) -> Diagnosis:
+        return diagnose(values, view, outage, goal)
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
