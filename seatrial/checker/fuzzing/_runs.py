@@ -5,13 +5,28 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import Case
+from seatrial.checker._finding import Finding, FindingKind
+from seatrial.checker.case import Case, CaseSettings, resolve_scenario
 from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.property import Property
+
+
+def split_selection(settings: CaseSettings) -> tuple[CaseSettings, set[str], set[str]]:
+    """Separate the goals of a recovery from the properties that the user has selected.
+
+    Returns the settings without those goals, the selected goals, and the goals that the selection leaves out.
+    """
+    if settings.property is None:
+        return settings, set(), set()
+    names = settings.selected_names()
+    goals = {goal.name for goal in resolve_scenario(settings.scenario).settled_goals()}
+    if selected := goals.intersection(names):
+        settings = evolve(settings, property=",".join(name for name in names if name not in goals) or None)
+    return settings, selected, goals - selected
 
 
 def run_at_random(
@@ -25,6 +40,14 @@ def run_at_random(
         if simulation.violation is None:
             return simulation
         return evolve(simulation, violation=shrunk(case, simulation.violation))
+
+
+def failure_of(case: Case, simulation: Simulation) -> Finding | None:
+    """Return the failure that has ended the runs of a case. Unless it is in a recovery, it has a trace."""
+    violation = simulation.violation
+    if violation is None:
+        return simulation.unmet and evolve(simulation.unmet, case=case)
+    return Finding(FindingKind.VIOLATION, violation, case=case, trace=case.trace_of(violation))
 
 
 def walk_case(case: Case, plan: Plan, never: Collection[str] = (), **options: Any) -> Simulation:

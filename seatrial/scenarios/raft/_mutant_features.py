@@ -43,7 +43,7 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
 
     Return none if the scenario has a mutation test for it, or if it is no mutant of Raft.
     """
-    if any(mutant in (test.mutant.name, test.mutant.protocol) for test in scenario.mutation_tests):
+    if scenario.find_mutation_test(mutant):
         return []
     name = LocalName.of(mutant, mutant.__name__) if isinstance(mutant, type) else reference_name(mutant)
     try:
@@ -52,16 +52,12 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
         return []
     if not issubclass(protocol, Raft):
         return []
-    selected = feature_scenarios(protocol) if ":" in name else [_owner_of(name)]
+    if ":" in name:
+        selected = feature_scenarios(protocol)
+    else:
+        selected = [next(other.name for other in scenarios() if other.find_mutation_test(name))]
     candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
     return [other for other in candidates if _runs(other, name, protocol)]
-
-
-def _owner_of(mutant: str) -> str:
-    """Return the first scenario that has a mutation test with this name."""
-    return next(
-        other.name for other in scenarios() for test in other.mutation_tests if test.mutant.name == mutant
-    )
 
 
 def _runs(scenario: Scenario, mutant: str, protocol: type) -> bool:
@@ -99,12 +95,16 @@ def declared_features(protocol: type) -> Features:
 def feature_scenarios(protocol: type) -> list[str]:
     """Return the scenario with a mutant's own features, and then the one that adds their partners.
 
+    A variant that no feature selects runs only in its preset. If the mutant has further features, those run
+    separately, without that variant.
+
     A partner is left out if it redefines an overridden rule. The mutant was not written for that version of
     the rule, so it would replace the partner's behaviour and be blamed for the result.
     """
-    if presets := [name for cls, name in PRESETS.items() if issubclass(protocol, cls)]:
-        return presets
     own = declared_features(protocol)
+    presets = {name: declared_features(cls) for cls, name in PRESETS.items() if issubclass(protocol, cls)}
+    if own in presets.values():
+        return list(presets)
     if own & MEMBERSHIP:  # learners only add changes, so a scenario without them would find nothing more
         own |= {Feature.LEARNERS}
     rules = _own_rules(protocol)
@@ -116,7 +116,7 @@ def feature_scenarios(protocol: type) -> list[str]:
             after = rules_for(larger)
             if all(getattr(before, rule, None) is getattr(after, rule, None) for rule in rules):
                 combined = larger
-    return ["+".join(["raft", *_names(features)]) for features in dict.fromkeys((own, combined)) if features]
+    return [*presets, *("+".join(["raft", *_names(each)]) for each in dict.fromkeys((own, combined)) if each)]
 
 
 def listed_features(features: Features) -> str:
