@@ -2,7 +2,7 @@
 
 python benchmarks/courses.py                 each course
 python benchmarks/courses.py --all           also the whole gallery, and each course's share of its time
-python benchmarks/courses.py --site OTHER    only the whole site with --live, against another checkout
+python benchmarks/courses.py --site OTHER    the whole site with --live against another checkout, and the lecture
 """
 
 import os
@@ -30,7 +30,9 @@ def compare_sites(other: Path) -> None:
     before = build_time("--live", checkout=other)
     print(f"other: {before:.0f} s", flush=True)
     after = build_time("--live")
-    print(f"this: {after:.0f} s, a speed-up of {before / after:.2f}")
+    print(f"this: {after:.0f} s, a speed-up of {before / after:.2f}", flush=True)
+    lecture = build_time("--live", "--course", "lecture")
+    print(f"the lecture alone: {lecture:.0f} s, {lecture / after:.0%} of the whole site")
 
 
 def main() -> None:
@@ -46,7 +48,7 @@ def main() -> None:
         compare_sites(args.site)
         return
     whole = build_time() if args.all else None
-    for course in ("raft", "kubernetes"):
+    for course in ("lecture", "raft", "kubernetes"):
         seconds = build_time("--course", course)
         share = f", {seconds / whole:.0%} of the whole gallery's {whole:.0f} s" if whole else ""
         print(f"{course}: {seconds:.1f} s{share}", flush=True)

@@ -175,7 +175,9 @@ def trial(bug: Bug, number: int, seconds: float) -> str:
     try:
         found = fuzz(bug, number)
         result = "passed" if found is None else f"{found[0]}, {found[1]} steps"
-    except OutOfTime:
+    except KeyboardInterrupt:  # the sampled searches raise a new one in place of `OutOfTime`
+        if process_time() - started < 0.9 * seconds:
+            raise
         result = "out of time"
     finally:
         signal.setitimer(signal.ITIMER_PROF, 0)

@@ -273,7 +273,8 @@ def _check_lecture(lecture: Lecture, file: Path) -> None:
     for screen in lecture.screen:
         if sum(map(bool, (screen.focus, screen.lemma, screen.cite))) > 1:
             raise WrongUsage(
-                f"{file}: the screen {screen.name} can have only one of focus, lemma and cite; remove the others"
+                f"{file}: the screen {screen.name} can have only one of focus, lemma and cite; "
+                "remove the others"
             )
 
 
