@@ -2,7 +2,7 @@
 
 python benchmarks/courses.py                 each course
 python benchmarks/courses.py --all           also the whole gallery, and each course's share of its time
-python benchmarks/courses.py --site OTHER    the whole site with --live against another checkout, and the lecture
+python benchmarks/courses.py --site OTHER    the --live site against another checkout, and the lecture
 """
 
 import os
