@@ -42,35 +42,46 @@ def parts_of(
 
 
 class Describer:
-    """Describes processes, states, messages and actions for readers."""
+    """Formats the processes, states, messages and actions of one scenario as text and view records.
+
+    Each method asks the scenario's `Description` first. Where that has no answer, most fall back on a generic
+    format that is derived from the fields of the value.
+    """
 
     def __init__(self, scenario: Scenario) -> None:
         self._description = scenario.description
         self._latest: dict[ProcessId, tuple[Local, dict[str, str]]] = {}
 
     def data(self, text: str) -> str:
-        """Protect a name or a value from translation, if the scenario's description asks for that."""
+        """Prepare a name or a value from the model for display.
+
+        If the description has `is_verbatim`, the text is protected from translation. Otherwise it is
+        reworded.
+        """
         return verbatim(text) if self._description.is_verbatim else self.reword(text)
 
     def reword(self, text: str) -> str:
-        """Return a text of the model as it is displayed."""
+        """Apply the description's ``reword`` hook, which replaces the model's wording for display only."""
         reword: Callable[[str], str] = hook(self._description, "reword")
         return reword(text)
 
     def headlines(
         self, before: GlobalState, after: GlobalState, action: Action
     ) -> tuple[Headline, ...] | None:
-        """Return the events of a step, or None if the scenario does not define any."""
+        """Return the headlines of a step, or None if the scenario does not define headlines.
+
+        A headline is a clause about a notable effect, such as "cp1 dies". A routine step has none.
+        """
         headlines = hook(self._description, "headlines")(before.locals, after.locals, action)
         return None if headlines is None else tuple(headlines)
 
     def step(self, step: Step) -> Step:
-        """Apply `data` to the changes and messages of a step."""
+        """Return a copy of a step for display, with its sentence, field changes and messages reworded."""
         changes = (FieldChange(*map(self.data, attrs.astuple(change))) for change in step.changes)
         return Step(self.reword(step.sentence), tuple(changes), tuple(map(self.data, step.sent)))
 
     def deviation(self, deviation: Deviation) -> Deviation:
-        """Apply `data` to the arguments and results of a rule."""
+        """Return a copy of a mutated rule's deviation for display, with its arguments and results reworded."""
         return evolve(
             deviation,
             arguments=tuple((self.data(name), self.data(value)) for name, value in deviation.arguments),
@@ -79,12 +90,12 @@ class Describer:
         )
 
     def process(self, process_id: ProcessId) -> ProcessView:
-        """Describe a process by its id."""
+        """Return a process's id, its display name and whether it is a background process."""
         name, background = self._description.process(process_id), self._description.is_background(process_id)
         return ProcessView(str(process_id), self.data(name), background)
 
     def state(self, process: ProcessId, local: Local, before: Local) -> StateView:
-        """Describe a process in a state; `before` is its state one step ago."""
+        """Return the view of a local state, with the fields that differ from `before` marked as changed."""
         old = self._values(process, before)
         new = self._values(process, local)
         fields = (
@@ -100,7 +111,10 @@ class Describer:
         return StateView(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
 
     def _values(self, process: ProcessId, local: Local) -> dict[str, str]:
-        """Format the fields of a state. The next step asks for the same state again, so keep the latest."""
+        """Return the formatted fields of a local state by name.
+
+        The latest result for each process is cached, because the next step asks for it again as `before`.
+        """
         if process not in self._latest or self._latest[process][0] is not local:
             values = {self.data(name): self.data(value) for name, value in self._fields(process, local)}
             self._latest[process] = (local, values)
@@ -123,12 +137,12 @@ class Describer:
         return picture_of(self._description, local_states)
 
     def routes(self, before: GlobalState, after: GlobalState, action: Action) -> tuple[Route, ...]:
-        """Return the path of the request in a step, or nothing."""
+        """Return the `Route` that a request takes through the picture in a step, or an empty tuple."""
         route = hook(self._description, "request_route")(before.locals, after.locals, action)
         return (route,) if isinstance(route, Route) else ()
 
     def routes_since(self, system: System, run: Sequence[Action], start: int) -> tuple[Route, ...]:
-        """Return the paths to draw for the steps of a run after the first `start`."""
+        """Return the request routes to draw for ``run[start:]``. Several steps keep only their `main_routes`."""
         states = states_of(system, run)
         steps = zip(states[start:], states[start + 1 :], run[start:], strict=False)
         routes = tuple(route for step in steps for route in self.routes(*step))
@@ -181,7 +195,10 @@ class Describer:
         return self._description.explain_violation(prop, [state.locals for state in states], run) or ""
 
     def explain_stall(self, prop: str, loop: Sequence[GlobalState]) -> str:
-        """Return what blocks a liveness goal in all the states of a loop, or an empty string."""
+        """Return the scenario's reason why a liveness goal is unmet throughout a loop.
+
+        The result is empty if the scenario gives no reason, or if the reason differs between the states.
+        """
         first, *others = dict.fromkeys(
             hook(self._description, "explain_stall")(prop, state.locals) for state in loop
         )
@@ -203,7 +220,7 @@ class Describer:
         return say("from the start, {}", joined("; ", faults)) if faults else ""
 
     def named_in(self, message: str, processes: Sequence[ProcessId]) -> tuple[str, ...]:
-        """Return the foreground processes that a message refers to."""
+        """Return the ids of the processes that a violation's message names, except for background processes."""
         return tuple(
             str(process)
             for process in processes
@@ -228,7 +245,10 @@ class Describer:
         return reason or system.disabled_reason(state, action)
 
     def _fields(self, process: ProcessId, local: Local) -> Iterator[tuple[str, str]]:
-        """Yield the fields that the description selects, or else all, with unambiguous names shortened."""
+        """Yield (name, formatted value) for the fields that the description selects, or else for all fields.
+
+        A nested field is named by its last component, unless another field ends with the same one.
+        """
         described = self._description.fields(local)
         if described is not None:
             yield from ((name, format_value(value)) for name, value in described)

@@ -21,9 +21,10 @@ def divergence_of(  # noqa: PLR0917  # describes two runs
     states: Sequence[GlobalState],
     narrated: DescribedRun,
 ) -> Divergence | None:
-    """Execute a mutant's run on the correct protocol for as long as possible. Return None if they agree.
+    """Replay a mutant's run on the correct protocol, and return where and how the two first differ.
 
-    `states` and `narrated` describe the mutant's run.
+    The replay stops at the first action that the `correct` system cannot take. `states` and `narrated`
+    describe the mutant's run. Returns None if the correct protocol passes through the same states.
     """
     correct_states, reason = [correct.initial()], None
     for action in run:

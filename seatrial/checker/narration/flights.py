@@ -48,7 +48,10 @@ class FlightTracker:
         status: str | None,
         sends: Sequence[tuple[ProcessId, Message]],
     ) -> MessageEvents:
-        """Record a step. `status` is its message's status, and `sends` has (sender, message) pairs."""
+        """Update the flights for step `number`, and return the ids of the messages that it affected.
+
+        `status` is the result of `Describer.message_status`, and `sends` has (sender, message) pairs.
+        """
         remaining, message = Counter(before.messages), action.message
         if message is not None and action.consumes:
             remaining[message] -= 1
@@ -97,6 +100,7 @@ class FlightTracker:
         return flight_id
 
     def _copy(self, message: Message, number: int, **end_fields: Any) -> str:
+        """Add a flight that duplicates the oldest copy of a message, and return its id."""
         original = self.all[self._in_flight[message][0]]
         return self._add(
             evolve(original, copy_of=original.copy_of or original.id, copied_at=number, **end_fields)
@@ -108,7 +112,7 @@ class FlightTracker:
         return flight_id
 
     def _end(self, message: Message, number: int, ending: Literal["received", "lost"]) -> str:
-        """End the oldest flight of a message."""
+        """Mark the oldest copy of a message as received or lost in step `number`, and return its id."""
         flight_id = self._in_flight[message].pop(0)
         self.all[flight_id] = evolve(self.all[flight_id], ended_at=number, ending=ending)
         return flight_id

@@ -1,4 +1,12 @@
-"""Fold a run into a few chapters, each described by the headlines of its steps. Other steps are routine."""
+"""Condense a long run into a few titled chapters. This is called folding.
+
+Most steps of a large model are routine, so a list of them hides what happened. The scenario therefore gives
+each notable step *headlines*, such as "cp1 dies" or "cp2 becomes etcd's leader". Each step with headlines
+ends a chapter, and neighbouring chapters are joined until at most `MAX_CHAPTERS` remain. A chapter's title is
+made of its headlines. If a script has captions, those determine the chapters instead.
+
+Folding removes no step: the chapters are consecutive, and together they cover the whole run.
+"""
 
 from collections.abc import Collection, Sequence
 from itertools import groupby, pairwise
@@ -62,6 +70,7 @@ def chapter_label(index: int, count: int) -> str:
 
 
 def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
+    """Return a step's headlines. For a key step, they all become `KEY`, and its summary stands in for none."""
     headlines = [*(step.headlines or ())]
     if not is_key:
         return headlines
@@ -69,7 +78,11 @@ def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
 
 
 def _merge_topics(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:
-    """Tell consecutive steps on one topic at the last of them, followed by the effects of them all."""
+    """Merge consecutive steps whose headlines share a topic, such as the cuts of one partition, in place.
+
+    The later step keeps its own headlines on that topic, followed by the other headlines of both steps.
+    Nothing is merged across the start of a phase.
+    """
     for earlier, later in pairwise(range(len(by_step))):
         topics = {item.topic for item in by_step[earlier] if item.topic}
         updates = [item for item in by_step[later] if item.topic in topics]
@@ -81,6 +94,11 @@ def _merge_topics(by_step: list[list[Headline]], phase_starts: Collection[int]) 
 
 
 def _drop_superseded(by_step: list[list[Headline]], phase_starts: Collection[int]) -> None:
+    """Remove, in place, each provisional headline that a final headline with the same text follows.
+
+    For example, a write that is logged and then committed is told once. Both stay if a key step or the start
+    of a phase lies between them.
+    """
     final = set[str]()
     for index in reversed(range(len(by_step))):
         if any(item.importance is Importance.KEY for item in by_step[index]):
@@ -92,7 +110,11 @@ def _drop_superseded(by_step: list[list[Headline]], phase_starts: Collection[int
 
 
 def _boundaries(by_step: Sequence[Sequence[Headline]], loop_start: int) -> list[int]:
-    """End a chapter after each step with headlines, then join the neighbours with the shortest title."""
+    """Return the step indexes at which chapters start, followed by the number of steps.
+
+    A chapter ends after each step with headlines. While there are too many, the two neighbours with the
+    shortest combined title are joined. The start of a loop always stays a boundary.
+    """
     fixed = {0, loop_start, len(by_step)}
     boundaries = set(fixed)
     for start, end in pairwise(sorted(fixed)):
@@ -111,6 +133,7 @@ def _boundaries(by_step: Sequence[Sequence[Headline]], loop_start: int) -> list[
 
 
 def _title(headlines: Sequence[Headline]) -> str:
+    """Join headlines into a title. If it is too long, the least important become "(and N more)"."""
     if not headlines:
         return say("routine steps only")
     kept = list(headlines)
@@ -126,6 +149,7 @@ def _sentence(headlines: Sequence[Headline]) -> str:
 
 
 def _clauses(headlines: Sequence[Headline]) -> tuple[str, ...]:
+    """Return a clause for each headline. Consecutive headlines with the same subject share one."""
     clauses = list[str]()
     for subject, group in groupby(headlines, key=lambda item: item.subject):
         texts = [item.text for item in group]

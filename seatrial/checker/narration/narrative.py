@@ -160,7 +160,10 @@ class Moment:
 
 
 def picture_after(steps: Sequence[Moment]) -> Picture | None:
-    """Return the picture after some steps, with their requests since the last failure or repair."""
+    """Return the last step's picture, with the main request routes since the last failure or repair.
+
+    Returns None if there are no steps, or if the scenario has no pictures.
+    """
     last = steps[-1].picture if steps else None
     return last and attrs.evolve(last, routes=main_routes(routes_since_failure(steps)))
 
@@ -180,7 +183,11 @@ def routes_since_failure(steps: Sequence[Moment]) -> list[Route]:
 
 @frozen
 class Chapter:
-    """The steps after `start` up to `end`, in one sentence. `details` has any events that it omits."""
+    """A range of steps, ``steps[start:end]``, with a one-sentence title.
+
+    `details` lists the clauses about all its events, unless the title already has them. `repeats` is true if
+    the steps belong to a loop that repeats forever.
+    """
 
     start: int
     end: int

@@ -105,7 +105,12 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
 def chapters_of(
     replayed: Replay, steps: Sequence[Moment], faulty: int | None, loop: int | None
 ) -> tuple[Chapter, ...]:
-    """Fold a run or its slice. The step at index `faulty` is always kept, and so is one that ends it."""
+    """Group the steps of a run, or of its slice, into titled chapters with `fold`.
+
+    The titles always mention the step at index `faulty`, in which a mutant first differs from the correct
+    protocol. They also mention the last step, unless the run loops, is scripted or ends by settling. `loop`
+    is the index at which a lasso's cycle begins.
+    """
     key_steps = [] if faulty is None else [faulty]
     if loop is None and replayed.trace.property != SCRIPTED and not replayed.trace.settled:
         key_steps.append(len(steps) - 1)
@@ -159,7 +164,11 @@ class Narrator:
     def describe_run(
         self, system: System, run: Sequence[Action], monitor: RuleMonitor | None = None
     ) -> DescribedRun:
-        """Describe a run of enabled actions. `monitor` must belong to the system's protocol."""
+        """Execute a run, and return a `Moment` for each state and a `Flight` for each copy of a message.
+
+        Every action must be enabled. `monitor` records a mutant's deviations, and must belong to the system's
+        protocol.
+        """
         states, flights = states_of(system, run), FlightTracker(self.describer.label)
         first_visit, moments = dict[GlobalState, int](), list[Moment]()
         views = self._state_views(system, states)
@@ -206,7 +215,7 @@ class Narrator:
         return tuple(moments), tuple(flights.all.values())
 
     def _split_participants(self, effects: "_StepEffects") -> tuple[tuple[str, ...], tuple[str, ...]]:
-        """Return `Moment.actors` and `Moment.others`."""
+        """Split a step's processes into those shown as taking it (`Moment.actors`) and the others."""
         background = [
             process for process in effects.participants if self.describer.process(process).background
         ]
@@ -217,7 +226,7 @@ class Narrator:
         return tuple(actors), tuple(process for process in effects.participants if process not in actors)
 
     def _state_views(self, system: System, states: Sequence[GlobalState]) -> Iterator[tuple[StateView, ...]]:
-        """Describe the processes in each state. Most are idle in a step, and keep their description."""
+        """Yield the views of all processes for each state. An unchanged process reuses its view."""
         idle = dict[ProcessId, StateView]()
         for before, state in zip([states[0], *states], states, strict=False):
             views = []

@@ -4,6 +4,9 @@ A step is dropped, together with the later steps that this disables, if the rema
 outcome. Crashes, partitions and their repairs always stay, and so do the scenario's highlights.
 Unlike shrinking, slicing never reorders or replaces a step, so each keeps its number. It ignores the
 bounds, because a bound on messages in flight forces deliveries that have nothing to do with the outcome.
+
+For example, a vote that no election needed is dropped, and so is the delivery of its response. The result is
+replayed once more from the initial state. If it does not have the trace's outcome, the whole trace is kept.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
@@ -106,7 +109,11 @@ def _faults(replayed: Replay, run: Sequence[Action]) -> Iterator[int]:
 def take_unbounded(
     system: System, state: GlobalState, action: Action
 ) -> tuple[GlobalState, tuple[str, ...]] | None:
-    """Like `System.step`, for an action from another run, whose choices may not be on offer in this state."""
+    """Take an action that was recorded in another run, even if that exceeds a bound.
+
+    Returns the next state and the exceeded bounds, or None if the action is disabled. Unlike `System.step`,
+    it first checks that an action with a `branch` is among this state's candidates.
+    """
     if action.branch is not None and action not in system.candidates(state):
         return None
     return system.step(state, action)
@@ -149,10 +156,11 @@ class _Slicer:
         return self._effort >= min(self._max_effort, self._last_success + MAX_FRUITLESS_EFFORT)
 
     def _droppable(self) -> int:
+        """Return the number of kept steps before the fixed suffix, which is the last step or the loop."""
         return len(self.kept) - (len(self._run) - self._fixed)
 
     def _drop_cycle(self) -> bool:
-        """Drop adjacent steps that cancel out: they return to an earlier state."""
+        """Try to drop a stretch of steps that returns to an earlier state. Return whether one was dropped."""
         first_visit = dict[GlobalState, int]()
         for end, state in enumerate(self._states[: self._droppable() + 1]):
             start = first_visit.setdefault(state, end)
@@ -161,7 +169,10 @@ class _Slicer:
         return False
 
     def _try_without(self, start: int, end: int) -> bool:
-        """Drop ``kept[start:end]`` and the steps that this disables, if the outcome stays the same."""
+        """Drop ``kept[start:end]`` and the steps that this disables, if the outcome stays the same.
+
+        Pinned steps stay. Returns whether the shorter run was accepted.
+        """
         kept, states = self.kept[:start], self._states[: start + 1]
         staying = [index for index in self.kept[start:end] if index in self._pinned]
         if len(staying) == len(self.kept[start:end]):
@@ -185,7 +196,10 @@ class _Slicer:
 
 
 def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
-    """Return the test for the trace's outcome. A run that violates a further property does not pass it."""
+    """Return a predicate that tells whether a shortened run has the trace's outcome.
+
+    The run must also keep the scenario's highlights, and violate no property that the original run satisfies.
+    """
     scenario, states = replayed.scenario, states_of(replayed.system, run)
     prop = next((prop for prop in scenario.all_properties if prop.name == replayed.trace.property), None)
     if prop is None:
@@ -217,7 +231,10 @@ def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
 
 
 def _same_message(replayed: Replay, prop: Property, original: Sequence[GlobalState]) -> Oracle:
-    """Require the same violation or witness message in the last step, and no earlier than in the trace."""
+    """Return an oracle that requires the trace's violation or witness message in the last step.
+
+    Earlier steps may produce only the messages that earlier steps of the `original` run produce.
+    """
     inspector = Inspector([prop])
 
     def messages(states: Sequence[GlobalState], number: int) -> set[str]:
@@ -234,7 +251,10 @@ def _same_message(replayed: Replay, prop: Property, original: Sequence[GlobalSta
 
 
 def _same_deadlock(replayed: Replay, last: GlobalState) -> Oracle:
-    """Require a deadlock in the same local states, since all deadlocks have the same message."""
+    """Return an oracle that requires a deadlock with the same foreground local states as `last`.
+
+    Comparing messages would not suffice, because all deadlocks have the same message.
+    """
     system, description = replayed.system, replayed.scenario.description
     indexes = [
         index for index, process in enumerate(system.processes) if not description.is_background(process)
@@ -246,7 +266,7 @@ def _same_deadlock(replayed: Replay, last: GlobalState) -> Oracle:
 
 
 def _same_lasso(replayed: Replay, prop: LivenessProperty) -> Oracle:
-    """Require that the same loop closes, is fair, and misses the goal for the same reason."""
+    """Return an oracle that requires the same loop to close, be fair, and miss the goal for the same reason."""
     system, trace = replayed.system, replayed.trace
     assert trace.loop is not None, "a run without a loop is undetermined"
     length, normalize = len(replayed.run) - trace.loop, normalizer(system)

@@ -89,7 +89,7 @@ class Phase:
 
     @property
     def is_faulty(self) -> bool:
-        """Whether it contains the faulty step."""
+        """Whether it contains the first step in which a mutant differs from the correct protocol."""
         return any(step.is_faulty for step in self.steps)
 
 
@@ -189,10 +189,12 @@ class _Event:
 
 
 def _is_folded(events: Sequence[_Event]) -> bool:
+    """Return whether the scenario defines headlines, in which case `fold` groups the steps."""
     return any(event.moment.headlines is not None for event in events)
 
 
 def _chapters(replayed: Replay, events: Sequence[_Event], loop: int | None) -> Sequence[Chapter]:
+    """Group the kept steps by the scenario's headlines, by a script's captions, or else by key steps."""
     loop_start = len(events) if loop is None else sum(event.step.number <= loop for event in events)
     if _is_folded(events):
         faulty = next((index for index, event in enumerate(events) if event.step.is_faulty), None)
@@ -209,6 +211,7 @@ def _chapters(replayed: Replay, events: Sequence[_Event], loop: int | None) -> S
 
 
 def _figure_panels(replayed: Replay) -> Mapping[int, tuple[str, str]]:
+    """If the run matches a published figure, map each panel's last step to the panel's label and title."""
     if replayed.trace.captions or replayed.trace.loop is not None:
         return {}
     run = [state.locals for state in states_of(replayed.system, replayed.run)]
@@ -257,6 +260,7 @@ def _phases(
 def _events(
     replayed: Replay, numbers: Sequence[int], run: Sequence[Action], states: Sequence[GlobalState]
 ) -> Iterator[_Event]:
+    """Describe each kept step, and mark the key steps. `numbers` are their numbers in the full trace."""
     scenario, system, monitor, faulty = replayed.scenario, replayed.system, None, None
     if replayed.trace.mutant is not None:
         parameters = replayed.parameters
@@ -314,14 +318,18 @@ class _Split(IntEnum):
 
 
 def _routine_split(last: _Event, following: _Event) -> _Split:
-    """Rate a split of a long phase at a place that no key step suggests."""
+    """Return the priority of splitting a long phase between two steps, where no key step suggests a split."""
     if last.step.actors != following.step.actors:
         return _Split.NEW_ACTOR
     return _Split.NEW_ACTION_KIND if last.kind != following.kind else _Split.ANYWHERE
 
 
 def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
-    """Return the index at which each phase starts, and the length. Split at the best place, repeatedly."""
+    """Return the index at which each phase starts, followed by the number of steps.
+
+    The split with the highest priority is applied until there are `MAX_PHASES` phases or no split is left.
+    Among equal priorities, the split with the most steps on its shorter side wins.
+    """
     has_milestones = any(event.milestone for event in events)
     long_phase = LONG_PHASE_WITH_MILESTONES if has_milestones else LONG_PHASE
 
@@ -354,7 +362,11 @@ def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
 
 
 def _title(events: Sequence[_Event]) -> str:
-    """Name a phase after its key steps, or else its last. If too many, prefer the point and the latest."""
+    """Return a phase's title: the descriptions of its key steps, or else of its last step.
+
+    If they exceed `MAX_TITLE_LENGTH`, the mutant's faulty step and the scenario's highlights stay, and later
+    steps are preferred to earlier ones.
+    """
     if not events:
         return say("the beginning")
     keys = [event for event in events if event.is_key] or [events[-1]]

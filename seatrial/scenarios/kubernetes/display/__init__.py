@@ -1,1 +1,1 @@
-"""The wording and pictures with which users see a Kubernetes run. Start with `description`."""
+"""Format the states and steps of a Kubernetes run as text and pictures. Start with `description`."""

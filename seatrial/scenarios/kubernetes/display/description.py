@@ -194,7 +194,10 @@ def _items(data: Data) -> list[Item]:
 
 
 def _pod(pod: Pod) -> str:
-    """Spell out a pod's address. Its own text stays short, since traces store it and stories match it."""
+    """Describe a pod, with its address written as "with IP address …".
+
+    ``str(pod)`` has a shorter form, which must stay because traces store it and stories match it.
+    """
     return say("{} with IP address {}", replace(pod, address=None), pod.address) if pod.address else str(pod)
 
 
@@ -241,7 +244,7 @@ def _store(store: Store) -> str:
 
 
 def _member(member: Member, latest: Data) -> str:
-    """Describe a member, with its objects only if they are not the `latest`."""
+    """Describe an etcd member's status, term and revision. Its objects are listed if they are not `latest`."""
     data = say("revision {}", latest.revision) if member.data == latest else _data(member.data)
     return _with_tail(member, data, "up" if member.is_up else "down", say("term {}", member.term))
 

@@ -62,7 +62,7 @@ def disabled_reason(process: str, local: Any, event: Any) -> str | None:  # noqa
 
 
 def describe_request(request: Request) -> str:  # noqa: PLR0911  # one return per case
-    """Return a request as a verb and its object."""
+    """Describe an API request as a phrase, such as "bind pod web"."""
     match request:
         case Create(value):
             return say("create {} {}", *key_words(value.key))

@@ -36,7 +36,10 @@ def store_in(states: Locals) -> Store:
 
 
 def is_whole(states: Locals) -> bool:
-    """Return whether these are the states of a whole cluster in its current model."""
+    """Return whether the states belong to the whole-cluster model, which has a `Network` process.
+
+    The states of the smaller Kubernetes scenarios, and of the retired model of old traces, do not.
+    """
     return any(isinstance(local, Network) for local in states)
 
 
@@ -77,7 +80,7 @@ def explain_outage(view: KubernetesView) -> str | None:
 
 
 def explain_stall(prop: str, states: Locals) -> str | None:
-    """Return what keeps the goal of a built-in liveness property from being met in a state."""
+    """Return why the goal of the built-in liveness property `prop` is unmet in a state, or None if unknown."""
     view = view_of(states)
     match prop:
         case "the-pod-runs":
@@ -139,7 +142,10 @@ def _stale_route(view: KubernetesView, states: Locals) -> str | None:
 
 
 def explain_duplicate(run: Sequence[Locals]) -> str | None:
-    """Explain why a pod runs twice at the end of a run: one copy has outlived its Pod object."""
+    """Explain why a pod runs on two nodes at the end of a run, if one copy has outlived its Pod object.
+
+    Returns None if there is no such copy.
+    """
     last = list(_sandboxes(run[-1]))
     for node, sandbox in last:
         has_twin = any(other.pod == sandbox.pod and host != node for host, other in last)
@@ -171,7 +177,7 @@ def explain_orphan(run: Sequence[Locals]) -> str | None:
 
 
 def _explain_unreachability(node: str, until_removal: Sequence[Locals], last: Locals) -> str | None:
-    """Return why the control plane lost touch with a node, if it ever tainted it."""
+    """Return why a node was marked as not ready: a partition or a late lease renewal. Otherwise return None."""
     hosts = [host for states in (*until_removal, last) for host in view_of(states).hosts if host.name == node]
     if all(host.node is None or host.node.is_ready for host in hosts):
         return None

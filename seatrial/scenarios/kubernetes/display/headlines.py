@@ -64,7 +64,10 @@ def user_events(before: Locals, after: Locals, network: Network) -> Iterator[Hea
 
 
 def _links(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
-    """Describe the members that are cut off or reconnected. A client's action names it well enough."""
+    """Yield a headline for each etcd member that is cut off or reconnected.
+
+    Clients are left out, because the description of the action already names them.
+    """
     for was, member in zip(old.etcd.members, new.etcd.members, strict=True):
         if member.is_cut_off and not was.is_cut_off:
             yield key(say("etcd on {} is cut off from the other members", member.name))
@@ -73,7 +76,10 @@ def _links(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
 
 
 def etcd_events(old: KubernetesView, new: KubernetesView, store: Store) -> Iterator[Headline]:
-    """Describe the changes of the quorum and of the leader."""
+    """Yield headlines when etcd loses or regains its quorum, or gets a new leader.
+
+    `store` is etcd's local state before the step.
+    """
     if old.etcd.has_quorum != new.etcd.has_quorum:
         template = "etcd regains its quorum: {}" if new.etcd.has_quorum else "etcd loses its quorum: {}"
         yield key(say(template, new.etcd.health))
@@ -109,7 +115,10 @@ def write_events(before: Locals, after: Locals, action: Action) -> Iterator[Head
 
 
 def _requests(before: Locals, after: Locals, action: Action) -> list[Request]:
-    """Return the requests that a step may apply: its own, or on Raft those of the newly applied entries."""
+    """Return the API requests that a step may apply to etcd.
+
+    That is the request in the step's message. If etcd runs on Raft, it is those in the newly applied entries.
+    """
     old, new = store_in(before), store_in(after)
     messages = [] if action.message is None else [action.message]
     if isinstance(old, ReplicatedStore) and isinstance(new, ReplicatedStore):
@@ -180,7 +189,7 @@ def _taints(old: Node, new: Node) -> str:
 
 
 def worker_events(old: HostView, new: HostView) -> Iterator[Headline]:
-    """Describe the changes of a worker's pods and routes."""
+    """Yield headlines for the pods that start, fail or stop on a host, and for changed kube-proxy routes."""
     earlier, current = ({(item.pod, item.address): item for item in host.sandboxes} for host in (old, new))
     for pod, _ in (item for item in earlier if item not in current):
         yield Headline(say("{} is gone from {}" if new.is_up else "{} is lost with {}", pod, new.name))

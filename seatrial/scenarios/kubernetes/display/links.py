@@ -18,7 +18,10 @@ def describe_cuts(links: Collection[Link], endpoint: Endpoint = Endpoint.RELIABL
 
 
 def separated(links: Collection[Link]) -> Iterator[tuple[set[str], set[str]]]:
-    """Yield pairs of groups with no link between them. Each cut link belongs to exactly one pair."""
+    """Yield pairs of host groups such that every link from one group to the other is cut.
+
+    For example, the cut links a-b and a-c give ``({"a"}, {"b", "c"})``. Each cut link is in exactly one pair.
+    """
     remaining = set(links)
     while remaining:
         hosts = sorted(set[str]().union(*remaining), key=_order)
@@ -30,7 +33,7 @@ def separated(links: Collection[Link]) -> Iterator[tuple[set[str], set[str]]]:
 
 
 def cut_from(host: str, links: Collection[Link]) -> set[str]:
-    """Return the other ends of a host's cut links."""
+    """Return the hosts that `host` cannot reach, given the cut `links`."""
     return {end for link in links if host in link for end in link} - {host}
 
 

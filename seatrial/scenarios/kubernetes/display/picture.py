@@ -50,7 +50,10 @@ def picture_of(local_states: Sequence[Any]) -> Picture:
 
 
 class ClusterPicture:
-    """The view of a state, and the local states for the details that the view omits."""
+    """Builds the `Picture` of one cluster state: rows of hosts, and lines of facts such as etcd's health.
+
+    It reads the state's `KubernetesView`, and the local states for details that the view omits.
+    """
 
     def __init__(self, local_states: Sequence[Any]) -> None:
         self.view = view_of(tuple(local_states))
@@ -73,7 +76,7 @@ class ClusterPicture:
 
     @cached_property
     def has_objects(self) -> bool:
-        """Whether each member's data matters: it has generic objects, or the user has no pods to work on."""
+        """Whether to list each etcd member's data: it has generic objects, or the scenario is only a store."""
         view = self.view
         is_store_only = bool(self.users) and not (view.nodes or view.pods) and view.balancer is None
         return is_store_only or any(map(_object_names, self.store.members))
@@ -86,7 +89,9 @@ class ClusterPicture:
 
     @cached_property
     def pod_at(self) -> dict[str | None, str]:
-        """The name of the pod at each address. For a host that is not modelled, the API supplies it."""
+        """Maps each pod IP address to the pod's name. Pods on unmodelled hosts are taken from the API
+        objects.
+        """
         names = {pod.address: pod.name for pod in self.view.pods if pod.node not in self.view}
         return names | {sandbox.address: sandbox.pod for sandbox in self.view.sandboxes}
 
@@ -155,7 +160,7 @@ class ClusterPicture:
         return Host(Identifier(host.name), parts, self._node(host), not host.is_up, above, below)
 
     def _node(self, host: HostView) -> str:
-        """Say that a host's Node is not ready, or that it has too many pods."""
+        """Return a host's note that its Node is not ready or has too many pods, or an empty string."""
         if host.node is None:
             return ""
         if not host.node.is_ready:
@@ -165,7 +170,7 @@ class ClusterPicture:
         return say("room for only {}", host.node.capacity) if bound > host.node.capacity else ""
 
     def _destinations(self, addresses: Sequence[str]) -> str:
-        """Name the pods at some addresses."""
+        """Return the names of the pods at these IP addresses, with "a stale pod IP" for an unused address."""
         names = self.pod_at
         pods = (
             Identifier(names[address]) if address in names else say("a stale pod IP") for address in addresses
@@ -175,7 +180,7 @@ class ClusterPicture:
         return joined(", ", pods) or say("nobody")
 
     def _components(self, host: HostView) -> Iterator[Part]:
-        """Yield the components, with three or more controllers in the same state as one."""
+        """Yield a box for each program on a host. Three or more controllers in the same state share a box."""
         controllers = [item for item in host.components if item.name in CONTROLLERS]
         are_alike = len(controllers) > 2 and len({(item.is_up, item.is_leader) for item in controllers}) == 1
         for item in host.components:
@@ -198,7 +203,7 @@ class ClusterPicture:
                 yield evolve(part, name=Identifier("controllers"), ids=ids)
 
     def _notes(self, host: HostView, component: ComponentView) -> Iterator[str]:
-        """Yield a component's routes or data, and its revision if a backup may turn that back."""
+        """Yield the notes in a program's box, such as "hung", "stale cache" or the routes of kube-proxy."""
         process = self.processes.get(f"{component.name}-{host.name}")
         revision = None if process is None else _revision(process)
         if isinstance(process, Apiserver) and process.is_hung:
@@ -219,12 +224,12 @@ class ClusterPicture:
                 yield say("uncommitted write")
 
     def _is_behind(self, revision: int) -> bool:
-        """Return whether a cache lacks writes, where clients choose between several API servers."""
+        """Return whether to label a cache as stale: it lacks writes, and clients choose their API server."""
         has_choice = len(self.control_planes) > 1 and self.view.balancer is None
         return has_choice and revision < committed(self.store).revision
 
     def _pods(self, host: HostView) -> Iterator[Part]:
-        """Yield what really runs on a host, and the pods that only the API places there."""
+        """Yield a box for each pod that runs on a host, and for each that is bound to it but does not run."""
         pods = {pod.name: pod for pod in self.view.pods}
         for sandbox in host.sandboxes:
             yield self._sandbox(sandbox, pods.get(sandbox.pod))
@@ -235,6 +240,7 @@ class ClusterPicture:
                 yield Part(Identifier(pod.name), notes, "absent", is_alarming=pod.phase == "Running")
 
     def _sandbox(self, sandbox: SandboxView, pod: PodView | None) -> Part:
+        """Return the box of a pod on its node, with a note where its API object `pod` disagrees."""
         states = {
             "starting": (say("starting"), "Pending"),
             "running": (say("running"), "Running"),
@@ -268,7 +274,7 @@ class ClusterPicture:
         return next(item.containers for item in kubelet.sandboxes if item.address == sandbox.address)
 
     def _outage(self) -> Iterator[Fact]:
-        """Say why the API is unavailable, unless the line on etcd already does."""
+        """Yield a fact on why the API is unavailable, unless it is available or etcd's fact already says why."""
         if self.view.serving:
             return
         if not any(host.runs("apiserver") for host in self.view.control_planes):
@@ -277,7 +283,7 @@ class ClusterPicture:
             yield Fact(self.view.outage or "", is_alarming=True)
 
     def _objects(self) -> Iterator[Fact]:
-        """Yield the API objects that belong to no host in the picture."""
+        """Yield facts on state that no drawn host shows, such as unbound pods, endpoints and a backup."""
         view, hosts = self.view, {host.name for host in self.view.hosts}
         hosts |= {node.name for node in self.silent}
         pods = [
@@ -305,7 +311,7 @@ class ClusterPicture:
             yield Fact(say("backup: {}", clauses(say("revision {}", snapshot.revision), names)))
 
     def _requests(self) -> Iterator[Fact]:
-        """Yield the user's latest request, and the acknowledged objects that a read omitted."""
+        """Yield facts on each user's latest request, and on acknowledged objects that a later read omitted."""
         for user in self.users:
             client = Identifier(user.id if host_of(user.id) or user.who in INTRUDERS else "kubectl")
             if user.waits is not None:

@@ -20,7 +20,11 @@ class _Key:
 
 
 def cached_picture(kind: type[ClusterPicture], states: Locals) -> Picture:
-    """Return the picture of a state. `kind` must read components and servers only through the view."""
+    """Return ``kind(states).picture()``, cached by the parts of the state that a picture can show.
+
+    The key has only the projections of controllers and Raft servers, so `kind` must read those through the
+    view.
+    """
     visible = (project(item) if isinstance(item, Component | Server) else item for item in states)
     return _picture(_Key(kind, tuple(visible), states))
 

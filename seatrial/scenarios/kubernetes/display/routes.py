@@ -20,7 +20,10 @@ CLIENT = "kubectl"
 
 
 def route_of(before: Locals, after: Locals, action: Action) -> Route | None:
-    """Return the route of a step. Failures, repairs and lost messages have none."""
+    """Return the programs that a step's request passes through, as a `Route` to draw on the picture.
+
+    Returns None for a step without a request to draw, such as a failure, a repair or a lost message.
+    """
     route = _path(before, after, action)
     if _has_failed(before, after) and (route is None or route.stops[0] != CLIENT):
         route = Route([CLIENT])
@@ -79,7 +82,7 @@ def _path(before: Locals, after: Locals, action: Action) -> Route | None:
 
 
 def _members(action: Action, apiserver: str, old: Store, new: Store) -> list[str]:
-    """Return the etcd member that gets a request, if the step tells which, and the leader that logs it."""
+    """Return the ids of the etcd member that receives a request and of the leader that logs it, if known."""
     events = [event for process, event in action.parts if process == ETCD]
     if not events:
         return []
@@ -93,5 +96,5 @@ def _members(action: Action, apiserver: str, old: Store, new: Store) -> list[str
 
 
 def _outcomes(local_states: Locals) -> list[object]:
-    """Return the results of the cluster's work: the containers on each node, and the rules of each proxy."""
+    """Return each node's pods and each proxy's backends. A step that changes none of them may be routine."""
     return [getattr(local, name, None) for local in local_states for name in ("sandboxes", "backends")]

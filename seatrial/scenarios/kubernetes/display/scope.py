@@ -28,7 +28,7 @@ OMITTED_PARTS = {
     "kubernetes-proxy": say("Services"),
     "kubernetes-balancer": say("hung API servers"),
 }
-"""What the scenario ``kubernetes`` leaves out, by the scenario that checks it."""
+"""Maps the name of a scenario to the subject that it checks, and that ``kubernetes`` leaves out."""
 
 ENDPOINT_PHRASES = {
     Endpoint.RELIABLE: say("a load balancer"),
@@ -41,7 +41,10 @@ ENDPOINT_PHRASES = {
 
 
 def omitted_parts(name: str) -> Iterator[str]:
-    """Say what ``kubernetes`` leaves out. The names of the other scenarios promise only one subject."""
+    """Yield a report line with the subjects that the scenario ``kubernetes`` leaves to other scenarios.
+
+    Any other `name` yields nothing, because such a name promises only one subject.
+    """
     if name == "kubernetes":
         parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
         brief = say("partitions, worker failures, Services and more, which other scenarios check")
@@ -49,13 +52,13 @@ def omitted_parts(name: str) -> Iterator[str]:
 
 
 def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> str:
-    """Return a sentence on the cluster and its faults."""
+    """Return the report's ``modelled:`` line, which lists the topology, the allowed faults and `extras`."""
     parts = joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras))
     return say("modelled: {}", parts, brief=parts)
 
 
 def not_checked(omission: str) -> str:
-    """Return the labelled line for something that a scenario leaves out."""
+    """Return the report's ``not checked:`` line for something that a scenario leaves out."""
     return say("not checked: {}", omission, brief=omission)
 
 
@@ -66,7 +69,7 @@ def scope(
     command: str | None = None,
     endpoint: Endpoint = Endpoint.RELIABLE,
 ) -> Iterator[str]:
-    """Yield a sentence on the cluster and its faults, one on what is not checked, and a command for that."""
+    """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission."""
     yield modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
         yield not_checked(say("other sets of dead hosts, and failures during the run. To compare all sets:"))
@@ -87,7 +90,7 @@ def scope(
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
-    """Yield the settings of a whole cluster that its `Spec` lacks, unless they have their default."""
+    """Yield a phrase for each non-default setting of a whole cluster that its `Spec` does not describe."""
     if not layout.workers:
         yield say("no worker nodes: the control-plane nodes run the pods")
     if not layout.uses_readyz and layout.endpoint is Endpoint.VIP:
@@ -108,7 +111,10 @@ def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
 
 
 def availability_command(spec: Spec) -> str:
-    """Return the command that checks the same topology with as many hosts down as allowed, or one."""
+    """Return a ``seatrial check kubernetes-topology`` command for the same topology with some hosts dead.
+
+    The dead hosts are the worst set that the fault budget allows. If it allows none, the first host is dead.
+    """
     topology = spec.topology
     # Losing etcd members is the worst case, unless fewer failures take every API server.
     groups = [topology.member_hosts, topology.control_hosts]

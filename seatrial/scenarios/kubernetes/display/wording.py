@@ -43,7 +43,10 @@ def with_host_names(text: str, prefix: str) -> str:
 
 
 def with_program_names(text: str) -> str:
-    """Name kube-proxy, and the holder of the controller manager's lease, as the pictures do."""
+    """Replace the model's names in a text with those in the pictures, such as kube-proxy-w1 for proxy-w1.
+
+    The controller that holds the controller manager's lease is renamed to ``controller-manager``.
+    """
     text = _renamed(text, r"(?<![\w-])proxy(?=-[a-z]+\d)", "kube-proxy")
     return _renamed(text, rf"(?<=lease {MANAGER} of )[a-z]+(?=-cp)", MANAGER)
 

@@ -1,1 +1,1 @@
-"""The wording and controls with which users see a Raft run. Start with `description`."""
+"""Text and ``seatrial play`` controls for the Raft model. Start with `description`."""

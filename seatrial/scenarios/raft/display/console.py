@@ -19,7 +19,10 @@ def marked_log(server: Server) -> Iterator[tuple[str, int, bool]]:
 
 
 class RaftConsole(Console):
-    """No timeout fires by itself: the player chooses who stands for election."""
+    """The picture and buttons of one Raft state in ``seatrial play``.
+
+    No election timeout fires by itself: the player chooses the candidate.
+    """
 
     view: RaftView
     verbs = ("crash", "restart", "cut", "isolate", "heal", "elect", "request", "settle")

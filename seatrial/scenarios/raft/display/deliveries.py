@@ -106,7 +106,10 @@ def newly_committed(before: Server, after: Server) -> list[object]:
 
 
 def describe_milestone(before: Server, after: Server) -> Text | None:
-    """Describe a step of a server as a milestone, or return None for a routine step, a crash or a restart."""
+    """Describe a server's step if it wins an election, commits entries as the leader or changes its log.
+
+    Returns None for any other step, including a crash or a restart.
+    """
     if before.volatile is None or after.volatile is None:
         return None
     if after.leads() and not before.leads():

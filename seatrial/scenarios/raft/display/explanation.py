@@ -40,7 +40,10 @@ def explain_violation(property_name: str, run: Run, actions: Sequence[Any]) -> s
 
 
 def explain_elections(property_name: str, elections: Sequence[Election], run: Run) -> str | None:
-    """Like `explain_violation`, for a run whose elections are known."""
+    """Explain a violation of Election Safety or Leader Completeness by the given `elections` of a run.
+
+    Returns None for any other property, or if the elections do not explain the violation.
+    """
     if property_name == election_safety.name:
         return _explain_two_leaders(elections, run)
     if property_name == leader_completeness.name:
@@ -49,7 +52,10 @@ def explain_elections(property_name: str, elections: Sequence[Election], run: Ru
 
 
 def majorities_lost(run: Run) -> dict[int, str]:
-    """Describe each step in which an entry reaches a majority of the logs, if it is later overwritten."""
+    """Find the entries that reach a majority of the logs and are also overwritten somewhere in the run.
+
+    Returns a sentence for each, by the number of the step in which it first reaches a majority.
+    """
     logs = [[local.durable.log for local in states if isinstance(local, Server)] for states in run]
     overwritten = {
         (index, old)
@@ -70,7 +76,10 @@ def majorities_lost(run: Run) -> dict[int, str]:
 
 
 def leaders_cut_off(run: Run) -> dict[int, str]:
-    """Describe each step that elects a leader which later loses a link, since the cut is about it."""
+    """Find the elections of leaders that lose a link while they lead. Return a sentence by step number.
+
+    A summary keeps these elections, because a reader needs them to understand the partition.
+    """
     elected, steps = dict[str, tuple[int, str]](), dict[int, str]()
     for number, (before, after) in enumerate(pairwise(run), start=1):
         pairs = list(zip(before, after, strict=True))
@@ -137,7 +146,7 @@ def _votes_cast(voter: ServerId, term: int, run: Run) -> set[ServerId | None]:
 
 
 def _explain_missing_entry(elections: Sequence[Election], run: Run) -> str | None:
-    """Describe the election of a leader that lacks a committed entry, and which voters had it."""
+    """Describe the election of a leader that lacks a committed entry, and which voters had that entry."""
     for leader, committed in _missing_entries(run[-1]):
         election = next((past for past in reversed(elections) if past.leader == leader.id), None)
         if election is None:

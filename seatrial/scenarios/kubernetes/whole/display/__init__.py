@@ -1,1 +1,1 @@
-"""The wording, pictures and controls of a whole cluster. Start with `description`."""
+"""Text, pictures and ``seatrial play`` controls for the whole-cluster model. Start with `description`."""

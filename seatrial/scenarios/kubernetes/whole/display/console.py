@@ -31,7 +31,10 @@ CREATE_POD = Call("create_pod")
 
 
 class WholeClusterConsole(Console):
-    """A failure takes effect at once. The cluster reacts when the player lets time pass."""
+    """The picture, buttons and terminal output of one whole-cluster state in ``seatrial play``.
+
+    A failure takes effect at once, but the cluster reacts only when the player lets time pass.
+    """
 
     view: KubernetesView
     verbs = (
@@ -43,7 +46,7 @@ class WholeClusterConsole(Console):
 
     @property
     def _network(self) -> Network:
-        """The links and hosts, without a user's choice of a server."""
+        """The state of the `Network` process, with the clients' choices of an API server cleared."""
         network = next(local for local in self.locals if isinstance(local, Network))
         return evolve(network, choices=frozenset())
 
@@ -106,7 +109,10 @@ class WholeClusterConsole(Console):
                 yield evolve(control, target=fault.shape(*arguments))
 
     def _isolation(self, host: HostView) -> Control:
-        """Return the control for the wire that joins a member to its peers, or another host to all."""
+        """Return the control that isolates a host, or reconnects it if it is cut off.
+
+        The control is attached to the host's wire in the picture.
+        """
         members = self.view.etcd.members
         is_external = host.api is None and host not in self.view.workers
         target = wire_target(host.name, "above" if is_external else "below")
@@ -178,7 +184,10 @@ class WholeClusterConsole(Console):
         return [*self._kubectl(), *self._requests_of_a_pod()]
 
     def _requests_of_a_pod(self) -> Iterator[str]:
-        """Yield who answers the first running pod, through the Service and at another pod's address."""
+        """Yield ``curl`` lines that show which pods answer the first running pod.
+
+        One request goes to the Service, and one to another pod's address.
+        """
         for source in self.view.running[:1]:
             others = [pod.address for pod in self.view.pods if pod.address and pod.name != source]
             yield ""

@@ -24,7 +24,10 @@ SELF_EXPLANATORY: dict[str, Callable[[str], Headline]] = {
 
 
 def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
-    """Yield the cause first, then its effects. Cache updates and choices of a server are routine."""
+    """Yield the headlines of a whole-cluster step: its cause, such as a fault, and then its effects.
+
+    Routine steps, such as cache updates and choices of an API server, yield nothing.
+    """
     old = view_of(before)
     new = view_of(after)
     network = next(local for local in after if isinstance(local, Network))
@@ -64,7 +67,7 @@ def endpoint_events(old: KubernetesView, new: KubernetesView) -> Iterator[Headli
 
 
 def _links(old: KubernetesView, new: KubernetesView, action: Action) -> Headline:
-    """Describe all the links that are now cut, since one partition can take many steps."""
+    """Return a headline with all the links that are cut after a step, since a partition can take many steps."""
     if not new.cut_links:
         return key(say("all links are restored"))
     if action.kind == "cut" and not old.cut_links:
@@ -95,6 +98,7 @@ def _members(old: KubernetesView, new: KubernetesView, action: Action) -> Iterat
 
 
 def _losses(old: KubernetesView, new: KubernetesView) -> Iterator[Headline]:
+    """Yield a headline with the objects and pods that restoring a snapshot has lost, if there are any."""
     kept = {*new.objects, *(pod.name for pod in new.pods)}
     if lost := [name for name in (*old.objects, *(pod.name for pod in old.pods)) if name not in kept]:
         yield key(say("the snapshot lacks {}", lost))

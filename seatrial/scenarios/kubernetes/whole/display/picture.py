@@ -17,7 +17,10 @@ from seatrial.support.text import Identifier, clauses, joined, say
 
 
 class WholeClusterPicture(ClusterPicture):
-    """A member that is linked to no quorum is drawn as cut off. One side of each cut has a note."""
+    """Builds the picture of a whole cluster, adding cut links, zones, the API endpoint and membership.
+
+    An etcd member that reaches no quorum is drawn as cut off. The hosts on one side of each cut have a note.
+    """
 
     has_backup = False
     """Revisions are not shown, because a restore never turns them back in this model."""
@@ -103,7 +106,7 @@ class WholeClusterPicture(ClusterPicture):
         return evolve(drawn, note=clauses(*notes), zone=host.zone or "")
 
     def _reach(self, name: str) -> str:
-        """Name the hosts that a host has lost, or those that it has kept if they are fewer."""
+        """Return a note on the hosts that a host cannot reach, or on those that it can if they are fewer."""
         lost = cut_from(name, self.links)
         if not self.external and lost | {name} == self.members:
             return say("its etcd only")
@@ -113,15 +116,15 @@ class WholeClusterPicture(ClusterPicture):
         return say("with {} only", host_names(kept)) if kept else ""
 
     def _node(self, host: HostView) -> str:
-        """A heartbeat can be missing for too many reasons to name one."""
+        """Return a host's note on its Node. NotReady names no cause here, because there are too many."""
         if host.node is None:
             return "" if host in self.external else say("API: no Node")
         return super()._node(host) if host.node.is_ready else say("API: NotReady")
 
     def _components(self, host: HostView) -> Iterator[Part]:
-        """Add the container runtime.
+        """Yield a box for each program on a host, with the container runtime after the kubelet.
 
-        Beside workers, a control-plane node runs no pods, so its kube-proxy's routes are left out.
+        In a cluster with workers, a control-plane node runs no pods, so its kube-proxy's routes are left out.
         """
         for part in super()._components(host):
             if part.name == "kube-proxy" and host.api is not None and self.workers:
@@ -169,7 +172,10 @@ class WholeClusterPicture(ClusterPicture):
         return can_fail and bool(self.view.serving and self.view.outage)
 
     def _requests(self) -> Iterator[Fact]:
-        """During an outage, an earlier success would read as if the API still worked."""
+        """Yield the facts on users' requests, without an earlier success during an outage.
+
+        That success would read as if the API still worked.
+        """
         is_available = self.view.serving and not self._is_endpoint_lost
         return (fact for fact in super()._requests() if fact.is_alarming or is_available or self._is_waiting)
 
