@@ -77,7 +77,11 @@ def tabulate_pictures(
 
 
 def _decision_diagram(paths: Sequence[tuple[int, ...]]) -> Json:
-    """Return a trie in which equal subtrees are one node. Each path ends with its value."""
+    """Return the nodes of a trie in which equal subtrees are shared, with the root last.
+
+    A path is a sequence of keys followed by a value. A node maps a key to the next node's index, or to the
+    value.
+    """
     nodes: dict[tuple[tuple[int, int], ...], int] = {}
     level = sorted(paths)
     while len(level[0]) > 1:

@@ -55,14 +55,16 @@ def cluster_from_logs(
     term: int | None,
     leader: str | None,
 ) -> Cluster:
-    """Implement `Cluster.from_logs`."""
+    """Return a cluster that has run until its servers have these logs. It implements `Cluster.from_logs`."""
     return Answers(make_question(logs, term, leader), cluster_class).cluster
 
 
 class Answers:
-    """A run that ends with some logs, and answers about all states that have them in the same `term`.
+    """Answers questions about a set of Raft logs: who gets a vote, who can win, and which entries are safe.
 
-    Raises ImpossibleLogs or Undecided if no run is found.
+    The constructor finds one run that ends with the logs, and leaves it in `cluster`. The answers cover every
+    state that has these logs and the same highest `term`, not only that run's. Raises ImpossibleLogs if there
+    is provably no such run, and Undecided if there is neither a run nor a proof.
     """
 
     def __init__(self, question: Question, cluster_class: type[Cluster] = Cluster) -> None:
@@ -91,6 +93,7 @@ class Answers:
         self._overwrites: list[Overwrite] = []
 
     def _find_history(self) -> Plan:
+        """Return a plan that reaches the logs in the lowest possible term, or in the question's term."""
         histories = self._histories
         term = self.question.term
         first = self.question.last_term if term is None else term
@@ -116,6 +119,10 @@ class Answers:
         return self._new_example(condition)
 
     def _new_example(self, condition: Formula) -> Plan | None:
+        """Ask Z3 for a runnable history that satisfies a condition, and remember it for `_example`.
+
+        Returns None if there is provably none. Raises Undecided if the only solutions are not runnable.
+        """
         conditions = (self._seen, self._at_rest, condition)
         if (solution := self._histories.solve(self._histories.runnable, *conditions)) is not None:
             self._examples.append(Plan(self._histories, solution, self.term))
@@ -125,6 +132,7 @@ class Answers:
         return None
 
     def _decide(self, condition: Formula) -> Answer:
+        """Return whether a condition holds in all, some or none of the histories that have the logs."""
         with suppress(Undecided):
             if self._example(condition) is None:
                 return "never"
@@ -153,7 +161,11 @@ class Answers:
 
     @cached_property
     def _searches(self) -> list[Formula]:
-        """Two kinds of history in which a counterexample is found much sooner, and then all histories."""
+        """The constraints under which to seek a counterexample, in order.
+
+        The first two admit only special histories, which Z3 searches much faster. The last admits all
+        histories, so only its failure is a proof.
+        """
         restrictions = (self._at_rest, self._histories.replicates_late())
         return [*(z3.And(self._seen, restriction) for restriction in restrictions), self._seen]
 
@@ -179,7 +191,10 @@ class Answers:
 
     @cached_property
     def _safe_prefix(self) -> Log:
-        """The last entry that is proved safe. It protects all before it, whose own proofs take longer."""
+        """The log that ends with the last entry that is proved safe, or an empty log.
+
+        Every entry in that log is safe too, which spares their own, slower proofs.
+        """
         counterexamples: list[Plan] = []
         for entry in reversed(self.question.entries):
             if self._challenger(entry) is None:
@@ -195,6 +210,10 @@ class Answers:
         return ()
 
     def _is_safe_for_some_contents(self, entry: Log) -> bool:
+        """Return whether Z3 finds contents for the unknown logs with which an entry is proved safe.
+
+        Raises Undecided after `MAX_CONTENTS` candidates.
+        """
         unknown = [self._histories.seen[name] for name, log in self.question.logs.items() if log is None]
         if not unknown:
             return False
@@ -216,12 +235,16 @@ class Answers:
         raise Undecided
 
     def _challenger(self, entry: Log) -> str | None:
-        """Return a server of `cluster` that lacks an entry and can win at once."""
+        """Return a server of `cluster` that lacks an entry and can win the next election, or None."""
         logs = logs_of(self.cluster)
         winners = (name for name in logs if len(voters_for(name, logs)) >= self.question.majority)
         return next((name for name in winners if not holds(logs[name], entry)), None)
 
     def _overwrite_later(self, entry: Log) -> Overwrite:
+        """Return a run in which a leader of one of the next `LATER_TERMS` terms overwrites an entry.
+
+        Raises Undecided if none is found.
+        """
         for number in range(self.term + 1, self.term + LATER_TERMS + 1):
             term = self._histories.term(number)
             lacks = [

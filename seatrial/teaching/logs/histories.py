@@ -65,12 +65,15 @@ def equal(left: Counts, right: Counts) -> Formula:
 
 
 def contains(log: Counts, entry: Log) -> Formula:
-    """By Log Matching, a log of a run has an entry if it has enough entries of that term."""
+    """Return the formula that a log has an entry. By Log Matching, enough entries of its term imply that."""
     return log[entry[-1] - 1] >= entry.count(entry[-1])
 
 
 def would_vote(voter: Counts, candidate: Counts) -> Formula:
-    """The latest term in which two logs of a run differ decides which is more up to date."""
+    """Return the formula that the candidate's log is at least as up to date as the voter's.
+
+    For two logs of one run, the latest term in which their numbers of entries differ decides.
+    """
     result = z3.BoolVal(val=True)
     for own, other in zip_longest(voter, candidate, fillvalue=0):
         result = z3.If(own == other, result, own < other)
@@ -78,12 +81,15 @@ def would_vote(voter: Counts, candidate: Counts) -> Formula:
 
 
 def _reaches(log: Counts, term: int) -> Formula:
-    """The log has an entry of this term or a later one."""
+    """Return the formula that a log has an entry of this term or a later one."""
     return z3.Or([count > 0 for count in log[term - 1 :]])
 
 
 def _receives(old: Counts, new: Counts, source: Counts) -> Formula:
-    """`new` is a prefix of `source`, but not of `old`."""
+    """Return the formula that replication from `source` changes the log `old` into `new`.
+
+    That is, `new` is a prefix of `source`, but not of `old`.
+    """
     conditions = [z3.Or([a > b for a, b in zip_longest(new, old, fillvalue=0)])]
     continues: Formula = False
     for count, available in reversed([*zip_longest(new, source, fillvalue=0)]):
@@ -98,7 +104,11 @@ def _lacks_at_most_one(old: Counts, new: Counts) -> Formula:
 
 
 class Histories:
-    """The runs in which the servers are `seen` with the logs of a question that breaks no simple rule."""
+    """A Z3 encoding of all Raft runs that pass through the logs of a question.
+
+    `seen` has each server's log at the observed instant, and `current` its term at that instant. Most methods
+    return formulas to pass to `solve`. The question must have no `Question.broken_rule`.
+    """
 
     def __init__(self, question: Question) -> None:
         self.question = question
@@ -184,14 +194,18 @@ class Histories:
         self._terms.append(term)
 
     def _visible(self, term: int) -> int:
+        """Return the greatest number of entries of a term in any known log."""
         return max((log.count(term) for log in self.question.known.values()), default=0)
 
     def has_few_hidden(self, log: Counts) -> Formula:
-        """The log has at most one entry of each term that no known log has."""
+        """Return the formula that a log has, for each term, at most one entry that no known log has."""
         return z3.And([count <= self._visible(term) + 1 for term, count in enumerate(log, start=1)])
 
     def seen_in(self, number: int) -> Formula:
-        """The logs are seen when this is the highest term, and the question's leader leads it."""
+        """Return the formula that the highest term is `number` when the logs are observed.
+
+        If the question names a leader, that server has been elected in this term.
+        """
         term = self.term(number)
         conditions = [current <= number for current in self.current.values()]
         conditions.append(z3.Or([current == number for current in self.current.values()]))
@@ -200,14 +214,17 @@ class Histories:
         return z3.And(conditions)
 
     def at_rest(self, number: int) -> Formula:
-        """The logs are seen at the end of a term. Any history can end so; only its future is restricted."""
+        """Return the formula that the logs are observed at the end of term `number`, with all servers in it.
+
+        Any history can end that way, so the formula restricts only what happens afterwards.
+        """
         logs = self.term(number).logs
         return z3.And(
             [z3.And(self.current[name] == number, equal(logs[name], self.seen[name])) for name in logs]
         )
 
     def replicates_late(self) -> Formula:
-        """One server leads alone, and replicates nothing, before the first term with which a log ends.
+        """Return a formula for runs in which one server leads the early terms and replicates nothing.
 
         That leaves a deposed leader much to overwrite. It narrows the search for a run, and never a proof.
         """
@@ -224,14 +241,15 @@ class Histories:
         return z3.And(conditions)
 
     def _blocks(self, members: Sequence[Formula]) -> Formula:
-        """Every majority includes one of these servers."""
+        """Return the formula that every majority includes a server whose condition in `members` is true."""
         return z3.AtLeast(*members, len(members) - self.question.majority + 1)
 
     def locks(self, number: int) -> dict[int, Formula]:
-        """Return, for each term, a condition at the end of term `number` that later leaders' logs reach it.
+        """Return, for each term, the formula that it is *locked* at the end of term `number`.
 
-        Every majority has a log that reaches the term, and all such logs agree on earlier terms. The next
-        leader then has such a log, and replaces no entry of one with an entry from before the term.
+        Every later leader has an entry of a locked term or of a later one. A term is locked if every majority
+        includes such a log, and all such logs agree on the earlier terms. The next leader then has such a
+        log, and its replication keeps the condition true.
         """
         logs = self.term(number).logs.values()
         locks = {}
@@ -300,7 +318,12 @@ class Histories:
         return self._solver.model().translate(z3.main_ctx()) if result == z3.sat else None
 
     def plan(self, *conditions: Formula) -> z3.ModelRef | None:
-        """Like `solve`, for a runnable solution with few leaders and entries that the logs do not show."""
+        """Return a solution that the model can run, or None if there is none. Raises Undecided if Z3 gives
+        up.
+
+        It prefers few leaders and entries beyond those that the logs show. A preference is dropped when it is
+        part of an unsatisfiable core.
+        """
         preferences = {preference.get_id(): preference for preference in self._preferences}
         while (solution := self.solve(self.runnable, *conditions, *preferences.values())) is None:
             core = self._solver.unsat_core().translate(z3.main_ctx())

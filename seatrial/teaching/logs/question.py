@@ -23,7 +23,7 @@ def format_logs(logs: Iterable[Log]) -> str:
 
 
 def holds(log: Log, entry: Log) -> bool:
-    """Return whether a log contains an entry."""
+    """Return whether a log contains an entry, which is given as the log that ends with that entry."""
     return log[: len(entry)] == entry
 
 
@@ -34,7 +34,10 @@ def rank(log: Log) -> tuple[int, int]:
 
 @frozen
 class Question:
-    """Logs by server, and optionally the highest term of any server and the leader of that term."""
+    """A set of Raft logs to analyse, by server name. A log of None is unknown.
+
+    `term`, if given, is the highest term of any server, and `leader` is the leader of the highest term.
+    """
 
     logs: dict[str, Log | None]
     term: int | None
@@ -46,7 +49,7 @@ class Question:
 
     @property
     def entries(self) -> list[Log]:
-        """The entries of the known logs, by index."""
+        """The distinct entries of the known logs, sorted by index. Each is the log prefix that ends with it."""
         entries = {log[: index + 1] for log in self.known.values() for index in range(len(log))}
         return sorted(entries, key=lambda entry: (len(entry), entry))
 
@@ -84,7 +87,10 @@ class Question:
 def make_question(
     logs: Sequence[Sequence[int] | None] | str, term: int | None, leader: str | None
 ) -> Question:
-    """Return a question. Raises WrongUsage if an argument is invalid or too large."""
+    """Validate logs, given as text or as lists of terms, and return a `Question` with servers n1, n2, ….
+
+    Raises WrongUsage if an argument is invalid or too large.
+    """
     if isinstance(logs, str):
         logs = parse_logs(logs)
     if not isinstance(logs, list | tuple) or not all(isinstance(log, list | tuple | None) for log in logs):

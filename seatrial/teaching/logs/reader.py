@@ -1,4 +1,25 @@
-"""Read logs that are typed or pasted as the terms of their entries."""
+"""Parse Raft logs that a user has typed, or pasted from a slide, a spreadsheet or a program.
+
+A log is written as the term of each entry. There is no single notation, and the same character separates
+terms in one notation and logs in another. All of these mean the two logs (1, 1, 2) and (1, 1)::
+
+    1 1 2 / 1 1        S1: 1,1,2 / S2: 1,1        index 1 2 3
+    1 1 2, 1 1         [[1, 1, 2], [1, 1]]        S1    1 1 2
+                                                  S2    1 1
+
+`parse_logs` therefore works from the outside in, in four stages:
+
+- It converts full-width characters, and removes the markup around a table.
+- `_rows` splits the text into one row for each server.
+- `_without_header` removes a first row of log indexes.
+- `_log` removes each row's label, such as ``S1:``, and reads its terms.
+
+A misread log would get a confident answer to another question. So a stage that finds two plausible readings,
+as in ``1,1,2 1,1``, raises WrongUsage and says how to write the logs. The exception is an unlabelled first
+row such as ``1 2 3``, which may be a log or a header. It is read as a log, with a warning.
+
+This module checks only the notation. `question` checks the limits, and whether Raft can have such logs.
+"""
 
 import re
 from functools import cache
@@ -10,7 +31,9 @@ from seatrial.core.lists import read_lines, split_cells, unwrap
 
 _SERVER = r"(?:server|node|伺服器|節點)"
 _INDEX = r"(?:(?:log )?index|idx|索引)"
+# A row that may be a header: it has only column titles, numbers and punctuation other than ? and -.
 _HEADER = re.compile(rf"(?i)(?:{_SERVER}s?|{_INDEX}|logs?|terms?|entry|entries|[^\w?-]|\d)+")
+# One log in a list of logs: text in brackets or quotes, or a word for an unknown log.
 _GROUP = r"""\[[^\[\]]*\]|\([^()]*\)|"[^"]*"|'[^']*'|(?i:none|null|\?)"""
 _EMPTY = ("-", "\N{EN DASH}", "\N{EM DASH}", "∅", "empty", "空")
 
@@ -24,12 +47,14 @@ def parse_logs(text: str) -> list[tuple[int, ...] | None]:
         >>> parse_logs("S1: 1,1,2 / - / ?")
         [(1, 1, 2), (), None]
     """
+    # Chinese input has full-width commas, digits and punctuation.
     text = re.sub("[\uff0c、]", ", ", text)
     text = re.sub(r"[\s\uff01-\uff5e]", lambda match: normalize("NFKC", match[0]), text)
     lines, has_header = read_lines(text.replace("**", ""))
     all_rows = _rows("\n".join(lines))
     rows = _without_header(all_rows, has_header=has_header) or [""]
     logs = [_log(row, number) for number, row in enumerate(rows, start=1)]
+    # A first row that counts up to the length of the longest log may be a header that nothing marks as one.
     indexes = tuple(range(1, max(len(log or ()) for log in logs) + 1))
     may_be_header = rows == all_rows and len(rows) > 1 and not _label(1).match(rows[0]) and ":" not in text
     if "\n" in text and may_be_header and logs[0] in (indexes, (0, *indexes[:-1])) and len(indexes) > 1:
@@ -39,12 +64,16 @@ def parse_logs(text: str) -> list[tuple[int, ...] | None]:
 
 
 def _rows(text: str) -> list[str]:
-    """Return the text of each log, after that of the header if there is one."""
+    """Split the text into one string for each log. A header, if there is one, is the first string.
+
+    Accepts a nested list, a single line, or several lines. Raises WrongUsage if the split is ambiguous.
+    """
     if nested := re.fullmatch(rf"\s*[\[(]\s*((?:(?:{_GROUP})[\s,]*)+)[\])]\s*", text):
         return re.findall(_GROUP, " ".join(nested[1].split()))
     inner = unwrap(text)
     if inner != text.strip():
         text = inner
+    # A tab-separated line that starts or ends with a tab is a spreadsheet row with an empty cell.
     has_outer_cells = re.fullmatch(r"[^/;]*\S\t[^/;]*", text) and text.strip(" \n") != text.strip()
     if "\n" not in inner and not has_outer_cells:
         return _rows_of_line(inner)
@@ -56,12 +85,19 @@ def _rows(text: str) -> list[str]:
 
 
 def _rows_of_line(line: str) -> list[str]:
+    """Split a single line into one string for each log.
+
+    Slashes and semicolons take precedence, then brackets or quotes. Otherwise, if spaces separate the terms,
+    the line's cells are the logs, as in ``1 1 2, 1 1``. Raises WrongUsage if it is unclear where a log ends.
+    """
     if re.search("[/;]", line):
         return re.split(r"\s*[/;]\s*", line)
     if re.fullmatch(rf"(?:(?:{_GROUP})[\s,]+)+(?:{_GROUP})", line):
         return re.findall(_GROUP, line)
     has_spaces = re.search(r"\d +\d|[?-]", line)
+    # As in "1,1,2 1,1": either the commas or the spaces could separate the logs.
     is_mixed = re.search(r"\d,\d", line) and re.search(r"[\d,?-]\s+[\d?-]", line)
+    # As in "1 1 2 1 1": the wider gap could separate two logs, or be an accident.
     is_uneven = re.search(r"\d \d", line) and re.search(r"\d  +\d", line)
     if is_mixed or is_uneven or ("|" in line and not has_spaces):
         raise WrongUsage(f'it is unclear where each log of {line!r} ends; use slashes, as in "1,1,2 / 1,1"')
@@ -72,6 +108,7 @@ def _rows_of_line(line: str) -> list[str]:
 def _without_blanks(rows: list[str]) -> list[str]:
     """Remove the rows without a value. Raises WrongUsage if one of them could be an empty log."""
     filled = [row for row in rows if row.strip(' \t,|"')]
+    # If the last row's label matches the number of rows, with or without a header, no log is missing.
     if not filled or any(_label(len(filled) - headers).match(filled[-1]) for headers in (0, 1)):
         return filled
     text = "\n".join(rows)
@@ -85,14 +122,19 @@ def _without_blanks(rows: list[str]) -> list[str]:
 
 @cache
 def _label(number: int) -> re.Pattern[str]:
-    """Return the pattern for the name of a server at the start of its row."""
+    """Return a regex for the label of row `number`. For row 2 it matches ``S2:``, ``node 2`` and ``(b)``."""
     letter = re.escape(chr(ord("a") + number - 1))
     name = rf"(?:[sn]|{_SERVER}) *{number}(?!\d)|\({letter}\)|{letter}\)|{letter}\b|{number}(?=:)"
     return re.compile(rf"""(?i)[\s|"']*(?:{name})["']? *[:=,|]?""")
 
 
 def _without_header(rows: list[str], *, has_header: bool) -> list[str]:
-    """Remove a first row of indexes: one that says so, or one above the first server's name."""
+    """Return the rows without the first, if that is a header of log indexes rather than a log.
+
+    A header is recognized by its words, by standing above a row labelled as the first server, or by
+    `has_header`, which says that the table's markup has one. Raises WrongUsage if its indexes are not 1, 2, 3
+    and so on, or if the first column could be either server numbers or terms.
+    """
     if len(rows) < 2 or _label(1).match(rows[0]) or not _HEADER.fullmatch(rows[0]):
         return rows
     first, *others = rows
@@ -115,6 +157,10 @@ def _without_header(rows: list[str], *, has_header: bool) -> list[str]:
 
 
 def _log(row: str, number: int) -> tuple[int, ...] | None:
+    """Parse the row of server `number` into its terms. Return None for an unknown log, written as ``?``.
+
+    Raises WrongUsage if the row is not one log.
+    """
     label = _label(number).match(row)
     terms = row[label.end() :] if label else row.lstrip(" \t,|")
     terms = unwrap(terms.rstrip(" \t,|").replace('"', " ")).rstrip(" \t,")

@@ -1,4 +1,9 @@
-"""Take a solution of `Histories` step by step on the Raft model."""
+"""Turn a Z3 solution of `Histories` into a scripted run of the Raft model.
+
+A solution gives each term's leader, voters and final logs. `Plan` reproduces them with the verbs of a
+`Cluster`, term by term, and asserts that the model ends with the expected logs. So an answer of "possible"
+does not depend on the encoding being right.
+"""
 
 from collections.abc import Sequence
 
@@ -21,11 +26,15 @@ def logs_of(cluster: Cluster) -> dict[str, Log]:
 
 
 def voters_for(candidate: str, logs: dict[str, Log]) -> list[str]:
+    """Return the servers whose logs are at most as up to date as the candidate's, including the candidate."""
     return [name for name, log in logs.items() if rank(log) <= rank(logs[candidate])]
 
 
 def elect(cluster: Cluster, name: str, term: int, voters: Sequence[str]) -> str:
-    """Make a server the leader of exactly this term, and return the caption. Only the voters learn of it."""
+    """Make the server `name` the leader of exactly `term`, and return the caption of that phase of the run.
+
+    It first loses as many elections as it needs to reach that term. Only `voters` receive its requests.
+    """
     caption = say("{} leads term {}", name, term)
     cluster.phase(caption)
     informed = max(voters, key=lambda voter: cluster.view[voter].term)
@@ -39,6 +48,10 @@ def elect(cluster: Cluster, name: str, term: int, voters: Sequence[str]) -> str:
 
 
 def _campaign(cluster: Cluster, name: str, voters: Sequence[str]) -> None:
+    """Start one election, and deliver its requests and responses for `voters` only.
+
+    A leader has no election timer, so it is crashed and restarted first.
+    """
     if cluster.view[name].is_leader:
         cluster.crash(name)
         cluster.restart(name)
@@ -78,7 +91,11 @@ def _send_last_entry(cluster: Cluster, leader: str, name: str, log: Log) -> None
 
 @frozen
 class Plan:
-    """A solution in which the logs are seen in `term`."""
+    """A Z3 solution of `Histories` that can be run on a `Cluster`.
+
+    The question's logs are observed when the highest term is `term`. The *past* is the part of the run before
+    that instant, and the *future* is the rest.
+    """
 
     histories: Histories
     solution: z3.ModelRef
@@ -95,10 +112,13 @@ class Plan:
 
     @property
     def seen(self) -> dict[str, Log]:
+        """Each server's log at the observed instant, with the solution's contents for the unknown logs."""
         return {name: self._log(counts) for name, counts in self.histories.seen.items()}
 
     def run_past(self, cluster: Cluster) -> list[str]:
-        """Take a new cluster to the given logs, and return a sentence for each leader."""
+        """Run a new cluster until it has the observed logs, and return a sentence for each term with a
+        leader.
+        """
         events = [self._run_term(cluster, number, is_past=True) for number in range(1, self.term + 1)]
         latest = max(self.seen, key=lambda name: self._number(self.histories.current[name]))
         while all(server.term < self.term for server in cluster.view.servers):
@@ -107,11 +127,14 @@ class Plan:
         return [event for event in events if event]
 
     def run_future(self, cluster: Cluster, last_term: int) -> list[str]:
-        """Continue the run of `run_past`."""
+        """Continue a cluster after `run_past` to the end of `last_term`. Return a sentence for each active
+        term.
+        """
         events = [self._run_term(cluster, number, is_past=False) for number in range(1, last_term + 1)]
         return [event for event in events if event]
 
     def _run_term(self, cluster: Cluster, number: int, *, is_past: bool) -> str | None:
+        """Run the past or the future part of one term. Return a sentence on it, or None if nothing happens."""
         term = self.histories.term(number)
         leader = next((name for name, leads in term.leads.items() if self.is_true(leads)), None)
         if leader is None:

@@ -23,7 +23,11 @@ MAX_DIGITS = 15
 
 
 def link_of(timeline: Timeline, trace: str | None) -> str:
-    """Return the link of a run, which may continue the `trace` of a link. Raises WrongUsage if too long."""
+    """Return the link that restores a run, with its start, seed and moves. Raises WrongUsage if it is too
+    long.
+
+    `trace` is the ``trace`` field of the link that the run was opened from, or None.
+    """
     if trace is None:
         fields = {"start": _checksum(timeline.setup), "mutant": timeline.setup.mutant or ""}
     else:
@@ -66,7 +70,10 @@ def _number(text: str) -> int:
 
 
 def _checksum(setup: Setup) -> str:
-    """Identify the servers and logs with which a page starts. The command gives them, and no link does."""
+    """Return a checksum of the servers and logs with which a run starts.
+
+    They come from the command line and are not in a link, so the checksum detects a link from another setup.
+    """
     settings = [setup.settings.get("servers"), setup.settings.get("batch", 1), setup.settings.get("down", 0)]
     text = " ".join(map(str, [setup.scenario, *settings, *setup.prefix]))
     return f"{crc32(text.encode()):08x}"

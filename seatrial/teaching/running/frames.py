@@ -1,4 +1,4 @@
-"""Describe a timed run, and stretches of it, to ``running.js``."""
+"""Encode a timed run as JSON for ``running.js``: its constant data, and the frames of a time interval."""
 
 from typing import Any
 
@@ -26,7 +26,11 @@ from seatrial.teaching.running.timers import ELECTION_TIMEOUT, Timer
 
 
 def encode_run(timeline: Timeline) -> dict[str, Any]:
-    """Return what stays the same during a run. `ending` is the outcome of its script, if that is complete."""
+    """Return the JSON data that is constant during a run, such as the servers, properties and mutant.
+
+    If the run plays a trace, ``script`` has its title and captions. Its ``ending`` is the trace's outcome,
+    provided that all the steps could be played.
+    """
     case = timeline.case
     steps = max(moment.step or 0 for moment in timeline.moments)
     about = case.scenario.summary
@@ -71,9 +75,10 @@ def _captions(timeline: Timeline, script: Replay) -> list[tuple[int, str]]:
 
 
 def encode_stretch(timeline: Timeline, start: int, end: int) -> dict[str, Any]:
-    """Return the frames between two times. They refer to server states, messages and events by number.
+    """Return the animation frames from `start` to `end` as JSON, simulating further if necessary.
 
-    A stretch `isLast` if a script ends with it.
+    Frames refer to server states, messages and events by their indexes in shared lists. ``isLast`` is true if
+    the trace being played ends within the interval.
     """
     is_last = timeline.last.step is not None and timeline.last.time <= end
     if is_last:
@@ -121,7 +126,10 @@ def _encode_bug(bug: BugEffect) -> dict[str, Any]:
 
 
 def _election_timers(moment: Moment) -> dict[str, int]:
-    """Return when each ring runs out. A server that may not start an election has none."""
+    """Return the time at which each server's election timer expires.
+
+    A timer that only retries an election which the model refused is left out.
+    """
     return {
         item.cause.server: item.due
         for item in moment.pending

@@ -41,7 +41,11 @@ RECORDED_TIME = 2 * SECOND
 
 
 def record(setup: Setup) -> dict[str, Any]:
-    """Return a whole script, or else the beginning of an undisturbed run, for a page without Python."""
+    """Return precomputed animation data for a page without Python.
+
+    It has the whole trace if `setup` plays one, and otherwise the first `RECORDED_TIME` of a run without
+    moves.
+    """
     timeline = Timeline(setup, FIRST_SEED)
     end = RECORDED_TIME if setup.script is None else timeline.last.time
     return {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end)}
@@ -53,7 +57,7 @@ def recording_from(setup: Setup, language: str | None = None) -> str:
 
 
 def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
-    """Implement `seatrial.teaching.recordings.recording_html`."""
+    """Render the offline animation ``election`` or ``failover``, with a link back to its lesson."""
     title, moves, end = {
         "election": (say("An election"), {}, 450),
         "failover": (say("A failover"), {"request": 300, "crash": 440, "restart": 800}, 1000),
@@ -68,19 +72,26 @@ def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
 
 
 def served_html(language: str | None, steps_url: str, story_url: str, *, is_paused: bool) -> str:
-    """Render the page whose runs a server computes."""
+    """Render the animation's HTML page for a local server, from which the page fetches its frames."""
     links: dict[str, str] = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
     return _page({"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links)
 
 
 def site_html(site: Mapping[str, Any], links: Mapping[str, str]) -> str:
-    """Render the page whose runs Python computes in the browser. ``connection.js`` reads `site`."""
+    """Render the animation's HTML page for a static site, where Python runs in the browser.
+
+    `site` is the configuration for ``connection.js``.
+    """
     data = {**record(Setup({"servers": DEFAULT_SERVERS})), "isLive": True, "isPaused": False, "site": site}
     return _page(data, say("Play {}", "Raft"), None, links)
 
 
 def linked_page(replayed: Replay, link: str) -> str:
-    """Render the trace in a link as a diagram. Its command needs no search, which a browser cannot run."""
+    """Render a link's trace as an HTML page with a diagram.
+
+    Its command replays the link, because finding the usual command may need a search, which a browser cannot
+    run.
+    """
     return trace_html(evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}"))
 
 

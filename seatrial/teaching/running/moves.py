@@ -17,9 +17,10 @@ TAKE_OVER = "take-over"
 
 
 def make_move(timeline: Timeline, time: int, move: Sequence[str]) -> str | None:
-    """Make a move, such as ``["crash", "n1"]``, in place of all that followed `time`.
+    """Apply a player's move, such as ``["crash", "n1"]``, at `time`, and discard the run after that time.
 
-    If it is not possible, return the reason and change nothing. Raises LookupError for an unknown move.
+    Returns None on success. If the move is not possible, returns the reason and leaves the run as it was.
+    Raises LookupError for an unknown move.
     """
     (moment,) = timeline.between(time, time)
     if timeline.environment(moment.state).requests < MAX_REQUESTS:
@@ -48,6 +49,9 @@ def possible_steps(timeline: Timeline, moment: Moment, server: str) -> list[Acti
 
 
 def _steps(timeline: Timeline, moment: Moment, move: Sequence[str]) -> Iterator[Choices]:
+    """Translate a move into steps. Each is a list of alternative actions, of which the first enabled is
+    taken.
+    """
     environment = timeline.environment(moment.state)
     cuts = environment.cut_links
     match move:
@@ -83,7 +87,10 @@ def _toggle(timeline: Timeline, link: Link | OneWay, *, is_cut: bool) -> Choices
 
 
 def _split_vote(servers: Sequence[Server]) -> Iterator[tuple[str, str]]:
-    """Make so many servers candidates of one term that the remaining votes cannot elect any of them."""
+    """Yield the (server, action kind) steps that cause a split vote.
+
+    So many servers become candidates of one term that the remaining votes cannot elect any of them.
+    """
     voters = majority(len(servers)) - 2
     if voters < 0:
         return

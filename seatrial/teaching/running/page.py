@@ -25,10 +25,11 @@ MAX_RUNS = 16
 
 
 class RunningPage:
-    """A page with runs from one `setup`. Each tab has its own, and the least recently used is forgotten.
+    """The back end of the page that animates a Raft cluster. It keeps a `Timeline` for each browser tab.
 
-    A link can name the `trace` by its id, even if it needs the user's code. `links` has the URLs of the pages
-    of single steps and of verbs.
+    Beyond `MAX_RUNS`, the least recently used run is forgotten. New runs start from `setup`. A link may name
+    `trace` by its id, even if that trace needs the user's code. `links` has the URLs of the single-step
+    player and of the player with verbs.
     """
 
     def __init__(
@@ -57,9 +58,11 @@ class RunningPage:
         return served_html(language, *self._links, is_paused=self._is_paused)
 
     def respond(self, request: Any) -> dict[str, Any]:
-        """Begin a run from a ``mutant`` or a ``link``, or return what the page ``wants`` of a ``run``.
+        """Answer one JSON request from the page. Its ``wants`` field selects the operation.
 
-        Raises LookupError, TypeError or ValueError for a malformed request.
+        ``start`` begins a run with a ``mutant``, and ``open`` restores one from a ``link``. Both return the
+        run's number. ``frames``, ``move``, ``link``, ``steps``, ``trace`` and ``test`` refer to a ``run`` at
+        a ``time``. Raises LookupError, TypeError or ValueError for a malformed request.
         """
         if request["wants"] == "start":
             if request["mutant"] not in {None, *self._mutants}:  # any other name could import a module
@@ -80,9 +83,10 @@ class RunningPage:
         return _answer(*self._runs[request["run"]], time, request)
 
     def _open(self, link: str, *, forwards: bool) -> dict[str, Any]:
-        """Return the run of a link. A trace that is not Raft's gets a ``page`` instead.
+        """Restore the run in a link, and return the response to the page's ``open`` request.
 
-        If the page `forwards`, a cluster's trace gives ``isCluster``, so that it opens the cluster's page.
+        A trace that the animation cannot draw is returned as HTML in ``page``. With `forwards`, a Kubernetes
+        cluster's trace returns ``isCluster`` instead, so that the browser opens the cluster's player.
         """
         fields = decode_link(link) if link else {}
         if not fields.keys() <= FIELDS:

@@ -20,7 +20,7 @@ from seatrial.teaching.story import Story, statements
 
 
 def trace_until(timeline: Timeline, time: int) -> Trace:
-    """Return the whole run up to a time, as a trace of its newest violation, if it has any."""
+    """Return the run up to `time` as a trace. It names the newest violation, or else is a scripted trace."""
     script = timeline.setup.script
     moment = timeline.moments[timeline.index_at(time)]
     if script is not None and moment.step == len(script.run):
@@ -54,7 +54,7 @@ def _actions_until(timeline: Timeline, time: int) -> list[Action]:
 
 
 def _settings(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
-    """Return the parameters of a run that are no budgets."""
+    """Return the scenario parameters that these actions need, other than the bounds on faults and sizes."""
     settings = dict(timeline.setup.settings)
     if timeline.case.parameters.get("in-flight", 0) is None:
         settings["in-flight"] = None
@@ -65,7 +65,7 @@ def _settings(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
 
 
 def story_until(timeline: Timeline, time: int) -> Story:
-    """Repeat a run on a `Cluster`, which stops at the first violation."""
+    """Return the run up to `time` as a `Story` of ``take`` verbs. It ends at the first violation."""
     actions = _actions_until(timeline, time)
     story = Story(timeline.setup.scenario, **_keywords(timeline, actions))
     return story.after(Call("take", (str(action),)) for action in actions)

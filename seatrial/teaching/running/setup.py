@@ -1,4 +1,4 @@
-"""The start of a timed run, and the model that allows the player's moves from there."""
+"""The configuration from which a timed run starts, and the choice of a model that allows the player's moves."""
 
 from collections.abc import Mapping
 from typing import Any, Self
@@ -39,10 +39,11 @@ FREEDOMS: Mapping[str, int | None] = {
 
 @frozen
 class Setup:
-    """Parameters and a mutant for a scenario of Raft.
+    """The starting point of a timed run: a Raft scenario, its parameters and an optional mutant.
 
-    The steps of the `prefix` are taken before the clock starts. Those of a `script` are played one by one.
-    Without a script, `model` is the number of the model that a link was made with, if there is a link.
+    The actions of `prefix` are taken before the clock starts. `script` is a trace to play step by step
+    instead of using the clock. Without a script, `model` is the version of the rules that a link was made
+    with, or None for the current version.
     """
 
     settings: Mapping[str, Any]
@@ -58,7 +59,7 @@ class Setup:
         return cls(replayed.parameters, replayed.trace.mutant, (), replayed.trace.scenario, replayed)
 
     def build(self, values: Mapping[str, Any]) -> Case:
-        """Return the model with these values in place of the settings."""
+        """Return the `Case` for this setup, with the parameters in `values` overriding `settings`."""
         given = {**self.settings, **values}
         if self.script is None:
             return on_model(make_case(self.scenario, given, self.mutant), self.model or current_model())
@@ -78,7 +79,11 @@ class Setup:
         return actions
 
     def widest_case(self) -> Case:
-        """Return the model with as many of the `FREEDOMS` as its scenario and the script allow."""
+        """Return the `Case` that allows the player the most kinds of moves.
+
+        It has each parameter value of `FREEDOMS` that the scenario accepts and that keeps the script
+        playable.
+        """
         scenario = find_scenario(self.scenario) if self.script is None else self.script.scenario
         known = {parameter.name for parameter in scenario.parameters}
         requests = scenario.complete(self.settings).get("requests") or 0
@@ -102,6 +107,6 @@ class Setup:
 
 
 def is_playable(replayed: Replay) -> bool:
-    """Return whether a trace is one of Raft's servers, which the animation can draw."""
+    """Return whether the animation can draw a trace, which requires a Raft scenario with Raft servers."""
     has_servers = any(isinstance(local, Server) for local in replayed.system.initial_locals)
     return has_servers and isinstance(replayed.scenario.description, RaftDescription)

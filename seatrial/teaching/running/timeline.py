@@ -3,6 +3,14 @@
 A delay depends only on the seed, on what is delayed, and on the time of the last change. So the seed and the
 player's moves determine a run, and a cluster in which nothing changes repeats itself exactly. Such idle time
 is not stored, and takes no time to skip.
+
+A `Timeline` is a list of moments. Each has a state of the model and the due times of its timers and messages,
+so the run can continue from any of them. Reading a later time simulates up to it. Rewinding is a lookup, and
+a player's move discards the moments after it.
+
+For example, a stable leader sends the same heartbeats in every `PERIOD`. Once a moment equals the one a
+period earlier, it is marked `is_idle` and no more are stored. To show a time an hour later, that moment is
+shifted by whole periods, and only the remainder is simulated.
 """
 
 from bisect import bisect_right
@@ -58,7 +66,7 @@ class Pending:
 
 @frozen
 class BugEffect:
-    """A step in which the planted bug made a rule return something else than the correct rule."""
+    """A step in which a mutant's rule returned a different result from the correct rule."""
 
     time: int
     step: int | None
@@ -99,13 +107,16 @@ class Moment:
         return frozenset(environment.two_way_cuts)
 
     def later(self, delay: int) -> "Moment":
-        """Return the same situation at a later time."""
+        """Return a copy of this moment with its time, timers and messages shifted by `delay` microseconds."""
         pending = tuple(Pending(item.start + delay, item.due + delay, item.cause) for item in self.pending)
         return evolve(self, time=self.time + delay, pending=pending, action=None, is_idle=False)
 
 
 class Timeline:
-    """The moments of a run, which continues after a violation to show its consequences."""
+    """A timed run of Raft, stored as a list of `Moment` records and simulated on demand.
+
+    Unlike a search, the run continues after a violation, to show its consequences.
+    """
 
     def __init__(self, setup: Setup, seed: int) -> None:
         self.setup = setup
@@ -129,7 +140,7 @@ class Timeline:
         self.timers = Timers(self.system)
 
     def allow_request(self, state: GlobalState) -> None:
-        """Build a model with more requests, if a state has used up those of this one."""
+        """Rebuild the model with twice the bound on client requests, if `state` has reached that bound."""
         allowed = self.case.parameters.get("requests")
         if allowed and self.environment(state).requests >= allowed:
             with suppress(WrongUsage):
@@ -153,7 +164,7 @@ class Timeline:
     # Reading
 
     def index_at(self, time: int) -> int:
-        """Run until a time, if that is still to come, and return the index of the last moment up to then."""
+        """Return the index of the last stored moment at or before `time`, simulating up to it if necessary."""
         while self.last.step is None and not self.last.is_idle and _is_due(self.last, time):
             if len(self.moments) >= MAX_MOMENTS:
                 message = "a run ends after {} steps, not counting idle time; rewind or start over"
@@ -177,6 +188,7 @@ class Timeline:
         return bisect_right(self.moments, time, key=lambda moment: moment.time) - 1
 
     def _repeats(self) -> bool:
+        """Return whether the run is idle: nothing changed for a `PERIOD`, and the same timers are pending."""
         if self.last.time - PERIOD <= self.last.changed_at:
             return False
         earlier = self.moments[self._index(self.last.time - PERIOD)].later(PERIOD)
@@ -193,7 +205,10 @@ class Timeline:
     # Changing
 
     def interrupt(self, time: int) -> None:
-        """Forget all that follows a time, and leave any script, so that the player can move."""
+        """Discard the moments and moves after `time`, so that the player can move there.
+
+        If a trace is being played, the clock takes over from it.
+        """
         del self.moments[self.index_at(time) + 1 :]
         self.moves = [(earlier, move) for earlier, move in self.moves if earlier <= time]
         if self.last.is_idle:
@@ -216,6 +231,7 @@ class Timeline:
         return after is not None
 
     def _after(self, before: Moment, action: Action) -> Moment | None:
+        """Return the moment after an action, with new violations and timers, or None if it is disabled."""
         result = self.system.step(before.state, action)
         if result is None:
             return None
@@ -265,18 +281,22 @@ class Timeline:
         return [self._scheduled(moments[0], {first.cause: (RETRY, RETRY)} if is_election else {})]
 
     def _heard(self, moment: Moment, cause: Cause) -> frozenset[str]:
+        """For a quorum timer, return the running peers that its server reaches in both directions."""
         if not isinstance(cause, Timer) or cause.name != "quorum":
             return frozenset()
         cut_off = {end for ends in self.blocked(moment.state) if cause.server in ends for end in ends}
         return frozenset(server.id for server in moment.servers if server.volatile) - cut_off - {cause.server}
 
     def _with_clock(self, moment: Moment) -> Moment:
-        """Start the timers. Leaders send at once."""
+        """Return a moment with all its timers running. A leader's send timers expire after one millisecond."""
         timers = self.timers.running(moment.state)
         return self._scheduled(moment, {timer: (MS, MS) for timer in timers if timer.name == "send"})
 
     def _scheduled(self, moment: Moment, resets: Mapping[Cause, Span]) -> Moment:
-        """Give each message and timer of a state a due time, unless it has one that is not reset."""
+        """Return a moment in which every message in flight and every running timer has a due time.
+
+        Existing due times are kept, except that those in `resets` are drawn again from the given range.
+        """
         kept = {item.cause: item for item in moment.pending if item.cause not in resets}
         pending = []
         causes: list[Cause] = [*dict.fromkeys(moment.state.messages), *self.timers.running(moment.state)]
@@ -291,7 +311,11 @@ class Timeline:
     # Scripts
 
     def _play(self, actions: Sequence[Action]) -> None:
-        """Take the steps of a script at an even pace. A step that makes a rule fail cannot be drawn."""
+        """Fill `moments` with a trace's actions, one every `STEP`.
+
+        If a mutant's rule raises an exception, its step keeps the previous state, since the result cannot be
+        drawn.
+        """
         self.moments = [evolve(self.last, step=0)]
         for number, action in enumerate(actions, start=1):
             before = evolve(self.last, time=number * STEP, step=number)
@@ -313,7 +337,10 @@ class Timeline:
     def _scripted_pending(
         self, moment: Moment, actions: Sequence[Action], earlier: Mapping[Cause, Pending]
     ) -> Iterator[Pending]:
-        """Let each message arrive, and each election timer run out, at the step that the script gives it."""
+        """Yield a moment's messages and election timers, each due when the trace's step for it is played.
+
+        A message that the trace never delivers is about halfway to its destination at the end.
+        """
         steps = [(number * STEP, action) for number, action in enumerate(actions, start=1)]
         future = [(time, action) for time, action in steps if time > moment.time]
         for message in dict.fromkeys(moment.state.messages):

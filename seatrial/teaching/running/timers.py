@@ -111,7 +111,8 @@ class Timers:
     def when_due(self, cause: Cause, state: GlobalState, heard: frozenset[str]) -> list[Choices]:
         """Return the steps to try when a message arrives or a timer runs out.
 
-        `heard` has the peers that the server of a timer can exchange messages with.
+        Each step is a list of alternatives, of which the first enabled action is taken. `heard` has the peers
+        that the timer's server can exchange messages with.
         """
         if isinstance(cause, Message):
             kinds = ("lose", "deliver") if self._ends_candidacy(cause, state) else ("deliver", "lose")

@@ -53,7 +53,7 @@ TimedTrace: TypeAlias = Sequence[tuple[int, Action, GlobalState]]
 
 @frozen
 class Experiment:
-    """One row of a study: a system, its clock, an initial schedule and a measurement function.
+    """One configuration of a timed simulation: a system, its clock, a first schedule and a measurement.
 
     A trial ends when `is_over` returns true, when nothing is scheduled, or at time `until`. `trials` caps the
     number of trials. `metadata` is copied into the summary row.
@@ -80,7 +80,7 @@ class Scheduler:
         self._cache: dict[Any, tuple[Local, tuple[ScheduledAction, ...]]] = {}
 
     def run(self, rng: Random) -> TimedTrace:
-        """Run one trial, drawing delays and failures from `rng`."""
+        """Run one trial, drawing delays and failures from `rng`, and return its steps with their times."""
         queue: list[tuple[int, int, ScheduledAction]] = []  # due time, sequence number, entry
         timers: dict[Hashable, int] = {}
         numbers = count()
