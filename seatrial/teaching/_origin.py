@@ -1,4 +1,4 @@
-"""Where the cluster's page starts: at a healthy cluster of some shape, or at any step of a cited trace."""
+"""The starting point of the Kubernetes cluster player: a healthy cluster, or any step of a trace."""
 
 import re
 from collections.abc import Sequence
@@ -38,7 +38,11 @@ SHAPE_PARAMETERS = (
 
 
 def is_cluster_trace(replayed: Replay) -> bool:
-    """Return whether the cluster's page can play a trace. Those of its first revision have no verbs."""
+    """Return whether the Kubernetes cluster player can play a trace.
+
+    It must be a loop-free trace of a whole cluster that a story can repeat. Traces of the first revision of
+    that model cannot be played, because it has no verbs.
+    """
     if replayed.scenario.is_outdated(replayed.parameters):
         return False
     if replayed.trace.scenario not in {STACKED, EXTERNAL} or replayed.trace.loop is not None:
@@ -55,9 +59,10 @@ def is_cluster_trace(replayed: Replay) -> bool:
 
 
 def with_shape(case: Case, shape: str) -> Case:
-    """Return a case with the shape in a link, such as ``external:4:3:2``. Raises WrongUsage if it is invalid.
+    """Return a whole-cluster case with the topology that a link gives, such as ``external:4:3:2``.
 
-    The numbers are those of the control planes, of etcd's members and of the zones.
+    The numbers count control-plane nodes, etcd members and zones. If `case` is a whole cluster too, its other
+    parameters and its mutant are kept. Raises WrongUsage if `shape` is invalid.
     """
     match = re.fullmatch(r"(stacked|external):([1-9]):([1-9]):([0-9])", shape)
     if match is None:
@@ -75,9 +80,10 @@ def with_shape(case: Case, shape: str) -> Case:
 
 @frozen
 class Origin:
-    """The `stories` from which the viewer can take over: one per step of a `cited` trace, or else one.
+    """The states from which a user of the cluster player can start to make moves.
 
-    They run on the `model` with that number, which a link may give.
+    `stories` has a scripted cluster for the initial state and for each step of the trace `cited`. Without a
+    trace, it has one healthy cluster. `model` is the version of the rules that they run on.
     """
 
     case: Case
@@ -93,7 +99,7 @@ class Origin:
 
     @classmethod
     def citing(cls, replayed: Replay, model: str | None = None) -> Self:
-        """Raises WrongUsage unless `is_cluster_trace`."""
+        """Return the origin that plays a trace. Raises WrongUsage unless `is_cluster_trace` accepts it."""
         if not is_cluster_trace(replayed):
             raise WrongUsage(
                 say("this trace is not one of a whole cluster; open its link on the site's index")
@@ -104,7 +110,7 @@ class Origin:
 
     @cached_property
     def bug_step(self) -> int | None:
-        """The first step in which a planted bug makes a rule differ from the correct one."""
+        """The number of the first step in which a mutant's rule differs from the correct one, or None."""
         if self.cited is None or self.case.rule_monitor is None:
             return None
         states = states_of(self.case.system, self.cited.run)
@@ -116,7 +122,10 @@ class Origin:
 
     @cached_property
     def stops(self) -> list[int]:
-        """The steps at which the page stops: the healthy cluster, each failure, the bug and the phases."""
+        """The step numbers at which playback pauses.
+
+        They are the healthy cluster, each fault, the mutant's first effect and the end of each phase.
+        """
         if self.cited is None:
             return [0]
         length = len(self.cited.run)
@@ -129,7 +138,10 @@ class Origin:
         return sorted(step for step in stops if step >= healthy)
 
     def encode_step(self, step: int, *, is_single: bool) -> dict[str, Any]:
-        """Return the title of a step of the trace, and its finding if it is the last one."""
+        """Return the JSON for a step of the trace: its title, and the violation if it is the last step.
+
+        `is_single` titles the step by its own action, instead of by its phase or its group of faults.
+        """
         if self.cited is None:
             return {}
         encoded: dict[str, Any] = {"title": text_pair(self._title(step, is_single=is_single))}
@@ -159,13 +171,13 @@ class Origin:
         return self.cited is not None and step > 0 and self.cited.system.is_fault(self.cited.run[step - 1])
 
     def opening(self, step: int) -> Sequence[Call]:
-        """Return the calls with which a test gets to a step."""
+        """Return the verb calls with which a saved test reaches the state after `step`."""
         if self.cited is None:
             return require_console(self.case).opening
         return [Call("take", (text,)) for text in self.stories[step].steps]
 
     def encode(self) -> dict[str, Any]:
-        """Return what ``story.js`` shows in every state."""
+        """Return the JSON for ``story.js`` that is the same in every state, such as the heading."""
         about: dict[str, Any] = {
             "heading": None,
             "stops": self.stops,
@@ -189,7 +201,10 @@ class Origin:
 
     @property
     def shape(self) -> list[str] | None:
-        """The parts of the text that `with_shape` reads, if this is a whole cluster."""
+        """For a whole cluster, the topology and the numbers of control planes, members and zones.
+
+        These are the parts of the text that `with_shape` reads. None for any other scenario.
+        """
         if self.case.name not in {STACKED, EXTERNAL}:
             return None
         view = self.stories[0].view

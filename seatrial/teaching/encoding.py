@@ -32,7 +32,7 @@ class StringTable:
         return self._numbers.setdefault(text, len(self._numbers))
 
     def bilingual(self, first: int = 0) -> list[list[str | None]]:
-        """Return ``[english, chinese]`` from index `first` on. Chinese is omitted if it is the same."""
+        """Return ``[english, chinese]`` for each string from index `first` on, or ``[english]`` if equal."""
         texts = map(to_bilingual, self._texts[first:])
         return [
             [text.english]

@@ -34,7 +34,11 @@ class PropertyTable:
         self._class_ids: dict[Hashable, int] = {}
 
     def classify(self, local: Local) -> None:
-        """Classify the local state with the next id."""
+        """Append the equivalence class of a new local state to `classes`. Call it in the order of the ids.
+
+        Two local states are in one class if the property's projections of them are equal. Properties of
+        messages and of steps use no classes.
+        """
         if self.prop.shape in {Shape.MESSAGE, Shape.STEP, Shape.TRANSITION}:
             return
         if not isinstance(local, self.prop.of):
@@ -72,7 +76,10 @@ class PropertyTable:
 
 
 def tabulate_property(prop: Property, table: TransitionTable) -> PropertyTable | None:
-    """Evaluate a property on every argument in a table. Return None if it applies to none."""
+    """Return a property's results for all the states, steps or messages in a transition table.
+
+    Returns None if the property applies to none of them.
+    """
     results = PropertyTable(prop)
     for local in table.locals:
         results.classify(local)

@@ -1,4 +1,9 @@
-"""Number a system's states, messages, actions and reactions, for both static and live play pages."""
+"""Number a system's states, messages, actions and reactions, for both static and live play pages.
+
+A page steps through a system without running the model. A global state is a list of local state ids and
+message ids, and a step looks up the reaction of each process that takes part. So the table grows with the
+number of local states, and not with the number of their combinations.
+"""
 
 from attrs import Factory, define
 
@@ -32,7 +37,10 @@ class TableDelta:
 
 
 class ReactionTable:
-    """The reactions recorded so far. `delta` has the entries that no page has been given yet."""
+    """Assigns ids to a system's local states, messages and actions, and records reactions by those ids.
+
+    `delta` has the entries that have not yet been sent to the page.
+    """
 
     def __init__(self, system: System) -> None:
         self.system = system
@@ -81,7 +89,7 @@ class ReactionTable:
         self.delta.reactions.append([*key, self.number_local(index, outcome.local), mask, *sent, passed])
 
     def number_local(self, index: int, local: Local) -> int:
-        """Return the id of a local state of process `index`."""
+        """Return the id of a local state of process `index`, assigning the next id if it is new."""
         if (index, local) not in self.local_numbers:
             self.local_numbers[index, local] = len(self.local_numbers)
             self.locals.append(local)
@@ -89,7 +97,7 @@ class ReactionTable:
         return self.local_numbers[index, local]
 
     def number_message(self, message: Message) -> int:
-        """Return the id of a message."""
+        """Return the id of a message. A new message is added with its actions, such as its delivery."""
         if message not in self.message_numbers:
             self.message_numbers[message] = len(self.message_numbers)
             self.messages.append(message)

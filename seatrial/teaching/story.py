@@ -29,7 +29,7 @@ LINK_PREFIX = "#story/"
 
 
 def console_of(case: Case) -> type[Console] | None:
-    """Return the console of a case, if it can be played by its verbs."""
+    """Return the `Console` class with a case's buttons, or None if it cannot be played with verbs."""
     console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
     return console if isinstance(console, type) and not case.system.start_kind else None
 
@@ -43,7 +43,10 @@ def require_console(case: Case) -> type[Console]:
 
 
 class Story(Cluster):
-    """The cluster that the test in `story_header` creates, so that the saved test repeats the played run."""
+    """A `Cluster` whose verbs a player calls by clicking on a page.
+
+    It equals the cluster that the test from `story_header` creates, so a saved test repeats the played run.
+    """
 
     __slots__ = ()
 
@@ -58,7 +61,7 @@ class Story(Cluster):
 
     @classmethod
     def begin(cls, case: Case) -> Self:
-        """Return the story before the player's first move."""
+        """Return a new story after the console's opening calls, ready for the player's first move."""
         return cls._empty(case).after(require_console(case).opening)
 
     @classmethod
@@ -79,7 +82,7 @@ class Story(Cluster):
         return self._run
 
     def after(self, calls: Iterable[Call]) -> Self:
-        """Return a copy that has made some calls, up to the first violation."""
+        """Return a copy of this story on which the verbs in `calls` have run, up to the first violation."""
         story = self.copy()
         with suppress(Violated):
             for call in calls:
@@ -87,7 +90,11 @@ class Story(Cluster):
         return story
 
     def attempt(self, calls: Sequence[Call]) -> tuple[Self, Refusal | None]:
-        """Like `after`, but a request that fails is a result: this story, with the refusal."""
+        """Run the calls on a copy, like `after`, and return it with None.
+
+        If they are not possible for a reason that the console explains, such as an outage of the API, return
+        the unchanged story and that `Refusal`. Otherwise NotPossible propagates.
+        """
         try:
             return self.after(calls), None
         except NotPossible:
@@ -98,7 +105,10 @@ class Story(Cluster):
 
 
 def given_parameters(case: Case) -> dict[str, Any]:
-    """Return the parameters that differ from the defaults, as users type them, or all for a mutant."""
+    """Return the parameters that a saved test must pass to rebuild a case, as users type them.
+
+    Those that equal their default are left out, unless the case has a mutant or has fixed them.
+    """
     given = case.scenario.display_values(case.parameters)
     for name in list(given) if case.mutant is None else ():
         rest = {other: value for other, value in given.items() if other != name}
@@ -117,7 +127,7 @@ def _keywords(case: Case) -> dict[str, Any]:
 
 
 def story_header(case: Case) -> str:
-    """Return the test up to its first verb."""
+    """Return the first lines of a pytest test: its ``def``, and the creation of the case's `Cluster`."""
     arguments = [
         _literal(case.name),
         *(f"{name}={_literal(value)}" for name, value in _keywords(case).items()),
@@ -138,7 +148,7 @@ def _literal(value: object) -> str:
 
 
 def encode_move(calls: Sequence[Call]) -> str:
-    """Return the part of a link that stands for one click."""
+    """Encode the verb calls of one move for a link, as in ``crash:w1+settle``."""
     return "+".join(":".join([call.verb, *map(_encode_argument, call.arguments)]) for call in calls)
 
 

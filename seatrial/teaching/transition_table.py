@@ -41,7 +41,10 @@ MAX_REACTIONS, MAX_COMBINATIONS = 50_000, 200_000
 """Up to this many reactions and property arguments, a table is built without a search."""
 
 MAX_ROUNDS = 100
-"""The same for the rounds of `_closure`. An unreachable event may make a counter grow by one in each."""
+"""The number of rounds after which `_closure` gives up, and a search builds the table instead.
+
+An unreachable event may make a counter grow by one in each round, without end.
+"""
 
 
 def transition_table(
@@ -76,7 +79,10 @@ def transition_table(
 
 
 def reachable_rows(table: TransitionTable, limits: Limits, on_progress: ProgressCallback) -> Array | None:
-    """Return a table's `rows`, after a search if it has none. Return None if a limit stopped the search."""
+    """Return the reachable combinations of local state ids, one per row, searching if necessary.
+
+    Returns None if a limit stopped the search.
+    """
     if table.rows is not None:
         return table.rows
     found = _search(table.system, limits, on_progress)
@@ -122,10 +128,10 @@ def _is_enumerable(prop: Property, table: TransitionTable) -> bool:
 
 
 def _closure(system: System) -> TransitionTable | None:
-    """Apply every event to every local state within the bounds, up to a fixed point.
+    """Build a table without a search, by applying every event to every local state until no new one appears.
 
-    Returns None if there are too many reactions, or if actions pass events between parts, since such an event
-    is valid for only one process, or if there are several initial states.
+    Returns None if there are too many reactions or rounds, or several initial states. It also does so if an
+    action passes an event from one process to the next, since such an event is valid for only one process.
     """
     if system.start_kind:
         return None

@@ -81,7 +81,7 @@ class Describer:
         return Step(self.reword(step.sentence), tuple(changes), tuple(map(self.data, step.sent)))
 
     def deviation(self, deviation: Deviation) -> Deviation:
-        """Return a copy of a mutated rule's deviation for display, with its arguments and results reworded."""
+        """Return a mutated rule's deviation for display, with its arguments and results reworded."""
         return evolve(
             deviation,
             arguments=tuple((self.data(name), self.data(value)) for name, value in deviation.arguments),
@@ -142,7 +142,7 @@ class Describer:
         return (route,) if isinstance(route, Route) else ()
 
     def routes_since(self, system: System, run: Sequence[Action], start: int) -> tuple[Route, ...]:
-        """Return the request routes to draw for ``run[start:]``. Several steps keep only their `main_routes`."""
+        """Return the request routes to draw for ``run[start:]``: for several steps, the `main_routes`."""
         states = states_of(system, run)
         steps = zip(states[start:], states[start + 1 :], run[start:], strict=False)
         routes = tuple(route for step in steps for route in self.routes(*step))
@@ -220,7 +220,7 @@ class Describer:
         return say("from the start, {}", joined("; ", faults)) if faults else ""
 
     def named_in(self, message: str, processes: Sequence[ProcessId]) -> tuple[str, ...]:
-        """Return the ids of the processes that a violation's message names, except for background processes."""
+        """Return the ids of the non-background processes that a violation's message names."""
         return tuple(
             str(process)
             for process in processes

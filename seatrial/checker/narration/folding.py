@@ -70,7 +70,7 @@ def chapter_label(index: int, count: int) -> str:
 
 
 def _headlines(step: Moment, *, is_key: bool) -> list[Headline]:
-    """Return a step's headlines. For a key step, they all become `KEY`, and its summary stands in for none."""
+    """Return a step's headlines. Those of a key step become `KEY`; if it has none, its summary is used."""
     headlines = [*(step.headlines or ())]
     if not is_key:
         return headlines

@@ -266,7 +266,7 @@ def _same_deadlock(replayed: Replay, last: GlobalState) -> Oracle:
 
 
 def _same_lasso(replayed: Replay, prop: LivenessProperty) -> Oracle:
-    """Return an oracle that requires the same loop to close, be fair, and miss the goal for the same reason."""
+    """Return an oracle that requires the loop to close, be fair, and miss the goal for the same reason."""
     system, trace = replayed.system, replayed.trace
     assert trace.loop is not None, "a run without a loop is undetermined"
     length, normalize = len(replayed.run) - trace.loop, normalizer(system)

@@ -59,7 +59,7 @@ class Block:
     areas: Mapping[str, Area] = field(factory=dict, eq=False)
 
     def named(self, *names: str) -> "Block":
-        """Return the block with its own area recorded under some names."""
+        """Return the block with its whole rectangle added to `areas` under each name, for arrows to find."""
         return evolve(self, areas={**self.areas, **dict.fromkeys(names, Area(0, 0, self.width, self.height))})
 
     def at(self, x: float, y: float) -> "Block":
@@ -72,13 +72,13 @@ class Block:
         return Block(self.width + x, self.height + y, (moved,), areas)
 
     def grouped(self, kind: str, step: int | None = None) -> "Block":
-        """Return the block as a group with a class, and the number of the step that it belongs to."""
+        """Wrap the block in an SVG group of the class `kind`. `step` becomes its ``data-at`` attribute."""
         group = Element("g", {"class": kind} | ({} if step is None else {"data-at": str(step)}))
         group.extend(self.elements)
         return evolve(self, elements=(group,))
 
     def targeted(self, target: str) -> "Block":
-        """Return a group with the name by which a page makes it clickable, unless that is empty."""
+        """Set ``data-target`` on a grouped block, by which a page makes it clickable. Skip an empty name."""
         if not target:
             return self
         (group,) = self.elements
@@ -88,7 +88,7 @@ class Block:
 
 
 Legend = Iterable[tuple[Block, str]]
-"""Samples and their meanings."""
+"""The entries of a legend: a drawn sample of each symbol, and its meaning."""
 
 
 def _number(value: float) -> str:
@@ -107,14 +107,14 @@ def svg_element(
 
 
 def svg_root(width: int, height: int) -> Element:
-    """Return an empty image."""
+    """Return an empty ``<svg>`` element of this size."""
     box = f"0 0 {width} {height}"
     return svg_element("svg", xmlns=NAMESPACE, width=width, height=height, viewBox=box, role="img")
 
 
 @lru_cache(maxsize=4096)
 def text(content: str, width: float, size: float = NORMAL, kind: str = "", *, centred: bool = False) -> Block:
-    """Wrap text to a width. `kind` has class names from `style`. Centred text takes the whole width."""
+    """Draw text, wrapped at `width`. `kind` has class names from `style`. Centred text fills the width."""
     is_bold = "bold" in kind.split()
     lines, elements = wrap(content, width, size, is_bold=is_bold), []
     for index, line in enumerate(lines):
@@ -147,7 +147,7 @@ def circle(x: float, y: float, radius: float, kind: str) -> Block:
 
 
 def markup(source: str, width: float, height: float) -> Block:
-    """Parse the output of a template macro."""
+    """Return a block of the given size from SVG source, such as the output of a template macro."""
     return Block(width, height, tuple(fromstring(f"<g>{source}</g>")))  # noqa: S314  # escaped by the template
 
 
@@ -197,10 +197,12 @@ def best_layout(
     for_paper: bool = False,
     max_width: float = inf,
 ) -> Block:
-    """Return the most legible of some layouts, which are grouped from the most to the least detailed.
+    """Choose the most detailed layout whose text is legible when the figure is scaled to fit.
 
-    Detail is given up only until the text, with its `frame`, has 11 px at 1280 by 720, or `for_paper` 7 pt
-    on a page of 345 by 550 pt. A figure that is wider than `max_width` is chosen only if all are.
+    `levels` has groups of alternative layouts, from the most to the least detailed. `frame` adds the heading
+    and the legend, which count towards the size. Legible means 11 px at 1280 by 720, or with `for_paper` 7 pt
+    on a page of 345 by 550 pt. If no layout reaches that, the one with the largest text wins. A figure that
+    is wider than `max_width` is chosen only if all are.
     """
     width, height, target = (345, 550, 7) if for_paper else (1280, 720, 11)
 

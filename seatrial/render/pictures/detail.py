@@ -6,9 +6,11 @@ from seatrial.core.picture import Host, Part, Picture
 
 
 def essentials(picture: Picture, *, is_brief: bool = False) -> Picture:
-    """Omit the agents that every node runs, unless one has failed by itself or sends a request.
+    """Return a picture without the routine agents of each node, such as the kubelet.
 
-    A worker keeps those that a request can name. If the picture `is_brief`, they go too, as do controllers.
+    An agent stays if it is alarming, is down while its host is up, lies on a request's route, or is its
+    host's only part. A worker also keeps the agents that a route can name. With `is_brief`, those are omitted
+    too, and controllers are treated like agents.
     """
     stops = {stop for route in picture.routes for stop in route.stops}
 
@@ -27,9 +29,11 @@ def essentials(picture: Picture, *, is_brief: bool = False) -> Picture:
 
 
 def only_changes(picture: Picture, previous: Picture) -> Picture:
-    """Omit what `previous` already shows, except for workloads, failures and the stops of requests.
+    """Return a picture without the parts that `previous` already shows.
 
     A store without a quorum keeps its surviving members, so that the reader can count them.
+
+    Workloads, failures and the components on a request's route always stay.
     """
     before = {host.name: host for row in previous.rows for host in row}
     stops = {stop for route in picture.routes for stop in (route.actor, *route.stops)}

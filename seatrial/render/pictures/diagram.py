@@ -56,7 +56,7 @@ class Lane:
 
     @property
     def ups(self) -> Iterator[tuple[float, float]]:
-        """The intervals between the `downs`."""
+        """The (top, bottom) intervals of the lane in which the process is up."""
         ends = (0.0, *(end for down in self.downs for end in down), self.bottom)
         yield from ((top, end) for top, end in zip(ends[::2], ends[1::2], strict=True) if top < end)
 

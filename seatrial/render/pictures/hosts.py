@@ -75,7 +75,10 @@ def landscape_width(picture: Picture) -> float:
 def draw_pictures(
     pictures: Sequence[Picture], previous: Picture | None, language: str, width: float = 0
 ) -> list[Block]:
-    """Draw successive states, with their rows level, and mark what differs from the state before each."""
+    """Draw a sequence of pictures with equal row heights, marking what changed in each.
+
+    The first is compared with `previous`, and every other with the one before it.
+    """
     width = max([width, *map(picture_width, pictures)])
     return draw_changes(zip(pictures, [previous, *pictures], strict=False), language, width)
 
@@ -83,7 +86,10 @@ def draw_pictures(
 def draw_changes(
     changes: Iterable[tuple[Picture, Picture | None]], language: str, width: float
 ) -> list[Block]:
-    """Draw pictures that are each paired with the one before, with their rows level."""
+    """Draw each (picture, previous) pair as one block that marks the changes since `previous`.
+
+    If all pictures have the same number of rows, corresponding rows get the same height.
+    """
     painters = [_Painter(picture, before, width, language) for picture, before in changes]
     heights = [painter.heights() for painter in painters]
     if len({len(row) for row in heights}) == 1:
@@ -129,7 +135,7 @@ class _Painter:
     language: str
 
     def heights(self) -> list[float]:
-        """Return the least height of each row."""
+        """Return the minimum height of each row of hosts."""
         return [max(self._host(host, self._width(row)).height for host in row) for row in self.picture.rows]
 
     def draw(self, heights: Sequence[float]) -> Block:
@@ -149,7 +155,10 @@ class _Painter:
         return overlay(rectangle(name.width + INSET, 20, "part", rx=4), name).named(self.picture.client)
 
     def _beside_client(self, row: Sequence[Host], hosts: Block) -> Block | None:
-        """Put the client before the row at which its numbered request arrives, if there is room."""
+        """Return a row's `hosts` with the client's box on their left, if the first hop ends in that row.
+
+        Returns None otherwise, or if there is no room.
+        """
         ids = [name for host in row for name in host.ids]
         if not any(route.number == 1 and route.stops[-1] in ids for route in self.picture.routes):
             return None
@@ -196,7 +205,7 @@ class _Painter:
         return overlay(*frames, *(self._heading(column, top).at(column.left, 0) for column in columns), body)
 
     def _heading(self, column: Column, height: float = 0) -> Block:
-        """Write the name of a zone. One that is down has it in white on black, like a host."""
+        """Draw the heading of a zone's column. It is white on black if the zone is down."""
         zone = column.zone
         kind = "bold inverse" if zone.is_down else "bold"
         name = self._text(say("zone {}", Identifier(zone.name)), column.width - 2 * PADDING, SMALL, kind)
@@ -268,7 +277,10 @@ class _Painter:
         return overlay(rectangle(width, label.height, "banner", rx=6), mark, label)
 
     def _parts(self, host: Host, old: Host, width: float) -> Iterator[Block]:
-        """Draw the parts, and those that have just gone. A failure is marked on the host as a whole."""
+        """Yield a box for each program and workload of a host, and for each workload that has just left it.
+
+        When the host itself fails or recovers, its programs are not marked as changed.
+        """
         is_comparable = old.is_down == host.is_down
         for part in host.parts:
             is_changed = part not in old.parts and (is_comparable or part.shape != "program")
@@ -301,7 +313,10 @@ class _Painter:
         return (_marked(box) if is_changed else box).grouped("component")
 
     def _wires(self, upper: Sequence[Host], lower: Sequence[Host]) -> Block:
-        """Join two rows, or the hosts of the last row, to one horizontal line."""
+        """Draw the wires from the hosts of two adjacent rows to a horizontal line between them.
+
+        `lower` is empty below the last row.
+        """
         down = [(x, host.below) for x, host in self._centres(upper) if host.below]
         up = [(x, host.above) for x, host in self._centres(lower) if host.above]
         ends = [x for x, _ in (*down, *up)]
@@ -348,7 +363,11 @@ class _Painter:
 def _cached_host(
     host: Host, old: Host, size: tuple[float, float], language: str, _wording: tuple[str, ...]
 ) -> Block:
-    """Draw a host once for many pictures. The key has the wording, as equal texts may translate unequally."""
+    """Draw a host's box, with a cache.
+
+    `_wording` is only part of the key, because texts that are equal in English may have different
+    translations.
+    """
     return _Painter(Picture(()), None, 0, language).draw_host(host, old, *size)
 
 
@@ -364,7 +383,7 @@ def _wire(x: float, wire: Wire) -> Block:
 
 
 def _handle(x: float, target: str) -> Block:
-    """Draw the area in which a click reaches a wire."""
+    """Draw an invisible rectangle that makes a wire clickable."""
     area = rectangle(3 * WIRE, WIRE, "", fill="none", pointer_events="all", rx=4)
     return area.grouped("handle").targeted(target).at(x - area.width / 2, 0)
 

@@ -78,7 +78,7 @@ class _Layout:
         return self.lane_x[process]
 
     def y(self, number: int) -> float:
-        """Return the centre of a step's row, or the top edge for an earlier step."""
+        """Return the y of the centre of a step's row, or 0 for a step before the displayed range."""
         return round(self.row_y[number - self.first], 1) if number >= self.first else 0.0
 
     def diagram(self) -> Diagram:

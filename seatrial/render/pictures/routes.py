@@ -25,7 +25,10 @@ def with_routes(hosts: Block, routes: Sequence[Route]) -> Block:
 
 
 def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequence[Area]) -> Iterator[Block]:
-    """Yield a mark for each actor and an arrow for each hop. Stops that are not in `areas` are passed."""
+    """Yield an outline for each acting component, an arrow for each hop, and the hops' numbers.
+
+    `areas` locates the components by id, and `rows` the rows of hosts. A stop without an area is skipped.
+    """
     for area in dict.fromkeys(areas[route.actor] for route in routes if route.actor in areas):
         yield rectangle(area.right - area.left, area.bottom - area.top, "actor", rx=4).at(area.left, area.top)
     paths = ([areas[stop] for stop in route.stops if stop in areas] for route in routes)
@@ -37,7 +40,10 @@ def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequen
 
 
 def _badge(hop: Route, source: Area, target: Area) -> Block:
-    """Write the number of a hop on a straight arrow or else in its target. Outline a target that refuses."""
+    """Draw a hop's number in a circle, on a straight arrow or else inside the target's box.
+
+    A target that refuses the request also gets a red outline.
+    """
     left = target.right - 4 * BADGE  # which leaves room for a star
     if _is_next_to(source, target):
         left = source.right + BADGE
@@ -65,7 +71,10 @@ def arrow(points: Sequence[Point]) -> Block:
 
 
 def _corners(source: Area, target: Area, rows: Sequence[Area]) -> list[Point]:
-    """Leave on the right and arrive on the left, unless the hop stays in its column or passes a row."""
+    """Return the points of an arrow between two boxes that runs in the gaps between rows and boxes.
+
+    It leaves on the right and arrives on the left, unless it stays in its column or passes a row.
+    """
     if _is_next_to(source, target):
         y = (source.top + source.bottom) / 2
         return [(source.right, y), (target.left, y)]

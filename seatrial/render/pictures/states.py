@@ -35,7 +35,10 @@ BOX_STYLES = ((NORMAL, BOX_TEXT_WIDTH), (SMALL, BOX_TEXT_WIDTH), (SMALL, 70))
 
 
 def draw_box(box: Box, min_width: float = 24, style: tuple[int, int] = BOX_STYLES[0]) -> Block:
-    """Draw a box. Its epoch is written out and a final box has a thick border, for print in greyscale."""
+    """Draw one box, such as a log entry, labelled ``epoch:text`` and coloured by its epoch.
+
+    A final box, such as a committed entry, has a thick border. So nothing is lost when printed in greyscale.
+    """
     label = ":".join(str(part) for part in (box.epoch, box.text) if part)
     font_size, wrap_width = style
     size = text(label, wrap_width, font_size)
@@ -66,13 +69,13 @@ class LogGrid:
     def of(
         cls, figures: Iterable[Figure | None], language: str, style: tuple[int, int] = BOX_STYLES[0]
     ) -> "LogGrid":
-        """Make each column as wide as its widest box."""
+        """Return the grid for the logs of some figures. Each column is as wide as its widest box."""
         columns = zip_longest(*(_localized_boxes(figure, language) for figure in figures if figure))
         widths = (max(draw_box(box, style=style).width for box in set(column) if box) for column in columns)
         return cls(tuple(widths), language, style)
 
     def indices(self, first: int = 1) -> Block:
-        """Draw the index row."""
+        """Draw the row of log indexes that heads the columns, counting from `first`."""
         columns = enumerate(self.widths, first)
         numbers = (text(str(index), width, SMALL, "quiet", centred=True) for index, width in columns)
         return beside(numbers, 3).grouped("indices")
@@ -90,7 +93,10 @@ def draw_note(figure: Figure, width: float, language: str) -> Block:
 
 
 def draw_role(state: StateView, width: float, language: str, size: float = NORMAL) -> Block:
-    """Write the role and era of a process, or its summary if it has no figure. Down is white on black."""
+    """Draw a process's role and era, such as "leader, term 2", or its summary if it has no figure.
+
+    The role of a process that is down is white on black.
+    """
     figure = state.figure
     if figure is None:
         return text(localize(state.summary, language), width, SMALL)

@@ -58,7 +58,7 @@ def picture_svg(
 def picture_series(
     changes: Sequence[tuple[Picture, Picture | None]], language: str, *, has_legend: bool, width: float = 0
 ) -> list[str]:
-    """Return SVG files of one size, for pictures that are each paired with the one before."""
+    """Return an SVG file for each (picture, previous) pair, with changes marked. All have the same size."""
     pictures = [picture for pair in changes for picture in pair if picture]
     width = max([width, *map(picture_width, pictures)])
 
@@ -90,7 +90,7 @@ def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: 
 
 
 def titled(body: Block, entries: Legend, title: str, language: str) -> str:
-    """Return panels below a title and above a legend, as an SVG file that a page can embed."""
+    """Return an SVG file with `body` between a title and the legend `entries`, for a page to embed."""
     title = localize(title, language)
     return document(_with_title(title, entries, body), title, language, has_classes=False)
 
@@ -100,7 +100,10 @@ def _with_title(title: str, entries: Legend, body: Block) -> Block:
 
 
 def best_below(title: str, layouts: Layouts, entries: Legend, language: str) -> Block:
-    """Return the layout that is most legible on a screen, together with its title and its legend."""
+    """Choose the layout that is most legible on a screen once a title and a legend are added.
+
+    The result includes neither of them.
+    """
     return best_layout(layouts, partial(_with_title, localize(title, language), list(entries)))
 
 
@@ -112,9 +115,11 @@ def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None =
 def strip_layouts(
     panels: Sequence[Panel], language: str, initial: Picture | None = None, *, marks_changes: bool = True
 ) -> Iterator[list[Block]]:
-    """Arrange panels in full, then narrower, then with only their changes.
+    """Yield candidate arrangements of panels, from the most to the least detailed, for `best_layout`.
 
-    The first panel is always whole, and marks the changes since `initial`.
+    The levels are full pictures, narrow pictures, and pictures reduced to their changes. Each is a list with
+    one block for each number of columns. The first panel is always whole, and marks the changes since
+    `initial`.
     """
     pictures = [panel.picture for panel in panels]
     if not any(picture.client in route.stops for picture in pictures for route in picture.routes):

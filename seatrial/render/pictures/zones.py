@@ -21,7 +21,7 @@ class Column:
 
 @frozen
 class ZoneGrid:
-    """The columns of a picture whose hosts have one width, with a `gap` between neighbours."""
+    """The horizontal layout of a picture with one column per zone, for hosts of equal width."""
 
     picture: Picture
     host_width: float
@@ -44,7 +44,7 @@ class ZoneGrid:
             left += width + self.gap
 
     def centres(self, row: Sequence[Host]) -> Iterator[tuple[float, Host]]:
-        """Yield the hosts of a row from left to right, each after the position of its centre."""
+        """Yield (x of the centre, host) for the hosts of a row, from left to right."""
         for column in self.columns():
             hosts = [host for host in row if host.zone == column.zone.name]
             left = column.left + (column.width - self._span(len(hosts))) / 2

@@ -1,4 +1,4 @@
-"""Cut a range of steps out of a run."""
+"""Select a range of a run's steps for a figure."""
 
 from attrs import evolve
 

@@ -74,7 +74,10 @@ def _reasons(narrative: Narrative) -> Iterator[str]:
 
 
 def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
-    """Return the SVG file of a figure. `extent` says which steps it shows."""
+    """Return an SVG file with `body`, a heading, a legend and a caption.
+
+    `extent` is the caption's text on the steps shown, such as "steps 3 to 5 of 9".
+    """
     return document(draw_frame(narrative, body, legend, extent, language), narrative.id, language)
 
 

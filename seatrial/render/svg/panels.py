@@ -78,7 +78,10 @@ def summary_svg(
 
 
 def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
-    """Give successive phases that would look the same one panel. A later return to it refers back."""
+    """Merge consecutive phases whose panels would look the same.
+
+    If a later phase looks like an earlier one, its states are replaced by a reference such as "as in (a)".
+    """
     shown = _shown(narrative, phases)
 
     def look(phase: Phase) -> object:
@@ -102,7 +105,10 @@ def _merged(narrative: Narrative, phases: Sequence[Phase]) -> list[Phase]:
 
 
 def with_requests(narrative: Narrative, moments: Sequence[Moment]) -> list[Moment]:
-    """Return chosen states of a trace, each with one request since the one before in its picture."""
+    """Return the given moments, each with the route of one request drawn in its picture.
+
+    The request is chosen from the steps of `narrative` since the previous of these moments.
+    """
     starts = [0, *(moment.number + 1 for moment in moments)]
     return [
         evolve(moment, picture=_with_one_request([*narrative.moments[start : moment.number], moment]))
@@ -113,7 +119,8 @@ def with_requests(narrative: Narrative, moments: Sequence[Moment]) -> list[Momen
 def _with_one_request(steps: Sequence[Moment]) -> Picture | None:
     """Return the picture after some steps, with the numbered hops of the user's last request.
 
-    Without one, it has the last request of a component. Steps without any request keep their routes.
+    If the user made none, it shows the last request of a component. If there is none either, it keeps the
+    routes of `picture_after`.
     """
     picture = picture_after(steps)
     requests = requests_in(routes_since_failure(steps))
@@ -166,7 +173,10 @@ def _epochs_only(state: StateView) -> StateView:
 def _pictures(
     narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
 ) -> tuple[Layouts, Legend]:
-    """Draw the whole system after each phase, and at the start if there is room and the run is no script."""
+    """Return candidate layouts and the legend for a picture of the whole system after each phase.
+
+    The initial state gets a panel too, if there is room and the run has no captions.
+    """
     initial = narrative.moments[0].picture
     assert initial is not None
     if is_outage(narrative.captions):
@@ -190,7 +200,7 @@ def _pictures(
 def _outage(
     narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
 ) -> tuple[Layouts, Legend]:
-    """Draw the essentials of a cluster after each phase, with the user's last request and no other marks."""
+    """Return layouts and the legend for a cluster's outage: reduced pictures with the user's requests."""
     panels = []
     for phase in phases:
         assert phase.picture is not None
@@ -210,7 +220,7 @@ def _outage(
 def _processes(
     narrative: Narrative, phases: Sequence[Phase], violation: str | None, language: str
 ) -> tuple[Layouts, Legend]:
-    """Draw a row for each process, and the network if a link is ever cut."""
+    """Return layouts and the legend for panels with a row for each process, and the network if it is cut."""
     shown = _shown(narrative, phases)
     networks = networks_of(narrative.processes, [(phase.states, phase.cuts) for phase in phases])
     drawn = [phase.states[index] for phase in phases for index in shown]

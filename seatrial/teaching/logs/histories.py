@@ -318,11 +318,10 @@ class Histories:
         return self._solver.model().translate(z3.main_ctx()) if result == z3.sat else None
 
     def plan(self, *conditions: Formula) -> z3.ModelRef | None:
-        """Return a solution that the model can run, or None if there is none. Raises Undecided if Z3 gives
-        up.
+        """Return a solution that the model can run, or None if there is none.
 
         It prefers few leaders and entries beyond those that the logs show. A preference is dropped when it is
-        part of an unsatisfiable core.
+        part of an unsatisfiable core. Raises Undecided if Z3 gives up.
         """
         preferences = {preference.get_id(): preference for preference in self._preferences}
         while (solution := self.solve(self.runnable, *conditions, *preferences.values())) is None:

@@ -49,7 +49,7 @@ class Question:
 
     @property
     def entries(self) -> list[Log]:
-        """The distinct entries of the known logs, sorted by index. Each is the log prefix that ends with it."""
+        """The distinct entries of the known logs, sorted by index. Each is the log that ends with it."""
         entries = {log[: index + 1] for log in self.known.values() for index in range(len(log))}
         return sorted(entries, key=lambda entry: (len(entry), entry))
 

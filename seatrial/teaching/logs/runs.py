@@ -116,9 +116,7 @@ class Plan:
         return {name: self._log(counts) for name, counts in self.histories.seen.items()}
 
     def run_past(self, cluster: Cluster) -> list[str]:
-        """Run a new cluster until it has the observed logs, and return a sentence for each term with a
-        leader.
-        """
+        """Run a new cluster until it has the observed logs, and return a sentence for each leader."""
         events = [self._run_term(cluster, number, is_past=True) for number in range(1, self.term + 1)]
         latest = max(self.seen, key=lambda name: self._number(self.histories.current[name]))
         while all(server.term < self.term for server in cluster.view.servers):
@@ -127,14 +125,12 @@ class Plan:
         return [event for event in events if event]
 
     def run_future(self, cluster: Cluster, last_term: int) -> list[str]:
-        """Continue a cluster after `run_past` to the end of `last_term`. Return a sentence for each active
-        term.
-        """
+        """Continue after `run_past` to the end of `last_term`, and return a sentence for each leader."""
         events = [self._run_term(cluster, number, is_past=False) for number in range(1, last_term + 1)]
         return [event for event in events if event]
 
     def _run_term(self, cluster: Cluster, number: int, *, is_past: bool) -> str | None:
-        """Run the past or the future part of one term. Return a sentence on it, or None if nothing happens."""
+        """Run the past or the future part of a term, and return a sentence, or None if it is empty."""
         term = self.histories.term(number)
         leader = next((name for name, leads in term.leads.items() if self.is_true(leads)), None)
         if leader is None:

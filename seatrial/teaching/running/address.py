@@ -23,10 +23,10 @@ MAX_DIGITS = 15
 
 
 def link_of(timeline: Timeline, trace: str | None) -> str:
-    """Return the link that restores a run, with its start, seed and moves. Raises WrongUsage if it is too
-    long.
+    """Return the link that restores a run, with its start, seed and moves.
 
-    `trace` is the ``trace`` field of the link that the run was opened from, or None.
+    `trace` is the ``trace`` field of the link that the run was opened from, or None. Raises WrongUsage if the
+    link is too long.
     """
     if trace is None:
         fields = {"start": _checksum(timeline.setup), "mutant": timeline.setup.mutant or ""}

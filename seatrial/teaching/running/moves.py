@@ -49,9 +49,7 @@ def possible_steps(timeline: Timeline, moment: Moment, server: str) -> list[Acti
 
 
 def _steps(timeline: Timeline, moment: Moment, move: Sequence[str]) -> Iterator[Choices]:
-    """Translate a move into steps. Each is a list of alternative actions, of which the first enabled is
-    taken.
-    """
+    """Translate a move into steps. Each lists alternative actions; the first enabled one is taken."""
     environment = timeline.environment(moment.state)
     cuts = environment.cut_links
     match move:

@@ -1,4 +1,4 @@
-"""The configuration from which a timed run starts, and the choice of a model that allows the player's moves."""
+"""The starting point of a timed run, and the choice of a model that allows the player's moves."""
 
 from collections.abc import Mapping
 from typing import Any, Self

@@ -164,7 +164,7 @@ class Timeline:
     # Reading
 
     def index_at(self, time: int) -> int:
-        """Return the index of the last stored moment at or before `time`, simulating up to it if necessary."""
+        """Return the index of the last stored moment up to `time`, simulating that far if necessary."""
         while self.last.step is None and not self.last.is_idle and _is_due(self.last, time):
             if len(self.moments) >= MAX_MOMENTS:
                 message = "a run ends after {} steps, not counting idle time; rewind or start over"
@@ -288,7 +288,7 @@ class Timeline:
         return frozenset(server.id for server in moment.servers if server.volatile) - cut_off - {cause.server}
 
     def _with_clock(self, moment: Moment) -> Moment:
-        """Return a moment with all its timers running. A leader's send timers expire after one millisecond."""
+        """Return a moment with all its timers running. A leader's send timers expire after 1 ms."""
         timers = self.timers.running(moment.state)
         return self._scheduled(moment, {timer: (MS, MS) for timer in timers if timer.name == "send"})
 

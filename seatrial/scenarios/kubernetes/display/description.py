@@ -244,7 +244,7 @@ def _store(store: Store) -> str:
 
 
 def _member(member: Member, latest: Data) -> str:
-    """Describe an etcd member's status, term and revision. Its objects are listed if they are not `latest`."""
+    """Describe an etcd member's status, term and revision, and its objects unless they are `latest`."""
     data = say("revision {}", latest.revision) if member.data == latest else _data(member.data)
     return _with_tail(member, data, "up" if member.is_up else "down", say("term {}", member.term))
 

@@ -80,7 +80,7 @@ def explain_outage(view: KubernetesView) -> str | None:
 
 
 def explain_stall(prop: str, states: Locals) -> str | None:
-    """Return why the goal of the built-in liveness property `prop` is unmet in a state, or None if unknown."""
+    """Return why the goal of a built-in liveness property is unmet in a state, or None if unknown."""
     view = view_of(states)
     match prop:
         case "the-pod-runs":
@@ -177,7 +177,7 @@ def explain_orphan(run: Sequence[Locals]) -> str | None:
 
 
 def _explain_unreachability(node: str, until_removal: Sequence[Locals], last: Locals) -> str | None:
-    """Return why a node was marked as not ready: a partition or a late lease renewal. Otherwise return None."""
+    """Return why a node was marked as not ready, if the cause is a partition or a late lease renewal."""
     hosts = [host for states in (*until_removal, last) for host in view_of(states).hosts if host.name == node]
     if all(host.node is None or host.node.is_ready for host in hosts):
         return None

@@ -76,7 +76,7 @@ class ClusterPicture:
 
     @cached_property
     def has_objects(self) -> bool:
-        """Whether to list each etcd member's data: it has generic objects, or the scenario is only a store."""
+        """Whether to list each etcd member's data: there are generic objects, or only a store."""
         view = self.view
         is_store_only = bool(self.users) and not (view.nodes or view.pods) and view.balancer is None
         return is_store_only or any(map(_object_names, self.store.members))
@@ -89,9 +89,7 @@ class ClusterPicture:
 
     @cached_property
     def pod_at(self) -> dict[str | None, str]:
-        """Maps each pod IP address to the pod's name. Pods on unmodelled hosts are taken from the API
-        objects.
-        """
+        """Maps each pod IP address to the pod's name. For an unmodelled host, the API supplies it."""
         names = {pod.address: pod.name for pod in self.view.pods if pod.node not in self.view}
         return names | {sandbox.address: sandbox.pod for sandbox in self.view.sandboxes}
 
@@ -274,7 +272,7 @@ class ClusterPicture:
         return next(item.containers for item in kubelet.sandboxes if item.address == sandbox.address)
 
     def _outage(self) -> Iterator[Fact]:
-        """Yield a fact on why the API is unavailable, unless it is available or etcd's fact already says why."""
+        """Yield a fact on why the API is unavailable, if it is, unless etcd's fact already says why."""
         if self.view.serving:
             return
         if not any(host.runs("apiserver") for host in self.view.control_planes):
@@ -311,7 +309,7 @@ class ClusterPicture:
             yield Fact(say("backup: {}", clauses(say("revision {}", snapshot.revision), names)))
 
     def _requests(self) -> Iterator[Fact]:
-        """Yield facts on each user's latest request, and on acknowledged objects that a later read omitted."""
+        """Yield facts on each user's latest request, and on acknowledged objects that a read omitted."""
         for user in self.users:
             client = Identifier(user.id if host_of(user.id) or user.who in INTRUDERS else "kubectl")
             if user.waits is not None:

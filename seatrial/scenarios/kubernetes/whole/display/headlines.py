@@ -67,7 +67,7 @@ def endpoint_events(old: KubernetesView, new: KubernetesView) -> Iterator[Headli
 
 
 def _links(old: KubernetesView, new: KubernetesView, action: Action) -> Headline:
-    """Return a headline with all the links that are cut after a step, since a partition can take many steps."""
+    """Return a headline with all the links that are now cut, since a partition can take many steps."""
     if not new.cut_links:
         return key(say("all links are restored"))
     if action.kind == "cut" and not old.cut_links:
