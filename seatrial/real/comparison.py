@@ -48,7 +48,10 @@ def matches_model(server: RealServer) -> PropertyResult:
 
 @frozen
 class Transition:
-    """A step of a real node, with the driver's `response`. `ask` tries an event, such as ``look``."""
+    """A step of a real node, with the driver's `response`.
+
+    ``ask(server, event)`` sends the driver a further request, such as ``look``, from a given state.
+    """
 
     before: RealServer
     event: Event
@@ -88,7 +91,11 @@ def difference_from_model(
 
 
 def is_comparable(rules: Raft, event: Event) -> bool:
-    """The model has no mid-step crashes, and applies configurations before they are committed."""
+    """Return whether a real node's step can be compared with the model's.
+
+    A crash within a step cannot, because the model has none. Nor can any step under rules with membership
+    changes, because the model applies a configuration before it is committed.
+    """
     return not (isinstance(event, Torn) or isinstance(rules, Membership))
 
 
@@ -105,7 +112,10 @@ def _difference(
 
 
 def with_match_index(rules: Raft, step: Transition) -> tuple[Message, ...]:
-    """Return a step's messages, with the model's match index beside a response that omits its own."""
+    """Return a step's messages, with `match_index_` filled in where an acknowledgement omits its index.
+
+    Figure 2's response to AppendEntries has no index, but the model needs one to handle it.
+    """
     event = step.event.event if isinstance(step.event, Torn) else step.event
     append = event.message.payload if isinstance(event, Receive) else None
     if not (isinstance(append, AppendEntries) and any(map(omits_index, step.sends))):
@@ -149,7 +159,10 @@ def _acknowledging(message: Message, index: int) -> Message:
 
 
 def _with_votes(after: RealServer, expected: Server) -> RealServer:
-    """Let the model count the votes of a node that reports none, to check when it wins."""
+    """Return `after` with the model's set of granted votes, if the real node reports none.
+
+    The model can then check that the node wins only with enough votes.
+    """
     real = after.volatile
     if real is None or real.votes_granted or not expected.volatile or expected.volatile.role is not real.role:
         return after
@@ -157,7 +170,10 @@ def _with_votes(after: RealServer, expected: Server) -> RealServer:
 
 
 def _postpones_commit(step: Transition, expected: Server) -> bool:
-    """Return whether later heartbeats complete a commit. Figure 2 allows any N of the current term."""
+    """Return whether a real leader commits less than the model, but catches up on its next heartbeats.
+
+    Figure 2 allows that, since a leader may commit any replicated index N of its current term.
+    """
     server = step.after
     if not (step.before.leads() and server.leads() and expected.leads()):
         return False
@@ -177,7 +193,10 @@ def _postpones_commit(step: Transition, expected: Server) -> bool:
 
 
 def _impossible_append(step: Transition) -> Text | None:
-    """Describe an AppendEntries that is not made of a leader's term, log and commit index."""
+    """Describe a sent AppendEntries that does not match its sender's role, term, log or commit index.
+
+    Returns None if the step sent no such message.
+    """
     durable = step.after.durable
     for sent in (message.payload for message in step.sends):
         if isinstance(sent, AppendEntries) and not (

@@ -56,7 +56,7 @@ class ReadDescription(RaftDescription):
 
 
 def with_forwarding(system: System, parameters: Mapping[str, int]) -> System:
-    """Let clients read through any server of a real cluster."""
+    """Return a system of real nodes in which clients read through any server, which may retry the read."""
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         if process == ENVIRONMENT or (isinstance(event, Read) and event.at != process):
@@ -92,7 +92,11 @@ def with_forwarding(system: System, parameters: Mapping[str, int]) -> System:
 
 
 def _with_waiting(server: RealServer, waiting: Mapping[int, Attempt]) -> ReadingServer:
-    """Answer each waiting read at most once. A crash ends all of them."""
+    """Return the server with the reads in `waiting` that it has not yet answered.
+
+    An answer to a read that is not waiting is dropped, so each is answered at most once. A crash ends all
+    reads.
+    """
     answered = {read.number: read for read in reversed(server.answered) if read.number in waiting}
     remaining = tuple(attempt for number, attempt in waiting.items() if number not in answered)
     changes = {"answered": tuple(answered.values()), "waiting_": remaining if server.volatile else ()}

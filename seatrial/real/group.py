@@ -161,7 +161,10 @@ def _kinds(
 
 
 def with_first_leader(system: System) -> System:
-    """Start after n1's election, when no message can be delivered. Those to crashed servers are lost."""
+    """Return a system that starts after n1 has timed out and all resulting messages have been delivered.
+
+    Messages to servers that are down are discarded.
+    """
     state, timeout = system.initial(), ((FIRST_LEADER, ElectionTimeout()),)
     successors = [after for action, after, _ in system.actions(state) if action.parts == timeout]
     while successors:

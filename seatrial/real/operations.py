@@ -58,7 +58,7 @@ def decode_change(change: str) -> Change:
 
 
 def apply_change(current: Configuration, change: Change) -> Configuration:
-    """Return the configuration after a change. One of several servers begins joint consensus."""
+    """Return the configuration after a change. A change of several servers begins joint consensus."""
     if change == "leave":
         return evolve(current, outgoing=frozenset())
     signs = {ServerId(part[1:]): part[0] for part in change.split()}
@@ -117,7 +117,10 @@ class Read:
 
 @frozen(cache_hash=True)
 class Attempt:
-    """A leader or follower requests the index of a `Read`. Equal attempts have the same request context."""
+    """The event in which a leader or follower asks the library for the read index of a `Read`.
+
+    Equal attempts have the same request context. A retry with a fresh context has a higher `serial`.
+    """
 
     number: int
     committed: int
@@ -158,7 +161,7 @@ def number_read(environment: Environment, event: Event) -> Outcome | None:
 
 
 def observe_commit(server: Server, read: Read) -> Read:
-    """Raise the read's `committed` index to the highest that `server` has ever committed."""
+    """Return the read with `committed` raised to the highest index that `server` has ever committed."""
     highest = max((commit.index for commit in server.history.committed), default=0)
     return evolve(read, committed=max(read.committed, highest))
 

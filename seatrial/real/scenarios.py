@@ -99,13 +99,13 @@ class RealScenario(Scenario):
     driver: Callable[[], DriverClient] = field(kw_only=True, eq=False)
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
-        """Use the view of real nodes, and tell it the initial voters."""
+        """Return this scenario with the view of real nodes, whose initial voters come from ``members``."""
         description = copy(self.description)
         description.cluster_view = real_view(values.get("members"))
         return evolve(self, description=description)
 
     def as_released(self, system: System, action: Action) -> Action:
-        """Return an action as in traces whose acknowledgments lack the model's match index."""
+        """Return an action without its message's `match_index_`, as traces of earlier releases record it."""
         sent = action.message
         return (
             evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
@@ -177,7 +177,11 @@ ONE_TERM = ("leader-replaced", "leader-deposed")
 
 @frozen
 class Variant:
-    """How a variant's scenario runs on etcd: as the scenario `base`, with at least one `operation`."""
+    """The configuration that runs a scenario such as ``raft-snapshots`` on etcd's library.
+
+    It runs as the scenario `base`, with the parameter `operation` at least 1. `defaults` overrides other
+    defaults. `witnesses` must be reached, and those named in `never` need not be.
+    """
 
     base: str
     operation: str

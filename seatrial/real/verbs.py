@@ -1,4 +1,4 @@
-"""The verbs whose steps differ between real nodes and the model."""
+"""The scripting verbs that behave differently on real nodes than on the model."""
 
 from collections.abc import Collection
 from typing import Never

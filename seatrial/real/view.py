@@ -17,7 +17,7 @@ from seatrial.real.server import RealServer
 
 @frozen
 class _Projection:
-    """The part of a process that `RaftView` reads, and the parts that it cannot."""
+    """A process's `RaftView` projection, plus the data that real nodes store differently from the model."""
 
     basic: Hashable
     changes: tuple[Change, ...] = ()
@@ -27,7 +27,10 @@ class _Projection:
 
 
 class _UnknownReads:
-    """Replaces the reads once one has begun, since an empty list would satisfy any property about them."""
+    """A placeholder for the view's reads that raises WrongUsage when it is used.
+
+    Real code returns no values. An empty list would satisfy any property about them, and so pass falsely.
+    """
 
     def _refuse(self, *_: object) -> Never:
         raise WrongUsage(
@@ -42,7 +45,10 @@ _UNKNOWN_READS = _UnknownReads()
 
 
 class RealView(RaftView):
-    """A cluster of real nodes. As in the paper, a server's members are the latest in its log."""
+    """The `RaftView` of a cluster of real nodes.
+
+    As in the paper, a server's members are those of the latest configuration in its log.
+    """
 
     __slots__ = ()
 
@@ -64,7 +70,7 @@ class RealView(RaftView):
 
 
 def _complete(server: ServerView, part: _Projection) -> ServerView:
-    """Fill in the view of a server, which so far has the initial voters."""
+    """Return a server's view with the membership changes in its log, its snapshot and its transfer target."""
     latest = reduce(apply_change, part.changes, Configuration(frozenset(map(ServerId, server.voters))))
     names = type(server.voters)
     return replace(

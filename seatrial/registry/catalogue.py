@@ -79,7 +79,7 @@ def _all(attribute: str, *groups: str) -> tuple[Any, ...]:
 
 
 def scenarios() -> tuple[Scenario, ...]:
-    """Return all listed scenarios."""
+    """Return the built-in and installed scenarios that ``seatrial list`` shows."""
     return _all("SCENARIOS")
 
 
@@ -99,7 +99,7 @@ def claims() -> tuple[Any, ...]:
 
 
 def tables() -> "tuple[Table, ...]":
-    """Return all tables."""
+    """Return the calculated tables of all catalogues, which ``seatrial table`` prints."""
     return _all("TABLES")
 
 
@@ -138,7 +138,7 @@ def find_scenario(name: str) -> Scenario:
 
 
 def recorded_scenario(name: str) -> Scenario:
-    """Return the scenario of a trace. There, a plain name never means a file in the current directory."""
+    """Return the scenario that a trace names. Unlike in `find_scenario`, a plain name never means a file."""
     return find_scenario(name) if ":" in name or "@" in name else built_in_scenario(name)
 
 
@@ -238,7 +238,10 @@ def _scenario_attributes(module: ModuleType) -> list[str]:
 
 
 def reference_name(typed: str) -> str:
-    """Return a name as traces record it. This imports the file of ``file.py:object``, to name its module."""
+    """Convert a typed ``file.py:object`` or ``module:object`` to the name that traces record.
+
+    A file is imported to learn the name of its module.
+    """
     source, attribute = split_reference(typed)
     if attribute and is_path(source):
         typed = f"{load_module(source, typed).__name__}:{attribute}"
@@ -305,7 +308,7 @@ def _has_property(value: Any, name: str) -> bool:
 
 
 def real_implementations() -> Mapping[str, str]:
-    """Return, for each real implementation, the ``module:function`` that adapts a scenario to it.
+    """Map each real implementation, such as ``etcd``, to the ``module:function`` that adapts a scenario.
 
     The function takes the scenario and a version or None. For `COMMAND`, it takes the command instead.
     """
@@ -380,7 +383,7 @@ def find_table(name: str) -> "Table":
 
 
 def find_survey(name: str) -> "Survey":
-    """Look up a table that depends on a probability."""
+    """Look up a `Survey`: a table that is calculated for a given probability."""
     surveys: tuple[Survey, ...] = _all("SURVEYS")
     return _find("survey", name, surveys)
 

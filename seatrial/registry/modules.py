@@ -36,7 +36,7 @@ def is_path(source: str) -> bool:
 
 
 def as_typed(module: str) -> str:
-    """Return the argument that loads a module again in another command: its path, or else its name."""
+    """Return the path by which the user loaded a module, or else its name, for use in a printed command."""
     return _paths.get(module, module)
 
 
@@ -73,7 +73,7 @@ def load_module(module_name: str, name: str) -> ModuleType:
 
 
 def load_near(test_file: str, path: str) -> ModuleType:
-    """Import a model for a generated test. `path` is relative to any directory above the test."""
+    """Import the model file of a generated test. `path` is tried in each directory above `test_file`."""
     candidates = (parent / path for parent in Path(test_file).resolve().parents)
     return load_module(str(next((file for file in candidates if file.is_file()), path)), path)
 

@@ -25,7 +25,10 @@ def _other_names(value: object) -> Iterator[tuple[str, str]]:
 
 
 def outside_main(value: Any) -> Any:
-    """Return ``module:name`` for an object that a script has imported, so that its traces open without it."""
+    """Return ``module:name`` for an object that ``__main__`` has imported from one of the user's modules.
+
+    A trace that records this name opens without the script. Any other value is returned unchanged.
+    """
     if isinstance(value, str | None) or not any(item is value for item in vars(sys.modules[MAIN]).values()):
         return value
     return next(map(":".join, _other_names(value)), value)
@@ -46,7 +49,7 @@ def at_origin(reference: str) -> str:
 
 
 def import_into_main(name: str) -> None:
-    """Give the running script a name that it lacks, if one of the `sources` has it."""
+    """Copy `name` from the first ``--import`` module that has it into ``__main__``, unless it is there."""
     for module in sources:
         if name in vars(module):
             vars(sys.modules[MAIN]).setdefault(name, vars(module)[name])
@@ -59,5 +62,5 @@ def is_imported(reference: str, value: object) -> bool:
 
 
 def stand_in_for_script(module: ModuleType, name: str) -> None:
-    """Let ``__main__:name`` refer to an object of a module. Generated tests call this."""
+    """Set ``__main__.name`` to ``module.name``, so that a generated test can replay a script's trace."""
     setattr(sys.modules[MAIN], name, getattr(module, name))

@@ -25,14 +25,18 @@ def has_trace(data: bytes) -> bool:
 
 
 def is_stream(path: Path) -> bool:
-    """Return whether a path can only be appended to. /dev/stdout may lead to a log that the shell opened."""
+    """Return whether a path must be appended to instead of replaced: a device, a pipe or a standard stream.
+
+    That includes /dev/stdout when the shell has redirected it to a regular file.
+    """
     return (path.exists() and not path.is_file()) or (path.is_symlink() and is_among(path, [1, 2]))
 
 
 def write_file(path: Path, data: bytes) -> None:
-    """Write a file for the user. An existing one is copied first, unless it is seatrial's unedited output.
+    """Write an output file, first copying an existing one to a ``.bak`` file if it may be the user's work.
 
-    The file is replaced atomically where possible. Links are followed. Raises OSError.
+    The file is replaced atomically where possible, and a stream is appended to. Links are followed. Raises
+    OSError.
     """
     if is_stream(path):
         with path.open("ab") as file:
@@ -44,7 +48,7 @@ def write_file(path: Path, data: bytes) -> None:
 
 
 def overwrite(path: Path, data: bytes) -> None:
-    """Replace a file without a copy, atomically where possible. Links are followed. Raises OSError."""
+    """Replace a file without a backup, atomically where possible. Links are followed. Raises OSError."""
     target = Path(os.path.realpath(path))
     if os.access(target.parent, os.W_OK):
         write_atomically(target, data)

@@ -1,4 +1,12 @@
-"""Find the variables and values that a function can read, and call it with other values in their place."""
+"""Find the variables and values that a function can read, and call it with other values in their place.
+
+A function's inputs are not only its arguments. It also reads globals, closure cells, default values and
+attributes. `reachable` lists those as `Binding` records, `converted` makes copies with other values, and
+`rebound` installs the copies for the duration of a call. For example, a lemma that reads a global symbolic
+integer can be called with a plain number in its place.
+
+`rebound` always restores the original values. The search is limited in size, so it may miss a variable.
+"""
 
 import gc
 import sys
@@ -29,7 +37,7 @@ MAX_OBJECTS = 20_000
 
 @frozen(eq=False)
 class Binding:
-    """A value in a namespace dictionary, or in an attribute of another object."""
+    """A variable and a value for it. The variable is ``owner[name]`` in a dict, or else an attribute."""
 
     owner: Any
     name: str
@@ -55,7 +63,7 @@ def _is_same(first: Any, second: Any) -> bool:
 
 @contextmanager
 def rebound(bindings: Iterable[Binding]) -> Iterator[None]:
-    """Apply some bindings within the block, and then restore the values that they replace."""
+    """Assign each binding's value to its variable within the block, and then restore the old values."""
     with ExitStack() as stack:
         for binding in bindings:
             write: Callable[..., None] = setitem if isinstance(binding.owner, dict) else setattr
@@ -72,7 +80,10 @@ def trial_call() -> Iterator[None]:
 
 
 def converted(bindings: Sequence[Binding], convert: Callable[[Any], Any]) -> list[Binding]:
-    """Return bindings to the `converted_value` of each. Those that share a container share its copy."""
+    """Return copies of the bindings whose values have passed through `converted_value`.
+
+    Bindings that share a container also share its copy.
+    """
     values = converted_value([binding.value for binding in bindings], convert)
     return [evolve(binding, value=value) for binding, value in zip(bindings, values, strict=True)]
 
@@ -96,7 +107,11 @@ def converted_value(root: Any, convert: Callable[[Any], Any]) -> Any:
 
 
 def reachable(function: Callable[..., Any]) -> tuple[list[Binding], list[Any]]:
-    """Return the variables that a function and its helpers mention, and the objects that they lead to."""
+    """Return the variables that a function may read, and all the objects that were visited to find them.
+
+    The search follows closures, default values, and the globals and attributes whose names occur in the code.
+    It enters the user's helper functions but not those of `LIBRARIES`, and stops after `MAX_OBJECTS` objects.
+    """
     bindings: dict[tuple[int, str], Binding] = {}
     objects: dict[int, Any] = {}
     names: set[str] = set()
@@ -150,7 +165,7 @@ def _bindings(owner: Any, names: set[str], home: str | None) -> Iterator[Binding
 
 
 def reads_iterator(bindings: Iterable[Binding]) -> bool:
-    """Return whether a call may use up one of the values, so that it cannot be repeated."""
+    """Return whether a binding holds an iterator that a call may exhaust, so that it cannot be repeated."""
     return any(can_be_used_up(binding.value) for binding in bindings)
 
 

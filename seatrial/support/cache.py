@@ -35,7 +35,7 @@ def mark_created(file: Path) -> None:
 
 
 def mark_used(entry: Path) -> None:
-    """Mark an entry such as ``etcd-v3.7.0`` as used, and prune stale entries with the same prefix."""
+    """Touch a cache entry such as ``etcd-v3.7.0``, and delete long-unused entries with the same prefix."""
     prefix = entry.name.partition("-")[0]
     with suppress(OSError):  # owned by another user
         os.utime(entry)

@@ -2,6 +2,10 @@
 
 A set, a dictionary or an f-string treats a term as an object, whatever its value. The formula then says less
 than the function does. Given values, the terms behave as those values in such places.
+
+For example, ``len({a, b})`` is 2 for two symbolic integers, although they may be equal. `ClaimCall` patches
+Z3's classes during the call, and so records that ``a`` and ``b`` were hashed. The caller can then repeat the
+call with `value_of`, and compare the results. The patches are removed when the call ends.
 """
 
 import gc
@@ -46,11 +50,11 @@ class ClaimCall:
 
     @property
     def inspected(self) -> list[Any]:
-        """The distinct terms of all `uses`."""
+        """The distinct Z3 terms that Python hashed, formatted or branched on during the call."""
         return list({term.get_id(): term for terms in self.uses.values() for term in terms}.values())
 
     def run(self, claim: Callable[[], Any]) -> "ClaimCall":
-        """Call the function, and return this record."""
+        """Call `claim` with Z3's classes patched to record its uses of terms. Set `result`, and return self."""
         with ONE_AT_A_TIME, strict_truth_values(), rebound(self._methods()):
             was_enabled = gc.isenabled()
             gc.collect(0)
@@ -105,7 +109,11 @@ class ClaimCall:
         return method
 
     def _keep_new_containers(self) -> None:
-        """Keep the containers of the garbage collector's youngest generation, which a lookup may concern."""
+        """Add the sets and dictionaries created during the call to `containers`.
+
+        They are in the garbage collector's youngest generation. The term that is being hashed may be looked
+        up in one of them.
+        """
         self.containers.extend(item for item in gc.get_objects(0) if isinstance(item, set | frozenset | dict))
 
 

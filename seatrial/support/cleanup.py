@@ -25,7 +25,11 @@ def on_finish(callback: Callable[[], object]) -> None:
 
 
 def with_cleanup(function: Callable[P, T]) -> Callable[P, T]:
-    """Decorate a function that runs a check. Checks may be nested or run in several threads."""
+    """Decorate a function that runs a check, so that the `on_start` and `on_finish` callbacks run around it.
+
+    Checks may be nested or run in several threads. The callbacks run only before the first and after the
+    last.
+    """
 
     @wraps(function)
     def run(*args: P.args, **kwargs: P.kwargs) -> T:

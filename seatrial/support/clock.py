@@ -7,7 +7,7 @@ from functools import partial
 from threading import Lock
 
 monotonic = partial(time.monotonic)
-"""Wrapped, because freezegun replaces the function itself in every module."""
+"""`time.monotonic`, wrapped because freezegun replaces the function itself in every module."""
 
 
 class _Clock:

@@ -24,7 +24,7 @@ def read_text(path: Path) -> str:
 
 
 def is_input(path: Path) -> bool:
-    """Return whether a path leads to one of the `INPUTS`, or to the source of an imported module."""
+    """Return whether a path is a file that this command has read, or the source of an imported module."""
     modules = [*sys.modules.values()] if path.resolve().suffix == ".py" else []
     sources = [getattr(module, "__file__", None) or "" for module in modules]
     return path.is_file() and is_among(path, [*INPUTS, *sources])

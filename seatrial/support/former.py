@@ -16,7 +16,10 @@ Arguments = tuple[Any, ...]
 
 
 def former_fields(**names: str) -> Callable[[C], C]:
-    """Accept former names, given as ``old="new"``, as keywords and as attributes."""
+    """Return a class decorator that keeps renamed fields working under their old names.
+
+    With ``@former_fields(old="new")``, both ``Record(old=1)`` and ``record.old`` refer to the field ``new``.
+    """
 
     def decorate(record: C) -> C:
         apply_to_family(record, partial(add_aliases, names=names))
@@ -29,9 +32,11 @@ def former_fields(**names: str) -> Callable[[C], C]:
 def former_flag(
     name: str, translate: Callable[[Any, Arguments, dict[str, Any]], Arguments], position: int | None = None
 ) -> Callable[[C], C]:
-    """Accept a boolean that is no field any more, by keyword or at `position`.
+    """Return a class decorator with which the constructor still accepts a removed boolean field.
 
     ``translate(instance, args, kwargs)`` updates the keywords, and returns the positional arguments.
+
+    The flag `name` may be given by keyword, or at `position`.
     """
 
     def wrap(original: Function) -> Function:
@@ -91,7 +96,10 @@ def _before_construction(record: Any, prepare: Callable[[type], None]) -> None:
 
 
 def apply_to_family(base: Any, apply: Callable[[Any], None], hook: str = "__init_subclass__") -> None:
-    """Call a function with a class, and with its subclasses: later ones when the class method `hook` runs."""
+    """Call `apply` on a class and on all its subclasses, including those that are defined later.
+
+    Later subclasses are found by wrapping the class method that `hook` names.
+    """
     own = vars(base).get(hook)
 
     def on_subclass(cls: Any, /, **keywords: Any) -> None:
@@ -107,7 +115,11 @@ def apply_to_family(base: Any, apply: Callable[[Any], None], hook: str = "__init
 
 
 def add_aliases(cls: Any, names: Mapping[str, str]) -> None:
-    """Make both names of each member resolve to the nearest definition of either."""
+    """Make each ``old: new`` pair in `names` refer to the same attribute of a class.
+
+    The definition that comes first in the method resolution order wins, whichever name it has. Raises
+    TypeError if one class defines the two differently.
+    """
     for old, new in names.items():
         nearest = nearest_namespace(cls, old, new)
         if old not in nearest:

@@ -294,10 +294,10 @@ def affordable_forks() -> int:
 
 
 class ForkedChild:
-    """A copy of this process that sends messages to it. Neither side ever waits for the other.
+    """A forked child process that runs a function and sends byte messages to its parent, without blocking.
 
-    The child is silent, runs no exit handlers and ignores Ctrl-C. It is killed by `close`, or when the thread
-    that started it ends. If it cannot be started, or fails, it just sends nothing more.
+    The child has no output, runs no exit handlers and ignores Ctrl-C. It is killed by `close`, or when the
+    thread that started it ends. If it cannot be started, or fails, it just sends nothing more.
     """
 
     _HEADER = 8
@@ -309,7 +309,7 @@ class ForkedChild:
         self._files: list[int] = []
 
     def start(self, function: Callable[[Callable[[bytes], None]], object]) -> None:
-        """Call `function` in the child, with a function that sends a message."""
+        """Fork, and call ``function(send)`` in the child. ``send(data)`` passes a message to the parent."""
         ctypes = _optional("ctypes")
         try:
             # Python 3.12 warns that a child may inherit a held lock. Nobody waits for this one.

@@ -14,7 +14,10 @@ UNPRINTABLE = re.compile(f"[{_CONTROLS}{_BIDIRECTIONAL}{_OTHERS}]")
 _IN_JSON = re.compile(rf"\\u[0-9a-f]{{4}}|\\.|{UNPRINTABLE.pattern}")
 
 FAILURE_WIDTH: ContextVar[int | None] = ContextVar("failure width", default=None)
-"""The room beside pytest's margin, if it prints to a terminal. A test's own output is captured."""
+"""The width available to a failure's text beside pytest's margin, if pytest prints to a terminal.
+
+A test cannot measure that itself, because its output is captured.
+"""
 
 
 def printable(text: str) -> str:

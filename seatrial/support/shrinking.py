@@ -30,9 +30,11 @@ SHOW_STATUS: ContextVar[Callable[[str], None] | None] = ContextVar("show status"
 
 @contextmanager
 def keeping_failure() -> Iterator[Shrinking]:
-    """Let a block finish after Ctrl-C has ended its shrinking. The caller must then end as interrupted.
+    """Run a block that finds, shrinks and reports a failure, so that Ctrl-C ends only the shrinking.
 
-    If the outermost block raises its failure, that is printed, and KeyboardInterrupt is raised instead.
+    The block then goes on to report the best result so far. If the yielded `Shrinking` has `is_interrupted`,
+    the caller must end as interrupted. In that case, a failure that the outermost block raises is printed,
+    and KeyboardInterrupt is raised instead.
     """
     __tracebackhide__ = True
     outer = _CURRENT.get()
@@ -51,7 +53,10 @@ def keeping_failure() -> Iterator[Shrinking]:
 
 @contextmanager
 def until_interrupted() -> Iterator[None]:
-    """Let Ctrl-C end only this block. Outside `keeping_failure`, KeyboardInterrupt propagates as usual."""
+    """Catch Ctrl-C in a shrinker's block, and record it for the enclosing `keeping_failure`.
+
+    Outside `keeping_failure`, KeyboardInterrupt propagates as usual.
+    """
     shrinking = _CURRENT.get()
     try:
         yield
@@ -68,7 +73,10 @@ def skip_shrinking() -> None:
 
 
 def begin_attempt(steps: int) -> None:
-    """Show the length of the best run so far. Raises KeyboardInterrupt if Ctrl-C was pressed earlier."""
+    """Count a shrinking attempt, and show it in the status line with the best run's length, `steps`.
+
+    Raises KeyboardInterrupt if Ctrl-C was pressed earlier. Does nothing outside `keeping_failure`.
+    """
     shrinking = _CURRENT.get()
     if shrinking is None:
         return

@@ -26,7 +26,7 @@ DIAGRAM = re.compile(r" in Venn\(.*?\)")
 """The end of a variable's name that tells diagrams apart. It is shown only where it is needed."""
 
 ON_RESULT: ContextVar[Callable[[Any], Any] | None] = ContextVar("on_result", default=None)
-"""Replaces each new `SymbolicInt`, while a lemma runs on plain integers."""
+"""A hook that replaces each new `SymbolicInt`. It is set while a lemma is run on plain integers."""
 
 _IS_STRICT = ContextVar("is_strict", default=False)
 _VARIABLES: "WeakValueDictionary[object, SymbolicInt]" = WeakValueDictionary()
@@ -160,7 +160,7 @@ def is_variable(term: Any) -> bool:
 
 
 def free_variables(formula: Any) -> list[Any]:
-    """Return the free variables, by name."""
+    """Return the free variables of a Z3 formula, sorted by name."""
     return sorted(filter(is_variable, subterms(formula)), key=lambda variable: variable.decl().name())
 
 
@@ -176,7 +176,10 @@ def strict_truth_values() -> Iterator[None]:
 
 
 def _truth_value(formula: Any) -> bool:
-    """Refuse a condition that Z3 would take for False, as it does ``Sum(a, b) == 2``."""
+    """Convert a Z3 formula to bool. In strict mode, raise TypeError unless it is constant.
+
+    Z3 itself would silently take ``Sum(a, b) == 2`` for False.
+    """
     if isinstance(formula, SymbolicBool):
         return _constant_value(formula)
     # Two variables are compared by servers.index(x). The lemma is then run on samples.

@@ -24,14 +24,14 @@ Local = TypeVar("Local", bound=Server)
 
 
 class Extension(ABC, Generic[Rules, Local]):
-    """Compares transitions with the variant that has these `rules`."""
+    """Base class that compares a real node's steps with one variant of the model, such as snapshots."""
 
     def __init__(self, rules: Rules) -> None:
         self.rules = rules
 
     @abstractmethod
     def owns(self, event: Event) -> bool:
-        """Return whether no other variant can handle this event."""
+        """Return whether the event belongs to this variant, and so must not be compared with the others."""
 
     @abstractmethod
     def project(self, server: RealServer, view: Response) -> Local:
@@ -43,7 +43,7 @@ class Extension(ABC, Generic[Rules, Local]):
 
     @abstractmethod
     def observe(self, step: Transition, actual: Local, expected: Outcome) -> tuple[Observation, Observation]:
-        """Return the messages and the additional state to compare: the real node's, then the variant's."""
+        """Return two dictionaries of messages and state to compare: the real node's, then the model's."""
 
     def difference(self, step: Transition) -> Text | None:
         """Describe how the step differs from the variant's, or return None."""

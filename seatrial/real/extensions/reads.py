@@ -28,7 +28,11 @@ from seatrial.real.server import Beat, RealMessage, RealServer, is_heartbeat, se
 
 
 class ReadComparison(Extension[EtcdReads, Replica]):
-    """The model sends a heartbeat in a step of its own. The library sends it to all peers at once."""
+    """Compares a real node's handling of reads and heartbeats with the model `EtcdReads`.
+
+    The model sends each heartbeat in a step of its own, whereas the library sends to all peers at once. So
+    the model's steps for all peers are compared with the library's one.
+    """
 
     def owns(self, event: Event) -> bool:
         if isinstance(event, Receive):
@@ -93,7 +97,10 @@ class ReadComparison(Extension[EtcdReads, Replica]):
         return handlers.react(rules, server, Receive(message))
 
     def _count_for_one(self, server: Replica, follower: ServerId, context: str) -> Outcome:
-        """Count a response for one read only. If that completes a quorum, earlier reads share it."""
+        """Count a heartbeat response only for the pending read with the same `context`.
+
+        If that completes a quorum, the earlier reads are confirmed too.
+        """
         contexts = [read.context for read in server.pending if read.index is not None]
         if context not in contexts:
             return Outcome(server)
@@ -107,7 +114,10 @@ class ReadComparison(Extension[EtcdReads, Replica]):
         return advance_reads(self.rules, evolve(server, pending=pending))
 
     def _with_queue(self, before: Replica, after: Replica) -> Replica:
-        """Apply etcd's rules for the reads that stay in the queue."""
+        """Return `after` with its pending reads adjusted as etcd's library would.
+
+        Depending on the rules, a non-leader keeps its postponed reads, and duplicates are removed.
+        """
         if after.volatile is not None and not after.leads() and self.rules.keeps_postponed_reads():
             return evolve(after, pending=tuple(read for read in before.pending if read.index is None))
         if not self.rules.deduplicates_pending_reads():
@@ -178,7 +188,7 @@ def with_heartbeat_type(message: Message, context: str) -> Message:
 
 
 def _in_model(message: Message, context: str) -> Message:
-    """Convert a message. The source of a forwarded read is the server that the client asked."""
+    """Convert a real message to the model's. A forwarded read's source is the server that was asked."""
     if isinstance(message, RealMessage) and isinstance(message.payload, ReadIndexRequest):
         return evolve(message, source=server_id(json.loads(message.wire_)["from"]))
     return with_heartbeat_type(message, context)

@@ -20,7 +20,10 @@ from seatrial.real.server import Beat, InstallSnapshot, RealServer, is_heartbeat
 
 
 class SnapshotComparison(Extension[Snapshots, SnapshotServer]):
-    """The library decides when to send to a peer. The model must agree on whether that takes a snapshot."""
+    """Compares a real node's log compaction and snapshots with the model's.
+
+    The library decides when to send to a peer. The model must agree on whether that requires a snapshot.
+    """
 
     def owns(self, event: Event) -> bool:
         if isinstance(event, Receive):
@@ -56,7 +59,11 @@ class SnapshotComparison(Extension[Snapshots, SnapshotServer]):
         return real, predicted
 
     def _drops(self, server: SnapshotServer, message: Message) -> bool:
-        """Real code sends heartbeats of its own, so its snapshot does not stand for one as in the model."""
+        """Return whether the rules make a server ignore a message, given its role, leader and term.
+
+        In the model, a snapshot also stands for a heartbeat. That of a real node does not, because real code
+        sends heartbeats of its own.
+        """
         volatile = server.volatile
         if volatile is None:
             return False

@@ -17,7 +17,10 @@ from seatrial.real.server import Beat, RealServer, TimeoutNow, is_forced, name_o
 
 
 class TransferComparison(Extension[EtcdTransfer, TransferServer]):
-    """The model sends TimeoutNow in a step of its own. The library must send it as soon as the model can."""
+    """Compares a real node's leadership transfers with the model `EtcdTransfer`.
+
+    The model sends TimeoutNow in a step of its own. The library must send it as soon as the model can.
+    """
 
     def owns(self, event: Event) -> bool:
         if isinstance(event, Receive):
