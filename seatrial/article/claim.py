@@ -34,7 +34,7 @@ class Search:
 
 @frozen
 class ValueTable:
-    """A table of exact values. `rows` is called with the selected mutant, or None."""
+    """A calculated table that a report shows. ``rows(mutant)`` computes it, for a mutant class or None."""
 
     title: str
     columns: Columns = field(eq=False)

@@ -48,11 +48,13 @@ class ClaimVerdict(Enum):
 
 @frozen
 class EvidenceResult:
-    """The result of one piece of evidence. `supports_claim` is None if it is inconclusive.
+    """The result of running one search, lemma, calculation or simulation for a claim or an answer.
 
     `message` describes the counterexample, the measurements, or why the result is inconclusive. `mutant` is
     the mutant that was applied. `mutant_skipped` is true if a mutant was selected but does not apply here.
     `cited` has the traces of a `Count`.
+
+    `supports_claim` is None if the result is inconclusive.
     """
 
     evidence: Evidence
@@ -69,12 +71,12 @@ class EvidenceResult:
 
     @property
     def traces(self) -> tuple[Trace, ...]:
-        """All the traces whose ids a report on it prints."""
+        """The traces that a report cites for this result: a search's own, and those in `cited`."""
         return self.cited if self.trace is None else (self.trace, *self.cited)
 
 
 def missing_subject(subjects: Sequence[Subject], results: Sequence[EvidenceResult]) -> str | None:
-    """Return a message that names the first subject that none of the searches contains."""
+    """Return a message that names the first subject that none of the searches contains, or None."""
     searches = [(item.case, item.result) for item in results if item.case and item.result]
     for subject in subjects:
         if not any(subject.occurs(case, result) for case, result in searches):
@@ -114,7 +116,12 @@ class ClaimResult:
 
     @property
     def deciding(self) -> tuple[EvidenceResult, ...]:
-        """The results that determine the verdict."""
+        """The evidence results that explain the verdict.
+
+        For a true claim, that is all the evidence for it as stated. For an unsettled one, it is the
+        inconclusive results, or else the failed ones of the correction. Otherwise it is the results that
+        contradict the claim.
+        """
         match self.verdict:
             case ClaimVerdict.TRUE:
                 return self.as_said
@@ -158,11 +165,11 @@ class ClaimEvaluator:
     _cache: dict[object, EvidenceResult] = Factory(dict)
 
     def traces(self) -> list[Json]:
-        """Return the JSON of each trace that the evidence so far has given."""
+        """Return the JSON of every trace in the evidence that this evaluator has run so far."""
         return [trace.as_json() for result in self._cache.values() for trace in result.traces]
 
     def evaluate(self, claim: Claim, on_progress: ProgressCallback = ignore_progress) -> ClaimResult:
-        """Evaluate all the evidence for a claim."""
+        """Run all the evidence for a claim, and return the results, from which the verdict follows."""
 
         def evaluate_group(group: Sequence[Evidence]) -> tuple[EvidenceResult, ...]:
             return tuple(self.run_evidence(evidence, on_progress) for evidence in group)

@@ -43,7 +43,7 @@ def line(
     arguments: Callable[[], Sequence[object]] = tuple,
     about: Sequence[Subject] = (),
 ) -> AnswerLine:
-    """Build an `AnswerLine` from positional evidence."""
+    """Return one sentence of an answer: `yes` if all the `evidence` comes out as expected, and else `no`."""
     return AnswerLine(yes, no, evidence, arguments, tuple(about))
 
 

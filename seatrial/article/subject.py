@@ -1,4 +1,4 @@
-"""The events that a sentence is about, and the check that its evidence contains them.
+"""Declare the events that a claim or an answer is about, and check that its evidence contains them.
 
 A search can come out as expected for the wrong reason: no write is lost if nothing fails. So each sentence
 declares its subjects (see `seatrial.article.evidence.subjects`), and is undecided if one is absent.
@@ -72,7 +72,10 @@ class Event:
 
 @frozen
 class Subject:
-    """Events that a single piece of evidence must contain. Combine subjects with ``&``."""
+    """A set of events that must all occur in one search, for it to count as evidence for a statement.
+
+    Combine subjects with ``&``, as in ``CRASH & WRITE``.
+    """
 
     events: tuple[Event, ...]
 

@@ -54,7 +54,7 @@ class ClaimCall:
         return list({term.get_id(): term for terms in self.uses.values() for term in terms}.values())
 
     def run(self, claim: Callable[[], Any]) -> "ClaimCall":
-        """Call `claim` with Z3's classes patched to record its uses of terms. Set `result`, and return self."""
+        """Call `claim` with Z3's classes patched to record its uses of terms, and return this record."""
         with ONE_AT_A_TIME, strict_truth_values(), rebound(self._methods()):
             was_enabled = gc.isenabled()
             gc.collect(0)

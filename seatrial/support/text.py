@@ -53,7 +53,7 @@ class Text(str):
 
 
 class Series(Text):
-    """A joined list: `arguments` holds the items and `template` the translatable separator."""
+    """A `Text` that joins several items: `arguments` holds the items and `template` the separator."""
 
     __slots__ = ()
 

@@ -15,7 +15,11 @@ from seatrial.teaching.reaction_table import ReactionTable, TableDelta
 
 
 class LazyTable(ReactionTable):
-    """The transitions computed so far. `expand` adds to them and `take_delta` returns the additions."""
+    """A transition table that grows as a player explores states.
+
+    `expand` computes the entries for one state, and `take_delta` returns those that the page does not have
+    yet.
+    """
 
     def __init__(self, system: System, properties: Sequence[Property]) -> None:
         super().__init__(system)

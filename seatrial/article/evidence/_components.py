@@ -98,12 +98,14 @@ def _service_follows(cluster: "Cluster") -> str | None:
 
 @frozen
 class Probe:
-    """A column of the table. `run` continues a story, and returns why it fails, or None if it works.
+    """A test of one thing that a cluster should do, such as starting a new pod.
+
+    ``run(cluster)`` applies verbs to a scripted cluster, and returns the reason for a failure, or None.
 
     Attributes:
-        heading: Says that it works.
-        failure: Says that it does not, as the title of a trace.
-        needs_api: Whether it begins with a user's request.
+        heading: The column heading in the table, such as "a new pod starts".
+        failure: The title of a failing trace, such as "A new pod does not start".
+        needs_api: Whether the test begins with a user's request to the API.
     """
 
     heading: str
@@ -133,7 +135,11 @@ PROBES = (
 
 @frozen
 class Failure:
-    """A "no" in the table. If the cluster `is_ha`, one instance of the program has stopped, and else all."""
+    """A `Probe` that fails when a `program` is stopped, with the reason and the trace.
+
+    With `is_ha`, the cluster has three control-plane nodes, and one instance of the program was stopped.
+    Otherwise it has one, and all instances were stopped.
+    """
 
     program: str
     is_ha: bool
@@ -144,7 +150,10 @@ class Failure:
 
 @cache
 def failures(mutant: type | None) -> tuple[Failure, ...]:
-    """Return all that stops working, in the order of the table."""
+    """Stop each component in turn, in a single-node and in an HA control plane, and return the failed probes.
+
+    They are sorted by component. Raises WrongUsage if the mutant violates a property during these runs.
+    """
     from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # only this answer needs scripted runs
 
     found: list[Failure] = []
@@ -177,7 +186,11 @@ def pods_fail_without_quorum(mutant: type | None) -> str | None:
 
 
 def _failures_without(program: str, cluster: "Cluster", *, is_ha: bool) -> Iterator[Failure]:
-    """The first control-plane node leads etcd, and holds every lease."""
+    """Stop a program on `cluster`, let it settle, and yield a `Failure` for each probe that then fails.
+
+    With `is_ha`, only the first host's instance stops. On the control plane, that host leads etcd and holds
+    every lease.
+    """
     hosts = [host.name for host in (cluster.control_planes if program in STATIC_PODS else cluster.workers)]
     for host in hosts[:1] if is_ha else hosts:
         cluster.phase(describe_stop(host, program))

@@ -5,7 +5,10 @@ from seatrial.support.text import say
 
 
 def replacement_fails(mutant: type | None) -> str | None:
-    """Return why writes fail while each node is replaced by way of a learner, or None."""
+    """Replace each control-plane node by way of a learner, and try a write after every step.
+
+    Returns the reason for the first failure, or None if all steps and writes succeed.
+    """
     from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # listing the questions needs no engine
 
     cluster = Cluster(

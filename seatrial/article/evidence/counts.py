@@ -22,7 +22,7 @@ UP = Fraction(99, 100)
 
 
 def practice_table(name: str) -> ValueTable:
-    """Return a table of ``seatrial sizing``."""
+    """Return the table of ``seatrial sizing`` with this name, for hosts that are up with probability `UP`."""
     table = EXACT_TABLES[name]
     return ValueTable(table.description, table.columns, lambda _: table.rows(UP))
 

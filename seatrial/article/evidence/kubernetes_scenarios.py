@@ -68,7 +68,7 @@ def scenario_of(
 
 
 def switch(name: str, description: str, default: int = 1) -> Parameter:
-    """Return a boolean parameter, with values 0 and 1."""
+    """Return a scenario parameter that is either off (0) or on (1)."""
     return Parameter(name, description, default, maximum=1)
 
 

@@ -21,7 +21,7 @@ def _action(name: str, *kinds: str, matches: Callable[[Transition], bool] | None
 
 
 def _failure(name: str, holds: Callable[[Locals], bool]) -> Subject:
-    """Return a condition that holds from the start, or after a server or host has failed."""
+    """Return a subject that occurs if the local states satisfy `holds` initially, or after a crash."""
     event = Event(
         name, ("crash", "die"), lambda step: holds(step.after), lambda case: holds(case.system.initial_locals)
     )
@@ -104,7 +104,10 @@ RESTORATION = _action(
 def _change(
     name: str, test: Callable[[set[ServerId], frozenset[ServerId], Configuration], object]
 ) -> Subject:
-    """Return a membership change. `test` gets the former members, the learners among them, and the target."""
+    """Return a subject that matches the membership changes which `test` accepts.
+
+    `test` gets the members before the change, the learners among them, and the target configuration.
+    """
 
     def matches(step: Transition) -> bool:
         process, request = next(part for part in step.action.parts if isinstance(part[1], ChangeRequest))
@@ -133,7 +136,7 @@ def _request_in(step: Transition) -> object:
 
 
 def _request(name: str, test: Callable[[object], bool]) -> Subject:
-    """Return a kind of request that an apiserver admits."""
+    """Return a subject that occurs when an apiserver admits a request that satisfies `test`."""
     return _action(name, "admit", matches=lambda step: test(_request_in(step)))
 
 

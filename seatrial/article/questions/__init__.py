@@ -64,7 +64,7 @@ def _local(text: str, language: str) -> str:
 
 
 def _offer(query: str, language: str) -> Iterator[str]:
-    """Yield the lines that list the nearest questions and claims, if any is near."""
+    """Yield the lines of an error message that suggest the questions and claims most similar to a query."""
     questions = {question.id: question.question for question in QUESTIONS}
     claims = {claim.id: claim.statement for claim in CLAIMS}
     question_entries = [

@@ -1,4 +1,4 @@
-"""The question of what each component is for, which is answered by taking it away."""
+"""The question of what each Kubernetes component is for. It is answered by stopping each in turn."""
 
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -62,7 +62,7 @@ def _traces(mutant: type | None) -> Sequence[Trace]:
 
 
 def _never(name: str, description: str, bounds: str, is_meant: Callable[[Failure], bool]) -> Count:
-    """Return the evidence that a part of the table has no failure."""
+    """Return evidence that holds if none of the failures in the component table satisfies `is_meant`."""
 
     def refute(mutant: type | None) -> str | None:
         for failure in filter(is_meant, failures(mutant)):

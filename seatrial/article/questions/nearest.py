@@ -84,7 +84,7 @@ CUTOFF = 0.5
 
 @frozen
 class Entry:
-    """Something to suggest: its name, the text that says what it is about, and further text."""
+    """A question or claim that a search can suggest. Words in `topic` count more than those in `details`."""
 
     name: str
     topic: str

@@ -109,13 +109,13 @@ def _outcome(item: EvidenceResult, formatter: Formatter) -> str:
 
 
 def short_answer(result: AnsweredQuestion, formatter: Formatter) -> str:
-    """Return the short answer, followed by any quoted facts that it needs."""
+    """Return the short answer in the formatter's language, followed by the question's `documented` facts."""
     quoted = formatter.quoted(result.question.documented)
     return formatter.sentences((sentences(result.short, formatter), quoted))
 
 
 def _details(result: AnsweredQuestion, formatter: Formatter) -> str:
-    """Return the rest of the answer, followed by any quoted background."""
+    """Return the sentences after the short answer, followed by the question's `background` facts."""
     quoted = formatter.quoted(result.question.background)
     return formatter.sentences((sentences(result.more, formatter), quoted))
 

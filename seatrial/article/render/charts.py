@@ -44,7 +44,7 @@ def _distribution(row: ExperimentResult) -> Curve:
 
 
 def practice_chart(up: Fraction) -> Chart:
-    """Return downtime and write latency by the number of hosts, each up with this probability."""
+    """Return a chart of downtime and write latency by cluster size, if a host is up with probability `up`."""
     downtimes = [
         _curve_from_rows("stacked", practice.groups(up), "masters", "downtime_hours"),
         _curve_from_rows("external", _smallest_placements(up), "external_hosts", "external_downtime_hours"),

@@ -57,7 +57,7 @@ class Formatter:
         return ("" if self.language.startswith("zh") else " ").join(filter(None, texts))
 
     def quoted(self, facts: str | None) -> str:
-        """Label facts that no evidence tests. Return an empty string if there are none."""
+        """Prefix facts that no evidence tests with "Quoted, not computed:". Return "" for None."""
         return "" if facts is None else self("Quoted, not computed: {}", facts)
 
     def steps(self, count: int) -> str:
@@ -80,7 +80,11 @@ class Formatter:
         return self("{}: {}.", GENERIC_REASONS[verdict], message)
 
     def correction(self, result: ClaimResult) -> str | None:
-        """Return the claim's correction, if any. With a mutant, describe the unmutated protocol."""
+        """Return the labelled sentence with a claim's more precise statement, or None if it has none.
+
+        With a mutant, the sentence describes the unmutated protocol. For an unsettled claim, it says that the
+        correct statement could not be established.
+        """
         claim = result.claim
         if result.mutant is not None:
             return self("Without the mutant: {}", claim.correction or claim.reason)

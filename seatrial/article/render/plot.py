@@ -59,7 +59,7 @@ class Axis:
 
 @frozen
 class Curve:
-    """Points from left to right; the `description` is for screen readers."""
+    """A labelled line through points that are sorted by x. `description` is for screen readers."""
 
     label: str
     points: Sequence[tuple[float, float]]

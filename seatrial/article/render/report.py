@@ -50,9 +50,10 @@ def claim_json(result: ClaimResult, formatter: Formatter) -> Json:
 
 
 def correction_json(result: ClaimResult) -> Json:
-    """Return whether the claim's correction holds, and whether for the mutated or unmutated rules.
+    """Return the JSON fields that say whether the corrected form of a claim holds.
 
     ``correct_holds`` is null if the evidence is inconclusive, or the mutant was not applied to all of it.
+    ``correct_by`` says for which rules it was shown: the unmutated ones, or those that include the mutant.
     """
     holds, rules = None, None
     if not result.interrupted and result.missing is None:

@@ -133,7 +133,10 @@ def observe(group: LedGroup, trace: TimedTrace) -> ElectionTrial:
 
 
 def summary(experiment: Experiment, trials: Sequence[ElectionTrial]) -> Row:
-    """Summarize the trials of one row. Times above the limit are None."""
+    """Return a table row with the downtime statistics, split votes and winners of an experiment's trials.
+
+    A time above `TIME_LIMIT` is None.
+    """
     downtimes = sorted(TIME_LIMIT + 1 if trial.downtime is None else trial.downtime for trial in trials)
     leaderless = sum(trial.downtime is None for trial in trials)
     eligible = [trial for trial in trials if trial.first is not None and trial.first_can_win]

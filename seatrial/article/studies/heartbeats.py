@@ -50,7 +50,7 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 
 @frozen
 class FaultExperiments:
-    """Builds the experiments for one heartbeat interval."""
+    """Builds the experiments on lost and late heartbeats for one heartbeat `interval`."""
 
     group: LedGroup
     clock: RaftClock

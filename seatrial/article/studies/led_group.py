@@ -26,7 +26,7 @@ MIN_SERVERS, MAX_SERVERS = 3, 7
 
 @frozen
 class LedGroup:
-    """A Raft group whose first server is the leader, and its protocol instance."""
+    """A Raft `system` that starts with its first server as the leader, and the `rules` that it runs."""
 
     system: System
     rules: Raft
@@ -38,7 +38,7 @@ class LedGroup:
 
     @property
     def followers(self) -> tuple[ServerId, ...]:
-        """The other servers, longest log first."""
+        """The ids of the servers other than the initial leader, longest initial log first."""
         return self.rules.servers[1:]
 
     def server(self, state: GlobalState, server: ServerId) -> Server:
@@ -60,8 +60,9 @@ class LedGroup:
 
 @cache
 def led_group(servers: int, protocol: type, *, logs_differ: bool) -> LedGroup:
-    """Return a group whose logs are empty or, with `logs_differ`, each one entry shorter than the last.
+    """Return a Raft group in which n1 has been elected, as the start of a timed simulation.
 
+    All logs are empty or, with `logs_differ`, each is one entry shorter than that of the previous server.
     Raises ValueError if the size is unsupported or the protocol cannot reach such a state.
     """
     if not MIN_SERVERS <= servers <= MAX_SERVERS:

@@ -37,7 +37,11 @@ def downtime(topology: Topology, up: Fraction) -> Fraction:
 
 
 def groups(up: Fraction) -> tuple[Row, ...]:
-    """Return each size's fault tolerance, downtime, and gain over the best smaller size."""
+    """Return a table row for each size of a stacked control plane, up to `MAX_SIZE`.
+
+    A row has the quorum, the tolerated failures, the annual downtime, and the downtime saved per extra host
+    compared with the best smaller size.
+    """
     down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, MAX_SIZE + 1)}
     rows = []
     for hosts, hours in down.items():
@@ -58,7 +62,11 @@ def groups(up: Fraction) -> tuple[Row, ...]:
 
 
 def placements(up: Fraction) -> tuple[Row, ...]:
-    """Compare stacked and external topologies at each fault tolerance, then with 3 + 3 hosts."""
+    """Return table rows that compare the hosts and downtime of stacked and external etcd topologies.
+
+    There is a row for each of 0 to 4 tolerated failures. The last compares 3 stacked with 3 + 3 external
+    hosts.
+    """
     equal = [(stacked(2 * failures + 1), external(failures + 1, 2 * failures + 1)) for failures in range(5)]
     return tuple(
         {
@@ -84,7 +92,7 @@ def cost(hosts: int, price: Fraction, up: Fraction) -> Fraction:
 
 
 def cheapest(price: Fraction, up: Fraction) -> int:
-    """Return the cheapest size, preferring the smaller in a tie."""
+    """Return the number of stacked hosts with the lowest `cost`, preferring the smaller in a tie."""
     return min(range(1, MAX_SIZE + 1), key=lambda hosts: (cost(hosts, price, up), hosts))
 
 

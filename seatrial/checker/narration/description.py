@@ -29,7 +29,10 @@ MAX_LABEL_LENGTH = 32
 def parts_of(
     system: System, state: GlobalState, action: Action, monitor: RuleMonitor | None
 ) -> Iterator[tuple[PartResult, tuple[Deviation, ...]]]:
-    """Yield each process's part of an action with its rule deviations, until a process rejects its event."""
+    """Execute an action, and yield each process's result with the mutated rule's deviations in that part.
+
+    It stops after a process that rejects its event. Without a `monitor`, there are no deviations.
+    """
     if monitor is not None:
         monitor.take_deviations()  # discard deviations from before this action
     for part in system.parts(state, action):
@@ -129,7 +132,7 @@ class Describer:
         return kind.__name__ if len(text) > MAX_LABEL_LENGTH and attrs.has(kind) else text
 
     def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
-        """Return the partitioned links as pairs of processes, and isolated processes as 1-tuples."""
+        """Return the ids at the ends of each cut link as a sorted pair, or a 1-tuple for an isolated process."""
         return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
 
     def picture(self, local_states: tuple[Local, ...]) -> Picture | None:

@@ -87,7 +87,7 @@ class PropertyStatus:
 
 @frozen
 class Flight:
-    """One copy of a message. Ids start at ``m1``.
+    """One copy of a message, from its sending to its delivery or loss. Ids start at ``m1``.
 
     Attributes:
         sender: The process that sent it. It differs from `source` when sending on another's behalf.

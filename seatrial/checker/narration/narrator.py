@@ -118,7 +118,11 @@ def chapters_of(
 
 
 def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[GlobalState]) -> dict[str, Any]:
-    """Return the fields of a `Narrative` or a summary that explain the outcome. `run` may be a slice."""
+    """Return the keyword arguments for a `Narrative` or `Summary` that explain the trace's outcome.
+
+    They include the violation's message, the scenario's explanation and the initial faults. `run` and
+    `states` may be those of a slice.
+    """
     trace, describer, explanation, cause = replayed.trace, Describer(replayed.scenario), "", ""
     if replayed.finding is not None:
         explanation = describer.explain_violation(trace.property, states, run)

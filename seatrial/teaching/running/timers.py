@@ -39,7 +39,7 @@ Choices: TypeAlias = Sequence[Action]
 
 @frozen
 class Timer:
-    """One of the `TIMERS` of a server. A leader has a timer ``send`` for each `peer`."""
+    """Identifies one of a server's `TIMERS`. A leader has a separate ``send`` timer for each `peer`."""
 
     name: str
     server: str
@@ -73,7 +73,7 @@ class Timers:
                         self._owned[process, kind.name].append(action)
 
     def owned(self, server: str, *kinds: str) -> list[Action]:
-        """Return the actions of some kinds that a server takes."""
+        """Return the actions of these kinds that a server can initiate, whether or not they are now enabled."""
         return [action for kind in kinds for action in self._owned.get((server, kind), ())]
 
     def on_message(self, message: Message, *kinds: str) -> list[Action]:
