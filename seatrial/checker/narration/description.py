@@ -132,7 +132,7 @@ class Describer:
         return kind.__name__ if len(text) > MAX_LABEL_LENGTH and attrs.has(kind) else text
 
     def cuts(self, local_states: tuple[Local, ...]) -> tuple[tuple[str, ...], ...]:
-        """Return the ids at the ends of each cut link as a sorted pair, or a 1-tuple for an isolated process."""
+        """Return each cut link as a sorted pair of process ids, and each isolated process as a 1-tuple."""
         return tuple(sorted(tuple(sorted(map(str, ends))) for ends in self._description.cuts(local_states)))
 
     def picture(self, local_states: tuple[Local, ...]) -> Picture | None:

@@ -3,11 +3,18 @@
 A log is written as the term of each entry. There is no single notation, and the same character separates
 terms in one notation and logs in another. All of these mean the two logs (1, 1, 2) and (1, 1)::
 
-    1 1 2 / 1 1        S1: 1,1,2 / S2: 1,1        index 1 2 3
-    1 1 2, 1 1         [[1, 1, 2], [1, 1]]        S1    1 1 2
-                                                  S2    1 1
+    1 1 2 / 1 1
+    1 1 2, 1 1
+    S1: 1,1,2 / S2: 1,1
+    [[1, 1, 2], [1, 1]]
 
-`parse_logs` therefore works from the outside in, in four stages:
+So does this table::
+
+    index 1 2 3
+    S1    1 1 2
+    S2    1 1
+
+`parse_logs` works from the outside in, in four stages:
 
 - It converts full-width characters, and removes the markup around a table.
 - `_rows` splits the text into one row for each server.
@@ -16,7 +23,7 @@ terms in one notation and logs in another. All of these mean the two logs (1, 1,
 
 A misread log would get a confident answer to another question. So a stage that finds two plausible readings,
 as in ``1,1,2 1,1``, raises WrongUsage and says how to write the logs. The exception is an unlabelled first
-row such as ``1 2 3``, which may be a log or a header. It is read as a log, with a warning.
+line such as ``1 2 3``, which may be a log or a header. It is read as a log, with a warning.
 
 This module checks only the notation. `question` checks the limits, and whether Raft can have such logs.
 """
@@ -97,7 +104,7 @@ def _rows_of_line(line: str) -> list[str]:
     has_spaces = re.search(r"\d +\d|[?-]", line)
     # As in "1,1,2 1,1": either the commas or the spaces could separate the logs.
     is_mixed = re.search(r"\d,\d", line) and re.search(r"[\d,?-]\s+[\d?-]", line)
-    # As in "1 1 2 1 1": the wider gap could separate two logs, or be an accident.
+    # As in "1 1 2  1 1": the wider gap could separate two logs, or be an accident.
     is_uneven = re.search(r"\d \d", line) and re.search(r"\d  +\d", line)
     if is_mixed or is_uneven or ("|" in line and not has_spaces):
         raise WrongUsage(f'it is unclear where each log of {line!r} ends; use slashes, as in "1,1,2 / 1,1"')

@@ -73,7 +73,7 @@ class Timers:
                         self._owned[process, kind.name].append(action)
 
     def owned(self, server: str, *kinds: str) -> list[Action]:
-        """Return the actions of these kinds that a server can initiate, whether or not they are now enabled."""
+        """Return the actions of these kinds that a server can initiate, whether enabled or not."""
         return [action for kind in kinds for action in self._owned.get((server, kind), ())]
 
     def on_message(self, message: Message, *kinds: str) -> list[Action]:
