@@ -1,7 +1,7 @@
 """Condense a long run into a few titled chapters. This is called folding.
 
 Most steps of a large model are routine, so a list of them hides what happened. The scenario therefore gives
-each notable step *headlines*, such as "cp1 dies" or "cp2 becomes etcd's leader". Each step with headlines
+each notable step *headlines*, such as "cp1 dies" or "the user's request times out". Each step with headlines
 ends a chapter, and neighbouring chapters are joined until at most `MAX_CHAPTERS` remain. A chapter's title is
 made of its headlines. If a script has captions, those determine the chapters instead.
 

@@ -5,8 +5,9 @@ outcome. Crashes, partitions and their repairs always stay, and so do the scenar
 Unlike shrinking, slicing never reorders or replaces a step, so each keeps its number. It ignores the
 bounds, because a bound on messages in flight forces deliveries that have nothing to do with the outcome.
 
-For example, a vote that no election needed is dropped, and so is the delivery of its response. The result is
-replayed once more from the initial state. If it does not have the trace's outcome, the whole trace is kept.
+For example, a request that the outcome does not need is dropped, and so is the delivery of its response. The
+result is replayed once more from the initial state. If it does not have the trace's outcome, the whole trace
+is kept.
 """
 
 from collections.abc import Callable, Collection, Iterator, Sequence
