@@ -1,4 +1,4 @@
-"""Abbreviate the actions of a Kubernetes cluster's trace, so that its link fits on a slide.
+"""Abbreviate the actions of a whole cluster's trace, so that its link fits on a slide.
 
 Such a trace has many actions, but most are routine steps that a verb would take anyway. ``["settle", 90]``
 stands for the first 90 steps of that verb. Any other action is given by a short digest, which identifies it

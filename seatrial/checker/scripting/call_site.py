@@ -72,7 +72,7 @@ class CallSite:
     def tests_identity(self, selectors: Collection[str]) -> bool:
         """Return whether `statement` uses ``in``, ``not in``, or an attribute that is named in `selectors`.
 
-        A statement such as ``assert cluster.leader == n1`` asks which member has a role, not whether two
+        A statement such as ``assert cluster.primary == n1`` asks which member has a role, not whether two
         states are equal.
         """
         return any(

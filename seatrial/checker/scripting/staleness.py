@@ -3,8 +3,8 @@
 A view is a snapshot, which never changes. That is easy to forget::
 
     server = cluster["n1"]
-    cluster.elect("n1")
-    assert server.term == 0  # passes, although the term is 1 by now
+    cluster.crash("n1")
+    assert server.is_up  # passes, although n1 is down by now
 
 Views cannot simply follow the cluster, because a comparison such as ``cluster["n1"].term > server.term``
 relies on the old value. So `Cluster` returns proxies. A proxy always gives the value in its snapshot. If the
@@ -49,10 +49,10 @@ class Watcher:
         self._parts: dict[Hashable, Part] = {}
         self._parts_length: int | None = None
         self._selected: set[Hashable] = set()
-        """The parts that had a role, such as ``leader``, when the script took them from the cluster."""
+        """The parts that had a role, such as ``primary``, when the script took them from the cluster."""
 
     def watch_member(self, view: ClusterView, name: str) -> Any:
-        """Return ``view[name]`` wrapped by `watch`, and note if it has a role such as ``leader``."""
+        """Return ``view[name]`` wrapped by `watch`, and note if it has a role such as ``primary``."""
         member = view[name]
         roles = _computed_fields(view)
         has_role = isinstance(member, Part) and any(getattr(view, role) is member for role in roles)
@@ -137,7 +137,7 @@ class Watcher:
         return isinstance(value, ClusterView) or (isinstance(value, Part) and value == self._current(value))
 
     def selectors(self) -> set[str]:
-        """Return the names of the view's properties whose value is a single part, such as ``leader``."""
+        """Return the names of the view's properties whose value is a single part, such as ``primary``."""
         view = self._run.view
         return {
             name
