@@ -44,7 +44,7 @@ class Finding:
         has_settled: Whether the recovery waited until nothing changed, so that a stall is a violation.
         story: The actions before the recovery. With the `seed`, they repeat the run for a shrinker.
         seed: The seed of the recovery.
-        troubles: The situations that were provoked, if that took the place of a story and a recovery.
+        troubles: The names of the `Procedure.troubles` that the run provoked, instead of a recovery.
         case: For a sampled search, the user's case with the size and the bounds that the run needs.
         trace: For a sampled search, the run's trace, unless it has a step that the scenario cannot name.
         is_verdict: For a sampled search, whether this is a violation that the user's settings allow.
@@ -75,7 +75,10 @@ class Finding:
 
     @builtins.property
     def is_violation(self) -> bool:
-        """Whether this is more than bounded evidence."""
+        """Whether the run violates a safety property, or leaves a goal unmet after the system has settled.
+
+        Any other finding only shows that a goal was not met within a number of steps.
+        """
         return self.is_unsafe or self.has_settled
 
     @builtins.property
@@ -120,7 +123,10 @@ class Finding:
 
 @frozen
 class Sample:
-    """The sampled runs at one size. `recovering_steps` counts the steps of those with a full recovery."""
+    """Counts of the sampled runs at one cluster size, whose parameters are in `group`.
+
+    `recovering_steps` counts the steps of the runs that had a full recovery check.
+    """
 
     group: Mapping[str, int]
     runs: int = 0

@@ -37,7 +37,10 @@ def allow_module(module: str) -> None:
 
 
 def allow_properties(added: Iterable[AddedProperty]) -> list[AddedProperty]:
-    """Let traces name some properties, and return them. Raises WrongUsage if they are not a collection."""
+    """Return the user's properties as a list, and record that trace files may refer to them by name.
+
+    Raises WrongUsage if `added` is a single property rather than a collection.
+    """
     if isinstance(added, str | Property | LivenessProperty) or not isinstance(added, Iterable):
         name = getattr(added, "__name__", "my_property")
         raise WrongUsage(f"properties must be a list; write properties=[{name}]")
@@ -66,7 +69,7 @@ def recorded_property(reference: str) -> Any:
 
 
 def prepare_scenario(scenario: Scenario, added: Iterable[AddedProperty]) -> None:
-    """Show a scenario the code of the properties that `with_properties` will add once it is built."""
+    """Pass the functions of the user's properties to `Scenario.prepare_for`, before the model is built."""
     code: list[object] = []
     for item in added:
         value = find_function(reference_name(item)) if isinstance(item, str) and ":" in item else item
@@ -132,7 +135,10 @@ def _is_anonymous(function: object) -> bool:
 
 
 def _reference(value: Any) -> LocalName:
-    """Return ``module:name``, if that finds a property again. In memory, the name carries the property."""
+    """Return the ``module:name`` under which a trace can import a property, or else just the property's name.
+
+    The result also holds the property itself, so a trace in memory replays in either case.
+    """
     function, owner = (value.__func__, type(value.__self__)) if ismethod(value) else (value, None)
     if owner is not None:
         candidates = [f"{owner.__module__}:{owner.__qualname__}.{value.__name__}"]
@@ -180,7 +186,11 @@ def find_function(reference: str) -> Any:
 
 
 def cause_of(scenario: Scenario, system: System, violation: Violation) -> BaseException | None:
-    """Return the exception with which a user's function fails at the end of a run, for pytest to explain."""
+    """Call the user's violated property again at the end of the run, and return the exception that it raises.
+
+    pytest shows it as the cause of the failure. Returns None for a built-in property, or if nothing is
+    raised.
+    """
     prop = next((prop for prop in scenario.properties if prop.name == violation.property), None)
     evaluate = getattr(prop and prop.check, "evaluate", None)
     if prop is None or evaluate is None:

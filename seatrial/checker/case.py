@@ -91,9 +91,10 @@ class CaseSettings:
 
 
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
-    """Add the scenarios that have the mutant's features.
+    """Return the settings with `related` set to the other scenarios that exercise the mutant's changed rules.
 
-    The first of them replaces a scenario that refuses the mutant, or that lacks the selected property.
+    If the user's scenario refuses the mutant, or lacks the selected property, the first suitable scenario
+    replaces it.
     """
     if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
         return settings
@@ -110,7 +111,10 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
 def try_related(
     settings: CaseSettings, attempt: Callable[[CaseSettings], T], on_refusal: Callable[[str], None]
 ) -> Iterator[T]:
-    """Yield the result of `attempt` for each related scenario. `on_refusal` gets a sentence on any other."""
+    """Yield the result of `attempt` for each related scenario.
+
+    If an attempt raises WrongUsage, that scenario is skipped, and `on_refusal` is called with the reason.
+    """
     for other in settings.related:
         try:
             yield attempt(other)
@@ -203,7 +207,10 @@ class Case:
 
     @property
     def has_own_bounds(self) -> bool:
-        """Whether the question is about certain bounds: a built-in mutant's, a run's or a witness's."""
+        """Whether the case has a mutant with a mutation test here, a starting run or a selected witness.
+
+        Such a case asks about its own bounds only, so a check does not add the scenario's further searches.
+        """
         return bool(self.scenario.find_mutation_test(self.mutant) or self.start or self.witness)
 
     def recovery(self) -> Recovery | None:
@@ -211,7 +218,7 @@ class Case:
         return self.scenario.recovery(self.parameters, self.whole_system)
 
     def settings(self) -> dict[str, Json]:
-        """Return what identifies the case in a checkpoint, besides its names."""
+        """Return the parameter values, added properties and starting trace that a checkpoint must match."""
         values = self.scenario.display_values(self.values)
         settings: dict[str, Json] = {
             "added properties": self.added,
@@ -233,7 +240,7 @@ class Case:
         return remarks
 
     def survival_remark(self, runs: int) -> str:
-        """Return the sentence for another report that the mutant has passed in this case too."""
+        """Return the remark "It also survived in <this scenario>", for the main report of a mutant."""
         return say("It also survived in {} (random runs: {}).", Identifier(self.name), f"{runs:,}")
 
     def with_remarks(self, *remarks: str) -> "Case":
@@ -369,7 +376,11 @@ def _with_fixed(scenario: Scenario, values: Mapping[str, Any], fixed: Collection
 
 @contextmanager
 def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield values by the names of the parameters. Errors in the block name them as `keywords` does."""
+    """Convert Python keyword arguments to parameter values, such as ``in_flight=2`` to ``{"in-flight": 2}``.
+
+    This context manager yields the converted values. If its block raises WrongUsage, command-line options in
+    the message are replaced by the keywords. An unknown or repeated keyword raises WrongUsage too.
+    """
     __tracebackhide__ = True
     names, written = [parameter.name for parameter in scenario.parameters], dict[str, str]()
     labelled = {parameter.label: parameter.name for parameter in scenario.parameters if parameter.label}

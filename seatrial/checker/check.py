@@ -162,7 +162,11 @@ def _with_exposing_faults(settings: CaseSettings, *, has_checkpoint: bool) -> Ca
 
 
 def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result:
-    """Let HOLDS stand only if a mutant's determinism was checked, and everything required has occurred."""
+    """Return the result, with HOLDS downgraded if it is not justified.
+
+    It becomes INCOMPLETE if a limit stopped the mutant's determinism check, and VACUOUS if anything is
+    `unexercised`.
+    """
     if result.verdict is not Verdict.HOLDS:
         return result
     if case.rule_monitor and (limit := case.rule_monitor.stop):
@@ -257,7 +261,10 @@ def find_unexercised(
 
 
 def _excused_by_size(case: Case) -> frozenset[str]:
-    """Return what cannot occur at this size, unless that leaves the user's own question untested."""
+    """Return the witnesses, properties and action kinds that are excused as impossible at this size.
+
+    Nothing is excused if that could hide that the user's mutant or selected property was never tested.
+    """
     impossible = case.scenario.impossible(case.parameters).difference(case.added)
     if impossible and (calls := case.rule_calls()) and not calls.deviations:
         return frozenset()

@@ -41,7 +41,10 @@ def hypothesis_test(function: F) -> F:
 
 
 def parameter_key(function: Any) -> bytes:
-    """Take the key that tells apart the cases of a parametrized `hypothesis_test`. Other tests have none."""
+    """Remove and return the database key that Hypothesis's pytest plugin gave a parametrized test case.
+
+    The result is empty for a test that is not parametrized.
+    """
     return bytes(vars(function.hypothesis.inner_test).pop(DIGEST, b""))
 
 

@@ -191,7 +191,10 @@ def command_line(verb: str, scenario: str, mutant: str | None, *options: str) ->
 def how_to_repeat(
     verb: str, case: Case, given: Mapping[str, object], options: Iterable[tuple[str, object]]
 ) -> list[str]:
-    """Return the remarks that name the command for a scenario which a mutant has selected, if one has."""
+    """Return two remarks, a lead-in and the command that repeats a finding in the scenario of `case`.
+
+    The list is empty unless seatrial chose that scenario for the mutant, and a command can name the mutant.
+    """
     if case.origin is None or case.origin.asked is None or isinstance(case.mutant, LocalName):
         return []
     words = [*options_of(case.scenario, given, always=given)]

@@ -57,9 +57,11 @@ class Start:
         )
 
     def remaining(self, prop: LivenessProperty) -> tuple[LivenessProperty, ...]:
-        """Return what a liveness property still requires of the runs that begin at the end of this one.
+        """Return the liveness properties to check from the end of this run, in place of `prop`.
 
-        A goal that this run has triggered but not reached is a further part, with the same name.
+        There are none if the run has already met an "eventually" goal. If the run has triggered the goal
+        without meeting it, and the trigger no longer holds, an "eventually" property with the same name is
+        added to `prop`.
         """
         arguments = [goal_argument(prop, state.locals) for state in self.states]
         met = [index for index, argument in enumerate(arguments) if prop.unmet_goal(argument) is None]
@@ -134,7 +136,11 @@ def warn_if_outdated(scenario: Scenario, start: Trace | None) -> None:
 
 
 def start_of(replayed: Replay, system: System, properties: Sequence[Property]) -> Start:
-    """Take a recorded run on a system. It ends before its first violation, which a search then finds."""
+    """Take the steps of a recorded run on `system`, and return the `Start` from which a search continues.
+
+    If a step violates one of the `properties`, the start ends just before it, so that the search finds that
+    violation. Raises WrongUsage if a step is impossible or exceeds a bound.
+    """
     what = f"cannot start from {replayed.trace.id}"
     actions = follow(system, replayed.run)
     if len(actions) < len(replayed.run):
@@ -163,9 +169,10 @@ def start_of(replayed: Replay, system: System, properties: Sequence[Property]) -
 
 
 def follow(system: System, run: Sequence[Action]) -> tuple[Action, ...]:
-    """Return the actions of a system for a run with other bounds, up to the first that is impossible.
+    """Translate a run that was recorded with other bounds into the actions of `system`.
 
-    Bounds are ignored. A budget of 0 may remove a guard from an action, so its description identifies it too.
+    The result ends before the first impossible step. Bounds are ignored. A budget of 0 may remove a guard
+    from an action, so an action also matches by its kind and description.
     """
     state, actions = system.initial(), []
     static = {action: action for listed, _ in system.action_table for action in listed}

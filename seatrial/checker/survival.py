@@ -14,7 +14,7 @@ from seatrial.support.text import Identifier, joined, say
 
 @frozen(slots=False)
 class Row:
-    """Single failures with the same effects, at worst. ``row["writes"]`` is one of those.
+    """A row of the table of single failures: the failures that have the same worst-case effects.
 
     Attributes:
         failure: Its label, such as "w1 or w2 dies".
@@ -75,13 +75,13 @@ class Survival:
         tolerated: For each category, the most failures of it alone after which every selected goal is
             met. It is empty if none is selected.
         outage: The incidents of the shortest sequence after which a goal fails, or None if there is none.
-        cause: Why that goal fails.
+        cause: The reason why that goal fails.
         goals: The status of each goal, as for a property.
         table: The effects of each single failure. It is empty unless all of them were searched.
         tolerated_by_goal: Like `tolerated`, for each selected goal alone.
         left_out: The usual goals that are not selected.
-        interruption: When a workload first stops serving, even for a while.
-        violation: When a property is first violated, which ends the search.
+        interruption: The shortest sequence after which a workload stops serving, even for a while.
+        violation: The shortest sequence that violates a property, which ends the search.
         assumptions: What the answer assumes, and what the search leaves out.
         remarks: The sentences that follow the answer, so that it is not misread.
         caveats: The items of `assumptions`.
@@ -253,7 +253,10 @@ class Survival:
             )
 
     def other_goals(self) -> Iterator[str]:
-        """Yield the answers of the goals that tolerate more than all together."""
+        """Yield clauses such as "judged only by X, survives any 2 hosts".
+
+        They cover the goals that tolerate more failures on their own than all selected goals do together.
+        """
         answers: dict[str, list[str]] = {}
         for goal, tolerated in self.tolerated_by_goal.items():
             if tolerated != self.tolerated:
@@ -286,7 +289,7 @@ class Survival:
 
 
 def in_order(events: Iterable[str]) -> str:
-    """Join events so that each has a visible beginning. One of them may contain "and" or a comma."""
+    """Join events with ", then ". A plain comma would be ambiguous, since an event may contain one."""
     return joined(say(", then "), events)
 
 

@@ -158,7 +158,12 @@ class ViewCheck:
 
     @contextmanager
     def _watching_reads(self, state: object) -> Iterator[None]:
-        """Check the reads of slots that are `compared_once_read`, even if the user's code catches errors."""
+        """Track the user's reads of the views' lazily compared fields, such as the messages.
+
+        Raises `NeedsMessages` if it reads messages that `state` lacks, and WrongUsage if it reads a field
+        that a comparison of views has ignored. Counters are used because the user's code might catch an
+        exception.
+        """
         reads = dict(SLOT_USE.reads)
         ignored = dict(SLOT_USE.ignored)
         try:
@@ -215,7 +220,7 @@ class ViewCheck:
         return False, result if isinstance(result, str) else ""
 
     def _refuse_misuse(self, error: Exception) -> None:
-        """Raise WrongUsage for an exception that says nothing about the state."""
+        """Raise WrongUsage if `error` is a mistake in the property, such as a misspelled field."""
         if isinstance(error, AttributeError) and self._test is not None and error.obj is self._test:
             problem = f"self.{error.name} is not set; an attribute from a fixture exists only under pytest"
             if error.name in _fields_of(self.view):

@@ -7,4 +7,4 @@ from seatrial.core.parameter import Parameter
 
 @frozen
 class Argument(Parameter):
-    """An argument of a scenario's function. It may set any bounds, whatever their names."""
+    """A parameter from the arguments of a ``@scenario`` function. It may set bounds of any name."""

@@ -1,4 +1,4 @@
-"""What a verdict assumes or leaves out."""
+"""`Caveat`, an assumption or an omission that qualifies a verdict."""
 
 from enum import Enum
 
@@ -34,7 +34,11 @@ class CaveatKind(Enum):
 
 @frozen
 class Caveat:
-    """A caveat. Its `remedy` is a command that checks the rest, or names the option that changes it."""
+    """An assumption or an omission that qualifies a verdict, such as "liveness was not checked".
+
+    Its `remedy`, if any, is a command that checks the omitted part, or names the option that changes the
+    assumption.
+    """
 
     kind: CaveatKind
     text: str

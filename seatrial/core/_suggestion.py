@@ -23,7 +23,7 @@ class Promise(Enum):
     VIOLATION = "violation"
     """The command finds a counterexample."""
     NO_SUCH_OUTAGE = "no-such-outage"
-    """The reported goal no longer fails after so few events. Another outage may take its place."""
+    """The reported goal no longer fails within as many events. Another outage may take its place."""
 
 
 @frozen

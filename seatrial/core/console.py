@@ -1,4 +1,4 @@
-"""`Console`, which tells ``seatrial play`` how to show a scenario's verbs as a picture and buttons."""
+"""`Console`, with which ``seatrial play`` shows a scenario's verbs as a picture and buttons."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterable, Sequence

@@ -6,7 +6,7 @@ from attrs import frozen
 
 
 class Importance(IntEnum):
-    """How long a headline stays when a run has more of them than fit. Faults are `KEY`."""
+    """The priority of a headline. The least important are omitted first. Faults are `KEY`."""
 
     MINOR = 0
     NORMAL = 1

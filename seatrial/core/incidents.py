@@ -15,10 +15,10 @@ HealthT = TypeVar("HealthT")
 
 @frozen
 class Incident:
-    """A failure or a repair, as the call of a story's verb.
+    """A failure or a repair, given as the scripting verb and the arguments that cause it.
 
-    `category` is host, zone, partition, condition or program. A failure that `is_counted` is one of those in
-    "survives any 2 hosts", or the like.
+    `category` is host, zone, partition, condition or program. A failure that `is_counted` contributes to
+    statements such as "survives any 2 hosts".
     """
 
     verb: str
@@ -76,7 +76,10 @@ class Diagnosis:
 
 @frozen
 class Course(Generic[HealthT]):
-    """The health before a failure, right after it and after settling, and why each `unmet` goal fails."""
+    """One outcome of a failure: the system's health before it, right after it, and after settling.
+
+    `unmet` maps each goal that fails in the end to the reason.
+    """
 
     before: HealthT
     during: HealthT
@@ -86,12 +89,12 @@ class Course(Generic[HealthT]):
 
 @frozen
 class Division:
-    """The search over events that comes closest to some parameters.
+    """How a check divides the user's parameters between a search over events and random runs.
 
     Attributes:
-        events: The length of its sequences, or 0 if the parameters allow no event.
-        parameters: The parameters that it accepts.
-        uncovered: The names of those that allow more than it tries. They are left to random runs.
+        events: The length of the search's sequences, or 0 if the parameters allow no event.
+        parameters: The parameter values that the search accepts.
+        uncovered: The parameters that allow more than the search tries. They are left to random runs.
         exceeded: The names of the budgets of failures that allow more events than the sequences have.
     """
 
@@ -102,7 +105,10 @@ class Division:
 
 
 class FieldKind(Enum):
-    """What a field of a view holds. Only the fields of a part can be read, and collections have no order."""
+    """The type of a view's field: a plain value, a record (`PART`), or an unordered collection of either.
+
+    The analysis of a user's property allows attribute access only on a record.
+    """
 
     VALUE = "value"
     VALUES = "values"
@@ -111,7 +117,7 @@ class FieldKind(Enum):
 
 
 class Merging(Enum):
-    """Which of the model's keys identifies a state, if any."""
+    """How settled states are merged: by the coarse or the detailed `FailureModel.key`, or not at all."""
 
     COARSE = "coarse"
     DETAILED = "detailed"
@@ -119,7 +125,10 @@ class Merging(Enum):
 
 
 class FailureModel(Protocol):
-    """Takes a run from one settled state to the next.
+    """The scenario's part of a search over events: it lists incidents, settles the system and checks goals.
+
+    Settling may involve choices, such as which server is elected. `proceed` takes one and returns the next
+    alternatives, so that the search can try them all. A goal is checked by a *trial*, such as a write.
 
     Args:
         script: The run, which the search rewinds.
@@ -162,12 +171,15 @@ class FailureModel(Protocol):
 
     @staticmethod
     def room_after(_values: Mapping[str, Any], _given: Collection[str], _states: Any, /) -> dict[str, Any]:
-        """Return the parameters that give the trials room after a story which ends in these local states."""
+        """Return the capacities to raise so that goals can be checked after a story ends in these states.
+
+        For example, the new pod of a trial needs a node with room for it.
+        """
         return {}
 
     @staticmethod
     def is_usual(_states: Any, /) -> bool:
-        """Return whether a `key` that is not detailed holds for one incident after these local states."""
+        """Return whether the coarse `key` can merge the states one incident after these local states."""
         return False
 
     @staticmethod
@@ -190,12 +202,18 @@ class FailureModel(Protocol):
     def diagnose(
         _values: Mapping[str, Any], _view: Any, _outage: Sequence[Incident] | None, _goal: str | None, /
     ) -> Diagnosis:
-        """Explain the state in which a goal fails after the incidents of an outage, or else the first one."""
+        """Explain an outage, given its incidents, the goal that fails, and the view of the failing state.
+
+        Without an outage, the view is that of the first settled state.
+        """
         return Diagnosis()
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:  # noqa: ARG004  # a default
-        """Qualify an answer without an outage. After `interruption`, if any, the `interim_goal` fails."""
+        """Return sentences for a report without an outage.
+
+        `interruption` has the incidents after which the `interim_goal` fails, if there are any.
+        """
         return ()
 
     @staticmethod
@@ -218,7 +236,10 @@ class FailureModel(Protocol):
         """Like `proceed`, for the choices that lead from an initial state to the first settled ones."""
 
     def preludes(self, incidents: Sequence[Incident]) -> Mapping[Hashable, Sequence[Incident]]:
-        """Return choices for `proceed` that vary what `key` omits, with the incidents that each affects."""
+        """Return extra choices for `proceed` before an incident, each with the incidents that it affects.
+
+        They vary something that `key` omits, such as which member leads.
+        """
 
     def symmetry_class(self) -> Hashable:
         """Return a value that is equal after incidents which differ only in the names of hosts and zones."""
@@ -227,7 +248,7 @@ class FailureModel(Protocol):
         """Return whether the state in which these choices are due counts as right after the incident."""
 
     def health(self) -> Hashable:
-        """Return what `effects` needs to know about this state."""
+        """Return a summary of the current state, from which `effects` and `interruption` are computed."""
 
     def interruption(self, health: Any) -> str | None:
         """Return why the `interim_goal` fails in a state with this health, if it does."""
@@ -239,7 +260,10 @@ class FailureModel(Protocol):
         """Let time pass, with the default for every choice."""
 
     def proceed(self, choice: Any) -> Sequence[Hashable]:
-        """Make a choice, or begin with None. Return the next alternatives, or none once it has settled."""
+        """Make a choice, or start settling if it is None, and continue until the next choice is due.
+
+        Returns the alternatives of that choice. There are none once the system has settled.
+        """
 
     def key(self, choices: Sequence[Any], *, is_detailed: bool) -> Hashable:
         """Return a value that is equal for states with the same future, in which `choices` are due.
@@ -251,10 +275,11 @@ class FailureModel(Protocol):
         """Like a `key` that is not detailed, for states after which no incident follows."""
 
     def unmet_goals(self, *, is_detailed: bool) -> Iterator[tuple[str, str]]:
-        """Yield each of the `goals` that fails, and why. Meanwhile, the run ends with the evidence.
+        """Try each of the `goals`, and yield the name of each that fails, with the reason.
 
-        Unless it `is_detailed`, the model may skip choices that matter only with a mutant or after a story.
+        At each yield, the run ends with the steps that show the failure. Unless `is_detailed`, the model may
+        skip choices that matter only with a mutant or after a story.
         """
 
     def leave_mark(self) -> None:
-        """Store something that later states must still have, if that is possible."""
+        """Write a value before an incident, if possible, so that the properties can notice its loss."""

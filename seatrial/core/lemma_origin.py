@@ -1,4 +1,10 @@
-"""Remember a lemma as it was defined, so that late binding and shadowing cannot hide a false claim."""
+"""Remember a lemma as it was defined, so that late binding and shadowing cannot hide a false claim.
+
+A lemma is proved some time after its definition. If a loop defines one for each ``n``, they may all see the
+last ``n`` by then. If two have the same name, only the second is left in the module. Either could drop a
+false claim silently. So `record_origin` copies the variables that the function reads, and notes the lemmas
+that share its name.
+"""
 
 import inspect
 from collections import defaultdict
@@ -50,7 +56,10 @@ class Origin:
 
     @property
     def is_filled_later(self) -> bool:
-        """Whether all that has changed is the contents of empty containers, and not in a loop of lemmas."""
+        """Whether the only changed variables are containers that were empty at definition.
+
+        It is false if several lemmas share the name, as those of a loop do.
+        """
         changed = {id(binding.current_value) for binding in self.changed}
         return self.namesakes.count == 1 and bool(changed) and changed.issubset(map(id, self.empty))
 

@@ -39,7 +39,7 @@ class Operation(NamedTuple):
 
 
 class Span(NamedTuple):
-    """When an operation ran. It precedes those that start at or after its end, which follows its start."""
+    """The interval in which an operation ran. It precedes those that start at or after its `end`."""
 
     start: int
     end: float

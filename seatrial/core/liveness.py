@@ -81,7 +81,7 @@ class LivenessProperty:
     family: str | None = None
     """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
     footprints: tuple[Footprint, ...] = field(default=(), eq=False, kw_only=True)
-    """Those of the goal and the trigger, if both have one."""
+    """The footprints of the goal and the trigger, if both have one."""
     source: str | None = field(default=None, eq=False, kw_only=True)
     """As for `Property`."""
     kind: ClassVar[PropertyKind] = PropertyKind.LIVENESS

@@ -162,7 +162,7 @@ class OptionalParameter(Parameter):
 
 @frozen
 class RoomParameter(OptionalParameter):
-    """A capacity that ``check --events`` raises for its trials, unless the user has set it.
+    """A capacity that ``check --events`` may raise to check its goals, unless the user has set it.
 
     If the user sets it to its default, the case and its traces list it as `fixed`.
     """
@@ -186,7 +186,7 @@ class EventsParameter(OptionalParameter):
 
 
 def is_lower(bound: int | str | None, other: int | str | None) -> bool:
-    """Compare two bounds, where None is no limit."""
+    """Return whether `bound` is an integer below `other`, where None means no limit."""
     return isinstance(bound, int) and (other is None or (isinstance(other, int) and bound < other))
 
 

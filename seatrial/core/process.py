@@ -146,7 +146,10 @@ UNDECIDED: Any = object()
 
 
 def with_batches(react: React, react_all: ReactAll | None) -> React:
-    """Return `react` with a quicker way to answer many queries. A wrapper does not inherit it."""
+    """Return `react` with `react_all` attached, a faster function that answers many queries in one call.
+
+    `batches_of` retrieves it. A function that wraps the result does not inherit it.
+    """
     if react_all is not None:
         react = partial(react)
         vars(react)["react_all"] = react_all

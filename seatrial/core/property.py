@@ -63,7 +63,7 @@ class Shape(Enum):
 
 
 class Footprint(Protocol):
-    """Tells which parts of its local states a property reads. Each part has a bit, which it sets in `used`.
+    """Records which parts of the local states a property reads, as one bit for each part in `used`.
 
     A later call has the same result if its local states have the same projections for those bits.
     """
@@ -96,7 +96,7 @@ class Property:
     is_replaceable: bool = field(default=False, eq=False, kw_only=True)
     """Whether an added property of the same name replaces it. Programs may predate it, and have their own."""
     probe: Callable[[tuple[Any, ...]], None] | None = field(default=None, eq=False, kw_only=True)
-    """For `TRANSITION`: raises `NeedsMessages` if it matters how the messages change beside these states."""
+    """For `TRANSITION`: raises `NeedsMessages` if it reads messages in a step that changes no process."""
 
     def __call__(self, *arguments: Any) -> PropertyResult:
         return self.check(*arguments)
@@ -218,5 +218,8 @@ def instances_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]
 
 
 def replaceable(prop: Property) -> Property:
-    """Mark a property that a released scenario has gained. A program may have its own with that name."""
+    """Return a copy of a built-in property that a user's property of the same name may replace.
+
+    Use it when adding a property to a released scenario, since existing programs may already use that name.
+    """
     return evolve(prop, is_replaceable=True)

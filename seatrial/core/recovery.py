@@ -17,12 +17,12 @@ PHASES = (FAULTS_END, MINORITY_DOWN, MINORITY_CUT_OFF, MINORITY_RETURNS)
 """The captions of a recovery of a group of servers. A replay recognizes them, to translate them."""
 
 ENDLESS_STEPS = 2_000
-"""A sampled search, and the replay of its stall, take a phase of so many steps for endless."""
+"""A sampled search, and the replay of its stall, treat a phase with this many steps as endless."""
 
 
 @frozen
 class Goal:
-    """What a goal demands, its source, and the finding of a trace that misses it."""
+    """A recovery goal's description and source, and the message for a trace that does not meet it."""
 
     description: str
     cites: str
@@ -31,7 +31,7 @@ class Goal:
 
 @frozen
 class Stall:
-    """The answer of a `Procedure` that did not reach a goal: which one, and why not."""
+    """The result of a recovery that did not reach a goal: the goal's name, and the reason."""
 
     goal: str
     message: str
@@ -50,7 +50,7 @@ class Attempt:
 
     Attributes:
         goals: The goals to check.
-        judged: Those that were owed in some state, and were therefore checked.
+        judged: The goals that applied in some state, and were therefore checked.
         captions: The phases so far, each after the number of steps before it.
         is_brief: Whether the procedure may leave out its costly parts.
         min_steps: The steps that each phase gets even if the user's limit is lower.
@@ -85,7 +85,7 @@ class Procedure:
         recover: Returns None if every goal is reached.
         parameters: Larger bounds, with which the model has the actions that a recovery needs.
         settle: Lets time pass, without a repair. With it, a failure can shrink to a few incidents.
-        incidents: The kinds of those actions: faults, repairs and requests.
+        incidents: The action kinds that count as incidents: faults, repairs and requests.
         retry: Continues a run that has failed a goal, and returns whether the goal is then met.
         troubles: The names of some situations that random runs rarely bring together.
         provoke: Causes some of those, from the initial state. It returns the same as `recover`.
@@ -113,7 +113,7 @@ class Recovery:
     Attributes:
         goals: Their names.
         procedure: The steps that it takes.
-        interval: The check follows the first run, and then one in so many.
+        interval: The check follows the first run, and then every `interval`-th.
     """
 
     goals: tuple[str, ...]

@@ -15,7 +15,7 @@ RandomSource = Random
 
 @frozen
 class Suspicion:
-    """Properties that may be violated, or witnesses that may be reached.
+    """A state of a reduced search in which properties may be violated, or witnesses reached.
 
     Attributes:
         names: Empty for a state that is merely new, to which a fuzzer may steer.
@@ -51,13 +51,13 @@ class Exploration:
     unlimited: Sequence[str] = ()
 
     def add_doubt(self, reason: str) -> None:
-        """Record a doubt, unless there is an earlier one."""
+        """Record a reason why the search cannot show that the properties hold. Only the first is kept."""
         self.doubt = self.doubt or reason
 
 
 @frozen
 class Reduction:
-    """A way to search a scenario.
+    """A scenario's own exhaustive search, in which one state stands for many states of the plain system.
 
     Attributes:
         engine: Its name in reports.

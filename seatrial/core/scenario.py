@@ -192,7 +192,7 @@ class Description:
     ) -> Sequence[Headline] | None:
         """Return the events of a step that a reader must see, given all local states before and after it.
 
-        A summary then tells a run by its headlines alone, in place of its steps and milestones.
+        A summary then describes a run by its headlines alone, in place of its steps and milestones.
         """
         return None
 
@@ -436,7 +436,7 @@ class Scenario:
         return (self,)
 
     def survivor_remarks(self, mutant: str) -> Sequence[str]:
-        """Return sentences on what this scenario has left out for a mutant that has passed."""
+        """Return remarks for a mutant that passed, naming the features that this scenario left out."""
         return ()
 
     def exposures(self) -> Mapping[str, Exposure]:
@@ -462,7 +462,7 @@ class Scenario:
         return ()
 
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
-        """Return the sizes at which the stories of its `recovery` are sampled. They agree with `given`."""
+        """Return the parameters of each cluster size for sampled runs, except those the user has `given`."""
         return ()
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
@@ -470,7 +470,7 @@ class Scenario:
         return ()
 
     def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
-        """Return the changes that give smaller groups, smallest first, if this one may be too large."""
+        """Return parameter changes for smaller clusters, smallest first, if this one may be too large."""
         return ()
 
     def settled_goals(self) -> Sequence[Property]:
@@ -507,7 +507,7 @@ class Scenario:
         return [parameter for parameter in optional if parameter.stored_default is not None]
 
     def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
-        """Return the values that an earlier release may have meant by omitting them from a trace."""
+        """Return the parameters that a stored trace omits ambiguously, with their possible former values."""
         return {}
 
     def is_outdated(self, values: Mapping[str, Any]) -> bool:
@@ -593,7 +593,7 @@ class Scenario:
         return found if found or current_property(name) == name else self.named(current_property(name))
 
     def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
-        """Return what need not have occurred, given the number of actions taken of each kind."""
+        """Return the properties and action kinds that need not have occurred, given the actions `taken`."""
         return self.not_required(values)
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:

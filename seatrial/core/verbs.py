@@ -208,7 +208,7 @@ class Verbs:
             raise self.script.impossible("settle", reason)
 
     def _known(self, names: Sequence[Any], verb: str, members: Collection[str] = ()) -> Sequence[str]:
-        """Return some names. Raises WrongUsage unless each is one of `members`, by default a process."""
+        """Return `names`. Raises WrongUsage unless each is in `members`, by default the processes."""
         members = members or self.script.members
         if not names:
             raise WrongUsage(f"{verb} needs a name; use one of {', '.join(members)}")

@@ -114,7 +114,7 @@ def compared_once_read(slot: str) -> Callable[[type[T]], type[T]]:
 
 
 def read_slot(view: object, slot: str) -> Any:
-    """Return a slot that is `compared_once_read`, or None if it is empty."""
+    """Return the value of a view's `compared_once_read` slot, or None if it is unset, and record the read."""
     SLOT_USE.reads[slot] += 1
     if hasattr(view, "_was_confused"):  # a cache may have returned it in place of another
         SLOT_USE.ignored[slot] += 1
@@ -273,7 +273,7 @@ class Part:
     __slots__ = ("_may_be_key", "_was_confused", "_was_read")  # see `hash_as` and `read_slot`
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
-    """The fields that tell it from others of its class, in any state."""
+    """The fields that distinguish it from others of its class, in any state."""
 
     _is_separate_key: ClassVar[bool] = False
     """Whether it is `hashed_separately`."""
@@ -294,10 +294,10 @@ _references: dict[str, str] = {}
 
 
 def reference_to(name: str) -> str:
-    """Return a name for a list of members, such as ``voters``. The member equals it, even in a set.
+    """Return the string object to use for `name` in a list of members, such as ``voters``.
 
-    ``{server, "n1"}`` must keep two items, and a name must stay a plain string. So only its identity can tell
-    that a string stands for a member.
+    A member equals this object, even in a set, although comparing it with any other string is an error.
+    ``{server, "n1"}`` must keep two items, and a name must stay a plain string, so only identity can mark it.
     """
     return _references.setdefault(name, name.encode().decode())  # a copy, which nothing else has
 

@@ -27,7 +27,7 @@ def add(question: Question, known: Known) -> Known:
 
 
 def why_it_survived(question: Question, case: Case) -> Iterator[str]:
-    """Name the faults and features that the user has turned off, or has left out by naming a scenario."""
+    """Yield remarks on why a mutant may have passed: a fault or a feature was left out."""
     off = [
         Identifier(parameter.shown_name)
         for parameter in case.parameters_at_zero()

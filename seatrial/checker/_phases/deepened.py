@@ -35,7 +35,7 @@ REFINING_SECONDS = 20.0
 
 REFINING_STATES = 400_000
 REFINING_RUNS = 100
-"""After a violation, default deepening makes one look-ahead of so many runs, and one search."""
+"""After a violation, default deepening makes one look-ahead with this many runs, and one search."""
 
 LOOKAHEAD_RUNS = 500
 LOOKAHEAD_STEPS = 100
@@ -52,10 +52,11 @@ LookaheadResult = tuple[Mapping[str, int], Violation]
 
 
 def search(question: Question, known: Known) -> Known:
-    """Deepen a check that has passed. If a later search has found a violation, deepen briefly too.
+    """Run iterative deepening, if it is enabled and the check has passed so far.
 
-    If both find one, deepening's trace is reported. A command has that id with or without further searches,
-    and it may have been cited.
+    If a search after the first has found a violation, deepening still runs briefly. If it finds one too, its
+    trace is reported. The command thus gives the same trace id with or without further searches, which
+    matters because that id may have been cited.
     """
     found = known.report
     limits = question.limits
@@ -80,7 +81,7 @@ def search(question: Question, known: Known) -> Known:
 
 
 def _refine(searches: Searches, found: Report, first: Report, limits: Limits) -> Report:
-    """Take the first step of `deepen`. Return the violation that it finds, or else the one at hand."""
+    """Run one search of deepening. Return its report if it has a violation, or else `found`."""
     frontier = Frontier(first)
     increments = frontier.smallest()
     if increments is None:

@@ -21,8 +21,8 @@ LARGE_REDUCED_STATES = 5_000
 
 SMALL_LIMIT = 100_000
 QUICK_REDUCED_STATES = 400
-"""A limit on states up to the first asks for a short check. The correct protocol then has a reduction only if
-that needs no more than the second, because its states are slow. A mutant keeps it, to find the violation."""
+"""A limit of at most `SMALL_LIMIT` states asks for a short check. A reduction is slow, so the correct
+protocol then uses one only if it ends within `QUICK_REDUCED_STATES`. A mutant keeps it, to find the bug."""
 
 SYMMETRY_STATES = 1_000_000
 """The states that the engine may count for ``--symmetry``, after a reduction has given the verdict."""
@@ -101,7 +101,10 @@ def _run_or_postpone(known: Known, run: Run, large: int) -> Known:
 
 
 def _with_symmetry_counts(known: Known, plain: Run) -> Known:
-    """Prefer the engine's pass to a reduction's if it is small, because only it counts the merged states."""
+    """With ``--symmetry``, replace a reduction's pass by the engine's report, if that search is small.
+
+    Only the engine counts the states that symmetry merges.
+    """
     if not known.report.symmetric or not has_passed(known.report):
         return known
     counted = known.searches.run(plain.at_most(SYMMETRY_STATES))

@@ -95,7 +95,7 @@ class Frontier:
         return wider if self._is_valid(increments) else self.start
 
     def needed(self, needs: Mapping[str, int]) -> Increments:
-        """Return the smallest space whose bounds are at least `needs`."""
+        """Return the increments of the smallest state space whose bounds are at least `needs`."""
         return tuple(max(0, needs.get(bound.name, 0) - value) for bound, value in self.bounds.items())
 
     def summary(self, following: Increments | None, runs: int) -> Deepening:

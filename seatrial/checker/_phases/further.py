@@ -19,7 +19,7 @@ from seatrial.checker.search.budget import Budget, ending_early
 from seatrial.checker.search.verdict import not_started
 
 CITED_STATES = 10_000_000
-"""If another search finds a violation, each of the engine's still gets so many states. Its trace takes
+"""If another search finds a violation, each search of the engine still gets this many states. Its trace has
 precedence, because it is the shortest, and its id may have been cited."""
 
 SHARE_FOR_SAMPLES = 0.1
@@ -53,7 +53,7 @@ def search_until_halfway(question: Question, known: Known) -> Known:
 
 
 def leaves_room(first: Report) -> bool:
-    """Return whether a search has passed, and the user's question is about more than its bounds."""
+    """Return whether further searches follow: the first has passed, and its case has no bounds of its own."""
     return has_passed(first) and not first.case.has_own_bounds
 
 
@@ -116,14 +116,21 @@ def _run_job(known: Known, job: Job, run: Run) -> Report:
 
 
 def _after_doubt(job: Job, remaining: Sequence[Job], report: Report) -> list[Job]:
-    """Put the engine's searches first. If the user's properties caused the doubt, reduce without them."""
+    """Return the remaining jobs after a reduction could not decide `job`, with the engine's searches first.
+
+    If the job included the user's properties, which may be the cause, it and the other reductions run without
+    them.
+    """
     if job.further.reduction and _has_added(job, report):
         remaining = [later for other in (job, *remaining) for later in other.without_added(report.case)]
     return sorted(remaining, key=lambda other: other.further.reduction is not None)
 
 
 def _with_engine_trace(question: Question, known: Known, found: Report, jobs: Sequence[Job]) -> Report:
-    """After a reduction's violation, prefer one in the engine's remaining searches; see `CITED_STATES`."""
+    """After a reduction has found a violation, run the engine's remaining searches for a shortest trace.
+
+    Returns the first report that has a trace, or else `found`. `CITED_STATES` limits each search.
+    """
     if found.result.interrupted:
         return found
     for job in jobs:

@@ -64,7 +64,11 @@ class Job:
         return evolve(self, values={name: bounds.get(name, value) for name, value in self.values.items()})
 
     def without_added(self, case: Case) -> list["Job"]:
-        """Return what is left of the job once the reductions are known not to cover the user's properties."""
+        """Return the jobs that replace this one if reductions cannot check the user's properties.
+
+        A job of the engine is kept. A job with a reduction omits those properties, or is dropped if the user
+        has selected one of them.
+        """
         if self.further.reduction is None:
             return [self]
         return [] if _is_about_added(case) else [evolve(self, omits_added=True)]
@@ -129,7 +133,11 @@ def _includes(case: Case, larger: Mapping[str, Any], smaller: Mapping[str, Any])
 def _with_fewer_faults(
     first: Report, declared: Sequence[FurtherSearch], given: Mapping[str, object]
 ) -> Iterator[Job]:
-    """A larger fault budget includes the smaller ones, with which the searches can be finished."""
+    """Yield optional jobs that keep a further search's own fault budgets, if the user's include them.
+
+    Their runs are among those that the user has asked about, and their state spaces are small enough to
+    exhaust.
+    """
     scenario = first.case.scenario
     values = first.case.values
     faults = [item.name for item in scenario.parameters if item.is_fault and item.name in given]
@@ -179,7 +187,10 @@ def _is_about_added(case: Case) -> bool:
 
 
 def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
-    """Return a limit on states, unless the cost of the search was measured."""
+    """Return the limit on states for a further search, or None for no limit.
+
+    With the compiled engine and the default parameters, its cost is known, so its own limit applies.
+    """
     if further.reduction is not None:
         return min(further.max_states or MAX_REDUCED_STATES, MAX_REDUCED_STATES)
     if first.result.engine == REFERENCE:

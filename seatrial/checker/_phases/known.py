@@ -65,7 +65,7 @@ def has_passed(report: Report) -> bool:
 
 
 def stopped(report: Report, stop: Stop) -> Report:
-    """Note that a later search was stopped. That makes a check incomplete, unless it has a violation."""
+    """Return the report after a later search was stopped. It is INCOMPLETE unless it has a violation."""
     if report.result.violated:
         return evolve(report, result=evolve(report.result, interrupted=stop == CTRL_C))
     result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
@@ -80,5 +80,5 @@ def found_after(first: Report, found: Report) -> Report:
 
 
 def with_doubt(report: Report, doubt: str | None) -> Report:
-    """Add the reason why a reduction could not decide the check, if there is one."""
+    """Return the report with `doubt`, the reason why a reduction could not decide the check, if any."""
     return report if doubt is None else evolve(report, result=evolve(report.result, doubt=doubt))

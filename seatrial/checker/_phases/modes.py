@@ -45,7 +45,11 @@ UNCHANGED_SHARE = 0.1
 
 
 def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
-    """Return whether these phases apply to a scenario. That of a user keeps its search of all states."""
+    """Return whether ``check`` may itself choose between states, events and random runs for a scenario.
+
+    That needs a listed scenario with a `FailureModel`, on its current model. A user's own scenario always
+    gets a search of all states.
+    """
     if not hasattr(scenario.failure_model(), "divide"):  # a model of an earlier release may lack it
         return False
     return bool(find_listed(scenario.name)) and not scenario.is_outdated(given)
@@ -69,7 +73,11 @@ def _step_settings(question: Question) -> CaseSettings:
 
 
 def search_states(question: Question, known: Known) -> Known:
-    """Search all states within the scenario's budget, if that may end and events were not asked for."""
+    """Search all states, up to the scenario's budget of states.
+
+    This is skipped if the user's options ask about events, or give the search no chance to finish or find a
+    violation.
+    """
     settings = _step_settings(question)
     model = _model(question)
     names = [*settings.selected_names(), *(name.replace("_", "-") for name in question.never)]
@@ -106,7 +114,11 @@ def search_states(question: Question, known: Known) -> Known:
 
 
 def search_events(question: Question, known: Known) -> Known:
-    """Search sequences of events, unless the search of states has an answer or they cannot give one."""
+    """Search sequences of failures and repairs.
+
+    After a search of all states, this runs only if that search ran out of states, and events can express the
+    user's question.
+    """
     division = _division(question)
     scenario = resolve_scenario(question.settings.scenario)
     replaced = [

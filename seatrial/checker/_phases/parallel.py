@@ -31,7 +31,7 @@ FOR_THE_PARENT = frozenset({StopReason.MEMORY, StopReason.CTRL_C, StopReason.OTH
 """If one of these ends a child's search, the parent might get further, so it repeats that search."""
 
 GROWTH = 2
-"""A child is started only if it has room for so many times the parent's memory."""
+"""A child is started only if it has room for this many times the parent's memory."""
 
 
 @define

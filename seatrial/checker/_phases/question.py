@@ -62,7 +62,10 @@ class Question:
 
     @property
     def is_restricted(self) -> bool:
-        """Whether the user asks only about short runs, or about one search of their own scenario."""
+        """Whether the user has limited the depth, or asked for just one search of their chosen scenario.
+
+        A violation in a sampled run is then a warning, and not the verdict.
+        """
         return bool(self.limits.depth) or (self.extent is Extent.ONE_SEARCH and self.settings.asked is None)
 
     @property

@@ -1,4 +1,15 @@
-"""Run a scenario's `Reduction` within limits, and believe only what runs of the plain system confirm."""
+"""Run a scenario's `Reduction` within limits, and confirm its findings on the plain system.
+
+A reduction lets one state stand for many, so it may reach states that no real run does. It therefore reports
+a *suspicion* instead of a violation, with a way to attempt a real run to that state. For example, if it
+suspects that two servers lead one term, up to `ATTEMPTS` runs try to get there, and the properties are
+checked on each.
+
+A *doubt* is a reason why the reduction cannot decide the case, such as a suspected violation that no run
+confirms.
+
+The invariant: VIOLATED always comes with a run of the plain system, and a search with a doubt never passes.
+"""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -41,7 +52,7 @@ POLL_INTERVAL = 64
 
 
 def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
-    """Search a case. If the reduction cannot decide it, the result is incomplete and has a `doubt`."""
+    """Search a case with a reduction. If it cannot decide, the result is INCOMPLETE with a `doubt`."""
     search = _Search(reduction, case, limits, on_progress)
     stop = None
     try:

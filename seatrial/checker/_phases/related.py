@@ -60,7 +60,7 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
 
 
 def _with_limit_of(question: Question, report: Report, other: Report) -> Report:
-    """Add any limit that has ended the check of a related scenario."""
+    """Return `report` with the limit, if any, that ended the check of a related scenario in `other`."""
     stop = other.result.stop
     limit = question.later_limits.requested(stop)
     if limit is None and stop and stop.reason not in {StopReason.STATES, StopReason.ACTIONS}:

@@ -18,7 +18,7 @@ class Run:
         given: Its parameters.
         limits: Its limits.
         reduction: The scenario's own way to search, instead of the engine.
-        is_first: Whether it gets the user's exemptions, checkpoint and cluster.
+        is_first: Whether it gets the user's ``--never``, checkpoint and ``--cluster``, as the first does.
         omits_added: Whether the user's properties are left out.
     """
 

@@ -34,9 +34,9 @@ class Searches:
         )
 
     def run(self, run: Run, notice: str | None = None) -> Report:
-        """Return the report of a search. It is not repeated if it has gone as far as it now would.
+        """Return the report of a search. An earlier report is reused if these limits would get no further.
 
-        The user gets the `notice` if the search has to run.
+        The `notice` is shown to the user only if the search has to run.
         """
         for earlier, report in self._results:
             if evolve(earlier, limits=run.limits) == run:

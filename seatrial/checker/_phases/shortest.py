@@ -1,4 +1,4 @@
-"""The phase that prefers the trace of the ordinary first search. `CITED_STATES` says why."""
+"""The phase that looks for the shortest trace of a violation with the engine. `CITED_STATES` says why."""
 
 from attrs import evolve
 

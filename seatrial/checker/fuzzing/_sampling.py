@@ -27,7 +27,7 @@ from seatrial.support.shrinking import keeping_failure
 
 STEPS = 16_000
 MIN_STEPS = 500
-"""The steps at each size. With fewer than the second, building the models is not worthwhile."""
+"""The steps at each size. With fewer than `MIN_STEPS`, building the models is not worthwhile."""
 
 UNCHANGED_SHARE = 0.04
 """The effort for seatrial's own rules, which a benchmark tests for far longer."""
@@ -36,7 +36,7 @@ RECOVERY_SHARE = 0.25
 """The share of the steps that goes to stories with a full recovery. Every second of the others is probed."""
 
 MAX_FAILURES = 6
-"""The search goes on after a stall, or a run beyond the user's settings, until it has shrunk so many."""
+"""The search goes on after a stall, or a run beyond the user's settings, until this many have failed."""
 
 SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
@@ -118,7 +118,10 @@ def sampled_checks(
 
 @define
 class _Sampler:
-    """Makes `steps` steps at each size. The last three attributes become those of its `Samples`."""
+    """Makes sampled runs at each cluster size until they add up to `steps` steps.
+
+    It collects the results in `searches`, `finding` and `failures`, as described for `Samples`.
+    """
 
     _case: Case
     _given: Mapping[str, object]
@@ -201,7 +204,10 @@ class _Sampler:
 
 
 def _without_duplicates(check: RecoveryCheck, failure: Finding) -> Finding:
-    """Deliver each message once, if the story fails like that too. Shrinking only removes steps."""
+    """Return the failure with duplications replaced by plain deliveries, if the run still fails alike.
+
+    Shrinking cannot make this change, because it only removes steps.
+    """
     deliver = next(kind.for_message for kind in check.run.system.kinds if kind.name == "deliver")
     assert deliver is not None
     story = [deliver(step.message) if step.message and not step.consumes else step for step in failure.story]
@@ -210,7 +216,7 @@ def _without_duplicates(check: RecoveryCheck, failure: Finding) -> Finding:
 
 
 def _without_endless_steps(failure: Finding) -> Finding:
-    """Keep only the beginning of a phase that never comes to rest."""
+    """Return a recovery that ran out of steps as a stall, with its last phase cut to `SHOWN_STEPS` steps."""
     if failure.kind is not FindingKind.OUT_OF_STEPS:
         return failure
     start, _ = failure.captions[-1]

@@ -4,9 +4,10 @@ from collections.abc import Callable, Iterator
 
 
 def chunks_to_remove(length: Callable[[], int], *, restarts: bool = False) -> Iterator[tuple[int, int]]:
-    """Yield the start and size of adjacent steps, down to single steps. `length` may fall meanwhile.
+    """Yield ``(start, size)`` for each chunk of steps to try removing, the largest first.
 
-    With `restarts`, the chunks of the current size then begin again.
+    `length` returns the run's current length, which falls as removals succeed. With `restarts`, each
+    successful removal begins the chunks of the current size again.
     """
     size = max(1, length() // 2)
     # Large chunks are aligned and halved, for speed. The few smallest sizes are tried at every offset.

@@ -75,7 +75,7 @@ class Drills:
         return bool(self._timers)
 
     def turn(self) -> None:
-        """Let a few rounds pass."""
+        """Run a few rounds of operations and routine work, usually with a fault in the first."""
         random = self._random
         scheduler = self._scheduler
         if random.random() < NEW_PAUSES_RATE:

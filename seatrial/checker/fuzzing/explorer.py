@@ -257,7 +257,10 @@ class Explorer:
     # Turns
 
     def _isolated_turn(self) -> None:
-        """One process acts a few times. Its side of a partition answers at once; other messages wait."""
+        """Let one process take a few actions behind a random partition.
+
+        Messages on its side are delivered at once. Those to the other side stay in flight.
+        """
         random, execution = self.random, self.execution
         if not self._actors:
             self._racing_turn()
@@ -298,7 +301,7 @@ class Explorer:
             before = execution.nodes
 
     def _prompt_turn(self) -> None:
-        """Any processes act, and the messages of each action are delivered before the next."""
+        """Take a few random actions other than faults, and deliver the messages of each before the next."""
         for _ in range(self.random.randint(1, self._turn_length)):
             taken = self._scheduler.take_any(self._routine, accept=lambda move, _: not move.is_fault)
             if taken is None:
@@ -307,7 +310,7 @@ class Explorer:
             self._probe_sometimes()
 
     def _round_robin_turn(self) -> None:
-        """Every process does each thing that it can, in rounds. Large systems need this to make progress."""
+        """Let each process try each of its action kinds, in rounds. Large systems need this to progress."""
         random, scheduler = self.random, self._scheduler
         for _ in range(random.randint(1, 2 + len(self._actors) // 2)):
             for actor in random.sample(self._actors, len(self._actors)):
@@ -320,7 +323,7 @@ class Explorer:
             scheduler.deliver_all(self.execution.in_flight)
 
     def _racing_turn(self) -> None:
-        """Any actions happen in any order, including deliveries, losses and duplicates."""
+        """Take a few random actions in any order, including deliveries, losses and duplications."""
         for _ in range(self.random.randint(1, 2 * self._turn_length)):
             if self._scheduler.take_any(self._routine) is None:
                 return
@@ -389,7 +392,10 @@ class Explorer:
 
 
 def _is_visible(before: Snapshot, nodes: tuple[Node, ...]) -> bool:
-    """Return whether anything that the properties of several processes read has changed."""
+    """Return whether any process has changed since `before` in a field that pair or global properties read.
+
+    If there are no such properties, any change counts.
+    """
     for old, new in zip(before.nodes, nodes, strict=True):
         if old is not new and (old.views != new.views or not new.views):
             return True

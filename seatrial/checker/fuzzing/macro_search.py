@@ -92,7 +92,7 @@ def search_macro_steps(
 ) -> MacroStepResult:
     """Search with up to `late` delayed messages, until a violation is found or no new state is.
 
-    `abstraction` maps a local state or a message to an equivalence key. If it returns None, values that
+    `look` maps a local state or a message to an equivalence key. If it returns None, values that
     differ only in their names are equivalent.
     """
     budget = Budget(limits)

@@ -35,7 +35,10 @@ PROBE_RATE = 0.1
 
 
 class Operations:
-    """Takes turns of operations, which are the actions of `kinds` other than background work."""
+    """Takes turns of a few operations, each followed by background work, often under a partition.
+
+    An operation is an action of one of the `kinds` that is not background work, such as a client's request.
+    """
 
     def __init__(
         self, execution: Execution, scheduler: Scheduler, random: Random, kinds: Sequence[int]
@@ -112,7 +115,7 @@ class Operations:
                     execution.restore(before)
 
     def _reconnect(self, packets: Collection[Packet]) -> None:
-        """Let messages cross the partition, with each kind of background work held back in turn."""
+        """Deliver messages across the partition, and settle with each kind of work held back in turn."""
         minority = self._minority
         self._minority = []
         self._deliver(packets)
@@ -123,7 +126,10 @@ class Operations:
         self._minority = minority
 
     def _fail_over(self) -> None:
-        """Look for a type of operation that gives the idle majority work."""
+        """Take operations on the majority's side until it has background work, as an election does for Raft.
+
+        Operations that do not achieve this are undone.
+        """
         before = self._execution.snapshot()
         minority = {*self._minority}
         for moves in self._weighted_order():

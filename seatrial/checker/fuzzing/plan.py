@@ -128,9 +128,9 @@ class Simulation:
         evaluated: The names of the properties that were evaluated.
         failed_run: The zero-based index of the run that produced `violation` or `unmet`.
         unmet: The failure of a recovery check, if any.
-        inconclusive: The number of recovery checks that showed nothing.
+        inconclusive: The number of recovery checks that neither confirmed nor refuted a goal.
         recovery: The scenario's own recovery check, if it has one.
-        odd_weights: The `default_weights`, which are computed within the time limit.
+        odd_weights: The `default_weights`, which plain random walks use in runs with an odd index.
     """
 
     runs: int

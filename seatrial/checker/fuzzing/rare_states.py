@@ -26,7 +26,11 @@ WALK_LENGTH = 10
 def search_rare_states(
     table: Table, weights: Mapping[str, float], steps: int, is_over: Callable[[], bool] = lambda: False
 ) -> None:
-    """Follow random runs that took `steps` steps, which is also the seed. Raises Violated for a bug."""
+    """Take short random walks from states with rare sets of enabled actions. Raises Violated for a bug.
+
+    `steps` is the number of steps of the preceding random runs, and sets both the effort and the seed. The
+    search ends early if `is_over` returns true, or if the model sends a message.
+    """
     random = Random(steps)  # noqa: S311  # not for secrets
     moves = [move for kind in table.static for move in kind if weights.get(move.action.kind, 1)]
     execution = Execution(table)

@@ -40,7 +40,10 @@ def is_due(run: int, properties: Sequence[LivenessProperty], own: Recovery | Rec
 
 
 def untriggered(properties: Sequence[LivenessProperty], evaluated: Container[str]) -> list[str]:
-    """Return the properties whose trigger no recovery check has seen, and so has not added to `evaluated`."""
+    """Return the names of the liveness properties whose trigger has occurred in no recovery check.
+
+    A check adds a property's name to `evaluated` when it sees the trigger.
+    """
     # A property that a starting run has triggered has a second part, without a trigger.
     owed = {prop.name for prop in properties if prop.trigger is None}
     return [prop.name for prop in properties if prop.name not in owed and prop.name not in evaluated]
@@ -53,9 +56,10 @@ def check_recovery(
     max_steps: int,
     own: RecoveryCheck | None = None,
 ) -> Outcome:
-    """Continue a run for up to `max_steps` fair steps, once for each fairness assumption.
+    """Repair all faults, and check that the liveness properties are met within `max_steps` fair steps.
 
-    `own` is the scenario's own check, which runs from the same state.
+    This is done once for each fairness assumption. If no goal is unmet, the scenario's `own` check then runs
+    from the same state. The execution is rewound afterwards.
 
     Raises:
         Violated: A step violates a safety property, or a fair loop violates a liveness property.
@@ -124,7 +128,10 @@ class _Recovery:
             raise Violated(execution.violation())
 
     def judge(self, properties: Sequence[LivenessProperty]) -> list[Finding]:
-        """Return the evidence against some properties. Raises Violated if it is conclusive."""
+        """Return a finding for each liveness property whose goal is unmet at the end of the schedule.
+
+        Raises Violated instead if the schedule ended in a fair loop, which is a real counterexample.
+        """
         moves = self._execution.moves()
         states = list(self._states(moves))
         return list(filter(None, (self._evidence(prop, moves, states) for prop in properties)))

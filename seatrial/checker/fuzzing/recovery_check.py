@@ -1,4 +1,15 @@
-"""Run a scenario's recovery `Procedure`, and shrink the run after which it fails."""
+"""Run a scenario's recovery `Procedure`, and shrink the run after which it fails.
+
+A protocol that does nothing violates no safety property. So after a random run, the scenario's procedure ends
+the faults and drives the system towards its goals, such as a leader that commits a new request.
+
+A failure has two parts: the *story*, which is the actions before the recovery, and the recovery itself, which
+follows from the story and a seed. Only the story is shrunk at first. For example, if a cluster stays down
+after forty steps with two crashes, the shrinker removes steps and recovers again each time, until perhaps one
+crash is left.
+
+The invariant: a shorter run is accepted only if it fails the same goal or property in the same way.
+"""
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
@@ -39,14 +50,17 @@ TROUBLE_RATE = 0.6
 """The probability of each trouble in the run that follows a recovery. A pair meets in one of three."""
 
 THOROUGH_INTERVAL = 5
-"""Where recoveries are too costly to follow every run, only one in so many has all its parts."""
+"""Where recoveries are too costly to follow every run, only one in this many has all its parts."""
 
 SETTLE = Action("settle", ())
 """In a run that is being shrunk, the place at which time passes until the system has settled."""
 
 
 class RecoveryCheck:
-    """The recoveries of one case. `judged` has the goals that any of them has checked."""
+    """Runs the recovery checks of one case, and shrinks their failures.
+
+    `judged` collects the names of the goals that any recovery has checked.
+    """
 
     def __init__(
         self,
@@ -65,7 +79,12 @@ class RecoveryCheck:
         self._max_steps = max_steps
 
     def statistics(self, failed: Collection[str] = ()) -> dict[str, list[str]]:
-        """Return the goals that were met and never owed, and the user's properties that rely on a bound."""
+        """Return lists of names for a report, without the goals and properties that have `failed`.
+
+        ``met`` has the goals that were checked, and ``never_owed`` those that no recovery had reason to
+        check. ``violated_beyond_bounds`` has the user's properties that were false only outside the case's
+        bounds.
+        """
         goals = [goal for goal in self.goals if goal not in failed]
         return {
             "met": [goal for goal in goals if goal in self.judged],
@@ -79,7 +98,7 @@ class RecoveryCheck:
         self.run.beyond_bounds.update(statistics.get("violated_beyond_bounds", ()))
 
     def check(self, execution: Execution, random: Random) -> tuple[Finding | None, bool]:
-        """Recover from the state of a run. Return the failure, if any, and whether no goal was owed."""
+        """Recover from a run's state. Return any failure, and whether it passed without checking a goal."""
         # Drawing from `random` changes the later runs. The released seeds of a whole cluster lack that draw.
         seed = execution.steps if self.procedure.settle else random.getrandbits(64)
         is_paced = self.procedure.settle is not None and execution.depth < SHORT_RUN and seed % 2 == 1
@@ -108,12 +127,16 @@ class RecoveryCheck:
         return [action for action in story if action.kind in self.procedure.incidents]
 
     def repeat(self, story: Sequence[Action], seed: int) -> Finding | None:
-        """Take the possible actions of a story from the initial state, and then recover."""
+        """Replay the actions of `story` that are possible, and then recover. Return the failure, if any."""
         self.run.start_at(None)
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
     def sample(self, seed: int, *, recovers: bool, probes: bool = False) -> Finding | None:
-        """Tell one of the procedure's stories, and perhaps recover from it, in full or in part."""
+        """Run the procedure's random story for a seed, and return its failure, if any.
+
+        With `recovers`, a full recovery follows. Otherwise, with `probes`, only the procedure's short `probe`
+        does.
+        """
         assert self.procedure.story is not None
         run = self.run
         run.start_at(None)
@@ -131,7 +154,7 @@ class RecoveryCheck:
         return failure and evolve(failure, story=story)
 
     def provoke(self, troubles: tuple[str, ...], seed: int) -> Finding | None:
-        """Cause some of the procedure's troubles together, from the initial state."""
+        """Cause the named `Procedure.troubles` together, from the initial state. Return any failure."""
         self.run.start_at(None)
         attempt = Attempt(self.run, Random(seed), self.goals, self.judged)  # noqa: S311
         return self._recover(attempt, (), seed, troubles)
@@ -210,7 +233,7 @@ class RecoveryCheck:
         return evolve(failure, violation=shrink(system, prop, failure.violation), recovery_steps=0)
 
     def case_of(self, failure: Finding) -> Case:
-        """Return the case of a failure's trace."""
+        """Return the case for a failure's trace, with parameters large enough for its actions."""
         if not self.procedure.statements or not self._is_offered(failure):
             return self.run.case
         return smallest_case(self.case, self.procedure.parameters, failure.violation.actions)
@@ -251,7 +274,7 @@ def recovery_check(
 
 
 def check_exemptions(case: Case, never: Collection[str]) -> None:
-    """Like `check_never`, but the goals of a settled state may be named too."""
+    """Raise WrongUsage unless each name in `never` is a witness, property, action kind or recovery goal."""
     goals = {goal.name for goal in case.scenario.settled_goals()}
     for name in (name for name in never if name not in goals):
         try:
@@ -272,7 +295,10 @@ def _exceeds_bounds(system: System, actions: Sequence[Action]) -> bool:
 
 
 class _StoryShrinker:
-    """Replaces routine steps by settling if it can, and then removes whatever the failure does not need."""
+    """Shrinks the actions before a failed recovery, and keeps the shortest failure in `best`.
+
+    If the procedure can settle the system, routine steps are first replaced by `SETTLE`.
+    """
 
     def __init__(self, check: RecoveryCheck, failure: Finding) -> None:
         self._check = check
@@ -299,7 +325,10 @@ class _StoryShrinker:
             self._accept(self._check.provoke(others, self.best.seed))
 
     def _keep_only_incidents(self) -> bool:
-        """Try all incidents without the routine steps between them, and then each alone."""
+        """Try the story's faults and repairs without its routine steps, and then each alone.
+
+        Returns whether one of those runs fails too.
+        """
         story = [action for action in self.best.story if action is not SETTLE]
         incidents = self._check.incidents_in(story)
         if incidents == story:

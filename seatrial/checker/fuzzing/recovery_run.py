@@ -121,7 +121,7 @@ def _state(snapshot: Snapshot) -> GlobalState:
 
 
 def smallest_case(case: Case, larger: Mapping[str, int | None], actions: Sequence[Action]) -> Case:
-    """Raise the parameters of a case towards `larger`, only as far as it needs to have some actions."""
+    """Return the case with its parameters raised towards `larger`, just enough to offer `actions`."""
 
     def has_actions(raised: Mapping[str, int | None]) -> bool:
         system = case.scenario.build(case.scenario.complete({**case.parameters, **raised}), None)

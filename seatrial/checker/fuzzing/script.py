@@ -125,7 +125,7 @@ class ScriptedExecution(ABC):
 
     @property
     def witnesses(self) -> frozenset[str]:
-        """The names of the witnesses that were reached, likewise."""
+        """The names of the witnesses that were reached, even in steps that were undone."""
         return self._execution.table.witnesses(self._execution.ever_reached)
 
     def candidates(self, *kinds: str) -> list[Action]:

@@ -36,7 +36,7 @@ DUELS = 4
 
 
 class NotRecovered(CheckFailed):
-    """A recovery check left a goal unmet, unless this is a `PropertyViolated`."""
+    """A recovery check left a goal unmet or, for the subclass `PropertyViolated`, violated a property."""
 
     def __init__(self, unmet: Finding) -> None:
         super().__init__(unmet)
@@ -80,7 +80,10 @@ class Run:
 
 @frozen
 class Target:
-    """A system to fuzz, and how. `known` is a violation that needs no search."""
+    """A system to fuzz, with the weights of its action kinds and the settings of its recovery checks.
+
+    `known` is a violation in the starting run, which every example reports at once.
+    """
 
     table: Table
     weights: Mapping[str, float]
@@ -96,7 +99,10 @@ class Target:
 
 
 class Machine(RuleBasedStateMachine):
-    """A tree of runs of one system. A subclass sets the class attributes."""
+    """A Hypothesis state machine whose rules each make one random run under one kind of failure.
+
+    A run may begin at a snapshot of an earlier one. A subclass sets the class attributes.
+    """
 
     select: ClassVar[Callable[[Any], Target | None]]
     """Returns the target for the drawn parameters, or None if they are invalid."""

@@ -17,7 +17,7 @@ CHEAP_SHARE = 0.06
 """The part of the effort for each search but the last, which is the deepest and gets the rest."""
 
 MAX_SUSPICIONS = 10
-"""A search ends with so many suspicions, since later ones mostly repeat them."""
+"""A search ends after this many suspicions, since later ones mostly repeat them."""
 
 
 class _Found(NamedTuple):
@@ -27,7 +27,10 @@ class _Found(NamedTuple):
 
 
 class Guide:
-    """Proposes runs, and makes each search only once. `build` returns the case for some parameter values."""
+    """Proposes runs that lead to the states which a scenario's reduced searches find. Each search is cached.
+
+    `build` returns the case for some parameter values.
+    """
 
     def __init__(self, build: Callable[[Mapping[str, Any]], Case]) -> None:
         self._build = build
@@ -36,9 +39,10 @@ class Guide:
     def runs(
         self, case: Case, drawn: Collection[str], effort: int, random: Random
     ) -> Iterator[Sequence[Action]]:
-        """Yield a run to one suspicion of each search, and then one to a deep state.
+        """Yield a run towards a suspected violation of each reduced search, and then one to a deep state.
 
-        The searches share `effort` states, and run cheapest first. `drawn` names the parameters that vary.
+        The searches share `effort` states, and run cheapest first. `drawn` names the parameters that vary
+        between examples.
         """
         samples = []
         spent = 0
@@ -59,9 +63,10 @@ class Guide:
 
 
 def _searches(case: Case, drawn: Collection[str]) -> list[tuple[Reduction, dict[str, Any]]]:
-    """Return the searches of a case's cluster that no earlier one contains, with their values.
+    """Return the reduced searches that fit a case's cluster, each with its parameter values.
 
-    They are planned for the defaults of the `drawn` parameters, so that all examples share one plan.
+    A search that an earlier one contains is left out. They are planned for the defaults of the `drawn`
+    parameters, so that all examples share one plan.
     """
     scenario = case.scenario
     bounds = {bound.name for bound in case.system.bounds}
@@ -80,7 +85,10 @@ def _searches(case: Case, drawn: Collection[str]) -> list[tuple[Reduction, dict[
 
 
 def _search(reduction: Reduction, case: Case, effort: int, omitted: Collection[str] = ()) -> _Found:
-    """Search with the user's properties too or, if the reduction does not cover them, without."""
+    """Explore up to `effort` states with a reduction. Return them, and the suspected violations.
+
+    If the reduction reports a doubt, it runs again with the user's properties `omitted`.
+    """
     monitor = case.rule_monitor or case.coverage
     monitored = object if monitor is None else monitor.protocol
     safety = [prop for prop in case.checked if not prop.is_witness and prop.name not in omitted]

@@ -115,7 +115,11 @@ class _Walker:
         return stored == (self.source, len(self.kinds), self.reached.keys())
 
     def _compare_with_baseline(self) -> None:
-        """End a rebuild once the stored runs are repeated, or go differently. That may raise WrongUsage."""
+        """After a change to the source, compare the repeated runs with the counts stored in the checkpoint.
+
+        This waits until all stored runs are repeated, or one fails. A difference goes to
+        `Checkpoint.handle_difference`, which may raise WrongUsage.
+        """
         stored, checkpoint, runs = self.baseline, self.checkpoint, self.runs
         if stored is None or checkpoint is None:
             return

@@ -58,7 +58,7 @@ def _are_valid(case: Case, values: Mapping[str, object]) -> bool:
 
 
 def most_deviating(*statistics: RuleCalls | None) -> RuleCalls | None:
-    """Of a mutated rule's calls under several bounds, return those that tested it best."""
+    """Return the call statistics in which the mutated rule differed most often from the correct one."""
     return max(filter(None, statistics), key=lambda calls: (calls.deviations, calls.calls), default=None)
 
 

@@ -227,7 +227,10 @@ def simulate_mutant(
     on_progress: ProgressCallback = ignore_progress,
     memory: int | None = None,
 ) -> SimulationReport:
-    """Make the plain random walks that a test's weights are for, or the other search that it requires."""
+    """Look for a mutant's violation with the simulation that its mutation test specifies.
+
+    By default, that is plain random walks with the test's weights. A test may ask for fuzzing or macro steps.
+    """
     strategy = Strategy.FAILURES if entry.test.needs_fuzzing else Strategy.KINDS
     plan = evolve(plan, strategy=strategy, weights=entry.test.weights)
     return simulate(

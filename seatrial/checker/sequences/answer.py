@@ -1,4 +1,4 @@
-"""Read off a graph of settled states what the system survives."""
+"""Build a `Survival`, the summary of the failures that a system survives, from a graph of settled states."""
 
 from collections.abc import Collection, Iterator, Sequence
 
@@ -13,9 +13,10 @@ from seatrial.support.text import Identifier, joined, say
 def survival_of(
     graph: Graph, events: int, goals: Sequence[str], verdict: Verdict, covered: int | None = None
 ) -> Survival:
-    """Return the answer for the selected `goals` of a search for `events`, which ended with `verdict`.
+    """Return what the system survives, judged by `goals`, after a search of up to `events` incidents.
 
-    `covered` is the length up to which it was complete, if the graph also has findings of another search.
+    `covered` is the length up to which every sequence was searched. It is computed from the graph by default,
+    and must be given if the graph also has findings of another search.
     """
     case = graph.case
     model = failure_model_of(case)
@@ -121,7 +122,7 @@ def covered_events(graph: Graph, events: int, verdict: Verdict) -> int:
 
 
 def _tolerated(graph: Graph, events: int, goals: Collection[str]) -> dict[str, int]:
-    """Follow the failures of each category alone, until one leads to an outage or a violation."""
+    """Return, for each category, how many of its failures in a row never cause an outage or a violation."""
     states = graph.states
     failures = [edge for edge in graph.edges if edge.incident.is_counted and not edge.incident.is_repair]
     tolerated = dict.fromkeys((edge.incident.category for edge in failures), 0)

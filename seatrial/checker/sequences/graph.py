@@ -25,7 +25,7 @@ Rebuild = Callable[[Mapping[str, Any]], Case]
 
 @frozen
 class Path:
-    """A run from the start. `incidents` has each incident after the number of actions before it."""
+    """A run from the initial state to `state`. `incidents` has each incident with its step's index."""
 
     case: Case
     actions: tuple[Action, ...]
@@ -70,7 +70,10 @@ class Settled:
 
 
 class Edge(NamedTuple):
-    """An incident with one of its outcomes. `interim` is recorded only if the graph branches."""
+    """An incident that leads from one settled state to another, by their indexes in `Graph.states`.
+
+    `interim` is the state right after the incident. It is recorded only if the graph `branches`.
+    """
 
     source: int
     incident: Incident
@@ -116,7 +119,7 @@ class Graph:
         """The states before the first incident."""
         self.interims: list[Settled] = []
         self.skipped_categories: set[str] = set()
-        """Those of the failures that were possible, but not selected."""
+        """The categories of the failures that were possible, but not selected."""
         self.symmetry_classes: dict[Incident, Hashable] = {}
         """The class of each first incident, if starts are merged regardless of names."""
         self.settled_properties = list(filter(needs_settling, case.checked))
@@ -237,7 +240,11 @@ class Graph:
     def _arrive(
         self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
     ) -> list[Arrival]:
-        """Return the settled states that follow from each choice, or this state if there is none."""
+        """Follow each of the pending `choices` until the system settles, and return the states reached.
+
+        Without choices, the current state is settled already. Results are memoized by the state's merging
+        key.
+        """
         if not choices and (violation := self._settled_violation(run)):
             return [Arrival(self._add(self._examine(path, run, model, violation)))]
         key = self._key(path, model, choices)
@@ -248,7 +255,7 @@ class Graph:
     def _branch_unless_final(
         self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
     ) -> list[Arrival]:
-        """Branch, unless no incident follows and a state with the same final key has done so."""
+        """Like `_branch`, but after the last incident, reuse the result for an equal `final_key`."""
         if self._merging is not Merging.COARSE or self._horizon is None or None in choices:
             return self._branch(path, run, model, choices)
         key = model.final_key(choices)
@@ -345,7 +352,7 @@ def graph_of(
     given: Collection[str] = (),
     on_progress: ProgressCallback = ignore_progress,
 ) -> Graph:
-    """Return the states within some incidents, with one outcome for each.
+    """Build the graph of the settled states within `events` incidents, with one outcome for each incident.
 
     The graph's `case` has larger bounds, except for the parameters that the user has `given`.
     """

@@ -43,7 +43,10 @@ GRAPH = ProcessId("graph")
 
 @frozen
 class _Search:
-    """A search that has `covered` all sequences of some length. That of more starts may be `unfinished`."""
+    """A search of a graph, which was complete for sequences of up to `covered` incidents.
+
+    `unfinished` is the result of a second search from more initial states, if a limit stopped that.
+    """
 
     graph: Graph
     result: Result
@@ -129,12 +132,12 @@ def check_sequences(
 
 
 def _hook(model: type[FailureModel], name: str) -> Any:
-    """Return a method that a model written for an earlier release lacks, or else its default."""
+    """Return a method of a failure model, or the default of `FailureModel` if an older model lacks it."""
     return getattr(model, name, getattr(FailureModel, name))
 
 
 def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str]) -> dict[str, Any]:
-    """Return the parameters that give the goals' trials room after a story."""
+    """Return the capacities to raise after a story, so that the cluster has room to check its goals."""
     if story is None:
         return {}
     end = states_of(story.replayed.system, story.replayed.run)[-1]
@@ -143,7 +146,10 @@ def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str])
 
 
 def _with_room(rebuild: Rebuild, room: Mapping[str, Any]) -> tuple[Case, Mapping[str, Any]]:
-    """Return the case with more room and that room, unless the story's steps depend on having less."""
+    """Build the case with the raised capacities in `room`, and return both.
+
+    If the story cannot be replayed with them, return the unchanged case and an empty mapping.
+    """
     if room:
         with suppress(WrongUsage):
             return rebuild(room), room
@@ -174,7 +180,11 @@ def _check_categories(search: _Search, selected: Collection[str]) -> None:
 def _search_all_starts(
     search: Callable[..., _Search], case: Case, events: int, merging: Merging, limits: Limits
 ) -> _Search:
-    """Starts that differ only in names can be many, so a limit may end their search like a further one."""
+    """Search from one initial state of each symmetric class and, if that holds, from all initial states.
+
+    The second search can be large. If a limit of the user's ends it before it finds anything new, the first
+    is returned, with the second as `unfinished`.
+    """
     has_more_starts = _has_symmetric_starts(case, events, merging)
     first = search(merging, events, merges_starts=has_more_starts)
     if not has_more_starts or first.result.verdict is not Verdict.HOLDS:
@@ -250,7 +260,7 @@ def _check_names(case: Case, selected: Collection[str], never: Collection[str]) 
 
 
 def merging_for(case: Case, events: int | None = None) -> Merging:
-    """Return the coarsest merging that hides nothing from the user's code, or of the user's story."""
+    """Return how far settled states may be merged without misleading a mutant, property or story."""
     if case.mutant:
         return Merging.NONE  # it may read what the keys leave out, such as a term
     model = failure_model_of(case)
@@ -284,9 +294,10 @@ def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint
 def explore(
     graph: Graph, events: int, rebuild: Rebuild, limits: Limits, on_progress: ProgressCallback
 ) -> Result:
-    """Search a system of one process, whose local state is the index of a settled state.
+    """Expand the graph breadth-first up to `events` incidents, or until a property is violated.
 
-    The first one stands for all starts.
+    The reference engine does this, on a system of one process whose local state is the index of a settled
+    state. Index 0 stands for all initial states.
     """
 
     def react(_: ProcessId, index: int, target: Event) -> Outcome | None:

@@ -66,7 +66,7 @@ def _label(texts: Sequence[str]) -> str:
 
 
 def _closest(graph: Graph, edges: Sequence[Edge], effects: Mapping[str, Effect]) -> Edge:
-    """Return the edge that has the most of some effects."""
+    """Return the edge whose own effects match `effects` in the most columns."""
 
     def shared(edge: Edge) -> int:
         own = _effects(graph, [edge])
@@ -79,7 +79,10 @@ def _closest(graph: Graph, edges: Sequence[Edge], effects: Mapping[str, Effect])
 
 
 def _retrace(empty: Graph, edge: Edge, effects: Mapping[str, Effect]) -> Trace:
-    """Search one incident again, since a merged state keeps only the run that reached it first."""
+    """Return the trace for a row of the table, by searching the incident of `edge` again.
+
+    The graph cannot supply it, since a merged state keeps only the run that reached it first.
+    """
     graph = empty.restarted_at(0)
     worst = _closest(graph, graph.expand(0, only=edge.incident), effects)
     target = graph.states[worst.target]

@@ -10,7 +10,10 @@ from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
 
 
 def trace_of(run: Path, ending: Violation | None, *, is_goal: bool) -> tuple[Violation, Trace]:
-    """Return the whole failure and the trace of a run that `ending` continues, or that fails nothing."""
+    """Return the violation and the captioned trace for `run` followed by the actions of `ending`.
+
+    `ending` is None for a run that fails nothing. `is_goal` says that it fails a goal rather than a property.
+    """
     case = run.case
     ending = ending or Violation(SCRIPTED, "", ())
     violation = evolve(ending, actions=(*run.actions, *ending.actions))

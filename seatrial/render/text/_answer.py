@@ -45,7 +45,7 @@ LABELS = {
 
 @frozen(kw_only=True)
 class Answer:
-    """What a report says. A terminal, a pipe, a failed test and JSON all show the whole of it.
+    """The content of a report, apart from its layout. Terminals, pipes, failed tests and JSON all show it.
 
     Attributes:
         headline: The verdict line.
@@ -95,12 +95,12 @@ class Answer:
 
 
 def brief(line: str) -> str:
-    """Return the form without a label that a scenario offers with ``say(…, brief=…)``, or else the line."""
+    """Return a line's short form, which a scenario can supply with ``say(…, brief=…)``, or else the line."""
     return str(line.named.get("brief", line)) if isinstance(line, Text) else line
 
 
 def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
-    """Return what a scenario says that it models, and what it leaves out."""
+    """Return the scenario's description of its model, if any, and a caveat for each omission."""
     lines = case.scenario.describe_scope(case.parameters)
     if not lines:
         return None, []
@@ -115,7 +115,10 @@ def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
 
 
 def scope_lines_of(case: Case, *, is_answered: bool) -> Sequence[str]:
-    """Return the labelled line on the model. Unless a run `is_answered`, those on its omissions follow."""
+    """Return the scenario's line on its model and, unless `is_answered`, its lines on what is not checked.
+
+    A report `is_answered` if those omissions no longer matter, as when it has a counterexample.
+    """
     lines = case.scenario.describe_scope(case.parameters)
     return lines[:1] if is_answered else lines
 
@@ -131,7 +134,11 @@ def liveness_caveat(case: Case) -> Caveat:
 
 
 def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], language: str) -> list[Line]:
-    """Return a report. The `exhibits`, such as a trace, and the `statistics` are finished lines."""
+    """Return the lines of a report, each with its colour.
+
+    The `exhibits`, such as a trace, and the `statistics` are already wrapped and translated. Without
+    statistics, the result is the short form for a terminal.
+    """
     lines: list[Line] = [
         (line, answer.colour) for line in paragraph(answer.headline, "", "  ", language=language)
     ]

@@ -32,7 +32,7 @@ MAX_NAMES = 3
 
 
 def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
-    """Return what a report says. If it `is_saved`, the next step is not to save it."""
+    """Build the `Answer` for a check's report. If `is_saved`, it does not suggest saving the trace."""
     model, _ = scope_of(report.case)
     if report.survival:
         model = brief(next(survival_scope(report)))
@@ -151,7 +151,7 @@ def _sampled_searches(report: Report) -> Iterator[str]:
 
 
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
-    """Add the highest value of each bound that some searches raise above that of the first."""
+    """Return `subject`, with the highest value of each bound that `searches` raise above the first's."""
     highest: dict[str, int | None] = {}
     for name, first in real_bounds(report.case, first_search(report)).items():
         if isinstance(first, int):

@@ -19,7 +19,7 @@ from seatrial.support.text import Identifier, listed, say
 
 
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
-    """Return what a report says. If it `is_saved`, the next step is not to save it."""
+    """Build the `Answer` for a simulation's report. If `is_saved`, it does not suggest saving the trace."""
     findings = report.case.remarks()
     unmet = report.simulation.unmet
     if unmet and unmet.kind is FindingKind.STALL and not checks_availability(report):

@@ -14,7 +14,7 @@ NETWORK_PARAMETERS = ("losses", "duplicates", "cuts", "in-flight", "copies")
 
 
 def first_search(report: Report) -> SearchSummary:
-    """Return the search that a report describes."""
+    """Return a summary of the report's main search, as it was before any later search was stopped."""
     own = evolve(report, result=report.own_result or report.result)
     return SearchSummary.of(own, say("the first search"), is_first=True)
 
@@ -30,7 +30,10 @@ def count_unfinished(report: Report) -> int:
 
 
 def real_bounds(case: Case, search: SearchSummary) -> dict[str, int | str | None]:
-    """Return what limited a search. The parameters that a reduction replaces only limit its trace."""
+    """Return the parameter values that really limited a search, where None means no limit.
+
+    Unless it found a violation, a reduction's own bounds replace the parameters that only limit its traces.
+    """
     shared = {name: value for name, value in case.parameters.items() if name in search.parameters}
     defaults = case.scenario.display_values(case.scenario.with_defaults(shared))
     return {**defaults, **search.parameters, **({} if search.result.violated else search.result.bounds)}
@@ -102,7 +105,7 @@ def method_lines(report: Report) -> Iterator[str]:
 
 
 def doubt_line(result: Result) -> str:
-    """Say why a reduction could not decide. Unless it has searched, the engine took its place."""
+    """Return why a reduction could not decide a search, noting if the ordinary search replaced it."""
     return say("{}", result.doubt) if result.method else say("{}; the ordinary search was used", result.doubt)
 
 

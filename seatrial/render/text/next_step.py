@@ -38,7 +38,11 @@ MORE_RUNS = 400
 
 
 def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:  # noqa: PLR0911  # one for each outcome
-    """Return the step after a search, or None if the report or the note on its file already has one."""
+    """Return the advice for the "next:" line of a check's report, or None if there is none to add.
+
+    If `is_saved`, it does not suggest saving the trace. If `is_brief`, it suggests a larger model or a
+    mutant, but not both.
+    """
     case = report.case
     verdict = report.result.verdict
     if report.trace is not None:
@@ -117,7 +121,7 @@ def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
 
 
 def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | None:
-    """Like `after_check`, for random runs."""
+    """Return the advice for the "next:" line of a simulation's report, or None if there is none to add."""
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
     if report.verdict is Verdict.VACUOUS or report.simulation.unmet is not None:

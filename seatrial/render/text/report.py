@@ -49,7 +49,7 @@ shows it. The probability grows roughly with the square of the number of states,
 
 
 def headline(report: Report, verdict: str | None = None) -> str:
-    """Return the subject of a report and its verdict, or another wording of that."""
+    """Return a report's first line: the scenario, any mutant, and the verdict. `verdict` can reword it."""
     return say("{}: {}", subject_of(report.case), verdict or _verdict(report))
 
 
@@ -350,7 +350,10 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 
 
 def rule_notes(report: Report) -> Iterator[str]:
-    """Explain why a mutant caused no violation. Yields nothing if it caused one, or without a mutant."""
+    """Yield notes on how the mutated rule was called, and on how to expose a mutant that has survived.
+
+    There are none without a mutant, or if the mutant caused a violation.
+    """
     calls = _most_informative_calls(report)
     if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return

@@ -27,7 +27,11 @@ def describe_saved(path: Path, trace: Trace | None, language: str, form: str | N
 
 
 def describe_other_figure(path: Path, trace: Trace, language: str) -> Iterator[str]:
-    """Yield the command for every step if a report's figure has phases, or for a summary if it is tall."""
+    """Yield a hint with the command for another figure of the same trace, if one would help.
+
+    A figure of phases gets the command for every step. A figure too tall for a slide gets the one for a
+    summary.
+    """
     options = trust_options(trace.scenario, trace.mutant, trace.property_source)
     if language != ENGLISH:
         options += f" --lang {language}"

@@ -13,7 +13,11 @@ MIN_PURPOSE_COLUMN = 16
 
 
 def search_table(report: Report, language: str) -> list[str]:
-    """Return a column for each bound if they fit, or for those that differ, or else one for all of them."""
+    """Return the lines of a table with a row for each search, showing its bounds and its number of states.
+
+    Each bound gets a column if they all fit. Otherwise only those that differ do, or else one column lists
+    them.
+    """
     searches = all_searches(report)
     described = [bounds_in_words(report.case, search) for search in searches]
     names = dict.fromkeys(name for bounds in described for name in bounds)

@@ -35,13 +35,13 @@ def brief_story(narrative: "Narrative") -> "Narrative":
 
 
 def unfinished_lines(report: Report, survival: Survival) -> Iterator[str]:
-    """Say if the search was stopped after it had found a violation."""
+    """Yield a line with the length of sequences covered, if a limit stopped a search with a trace."""
     if report.result.stopped_by and report.trace is not None:
         yield say("the search is unfinished; it has covered sequences of this length: {}", survival.events)
 
 
 def survival_scope(report: Report) -> Iterator[str]:
-    """Describe the cluster, and then the events."""
+    """Yield two lines: a description of the cluster, and the kinds of event that were searched."""
     scenario = report.case.scenario
     faults = {parameter.name: 0 for parameter in scenario.parameters if parameter.is_fault}
     yield scenario.describe_scope({**report.case.parameters, **faults})[0]
@@ -50,7 +50,7 @@ def survival_scope(report: Report) -> Iterator[str]:
 
 
 def code_caveats(report: Report) -> Iterator[str]:
-    """Yield the limits on checking the user's properties and mutant."""
+    """Yield the caveats on how a search over events checks the user's properties and mutant."""
     if report.case.added:
         yield say("your properties of one state are checked only after the cluster has settled")
     if (report.case.added or report.case.mutant) and report.case.start is None:

@@ -23,7 +23,7 @@ from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say
 
 DIGITS = 9
-"""Decimal places of a probability: enough to tell apart availabilities with seven or eight nines."""
+"""Decimal places of a probability: enough to distinguish availabilities with seven or eight nines."""
 
 
 def render_proof(proof: Proof, exposition: Exposition | None = None, language: str = ENGLISH) -> str:

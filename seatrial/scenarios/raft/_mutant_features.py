@@ -35,13 +35,13 @@ PARTNERS = (
     (Feature.TRANSFER, _LEASES),
     (Feature.TRANSFER, _LEARNERS),
 )
-"""The features that give the rules of another one new cases to decide, such as a target without a vote."""
+"""Pairs a feature with others that add cases to its rules. For example, a transfer may target a learner."""
 
 
 def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]:
-    """Return those that can run a mutant among a scenario, plain Raft and those with its features.
+    """Return the scenarios that can run a mutant, out of `scenario`, plain Raft and those with its features.
 
-    Return none if the scenario has a mutation test for it, or if it is no mutant of Raft.
+    The list is empty if `scenario` has a mutation test for it, or if it is not a mutant of Raft.
     """
     if scenario.find_mutation_test(mutant):
         return []
@@ -77,7 +77,7 @@ def is_variant(cls: type) -> bool:
 
 
 def declared_features(protocol: type) -> Features:
-    """Return the features of a class's variants, and of the rules that it overrides."""
+    """Return the Raft features that a mutant class needs, judging by its bases and overridden rules."""
     features = {item for cls, needed in VARIANTS.items() if issubclass(protocol, cls) for item in needed}
     if issubclass(protocol, PreVoteOnly):
         features.remove(Feature.CHECK_QUORUM)
@@ -93,7 +93,7 @@ def declared_features(protocol: type) -> Features:
 
 
 def feature_scenarios(protocol: type) -> list[str]:
-    """Return the scenario with a mutant's own features, and then the one that adds their partners.
+    """Return the names of the scenario with a mutant's own features, and the one with their `PARTNERS`.
 
     A variant that no feature selects runs only in its preset. If the mutant has further features, those run
     separately, without that variant.
@@ -128,7 +128,10 @@ def _names(features: Features) -> list[str]:
 
 
 def _with(features: Features, added: Features) -> Features:
-    """Add features. Joint consensus is enough for learners, and single changes would bypass it."""
+    """Return the union of two sets of features, without adding a second kind of membership change.
+
+    Joint consensus is enough for learners, and single changes would bypass it.
+    """
     return features | (added - MEMBERSHIP if features & MEMBERSHIP else added)
 
 

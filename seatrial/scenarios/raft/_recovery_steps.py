@@ -23,12 +23,12 @@ from seatrial.support.text import Identifier, joined, say
 
 LOOP_STEPS = 200
 MIN_REPEATS = 5
-"""A message belongs to a loop if it is delivered so often within the last steps."""
+"""A message belongs to a loop if it is delivered `MIN_REPEATS` times in the last `LOOP_STEPS` steps."""
 
 
 @frozen
 class Setting:
-    """What all recoveries of one system share."""
+    """The system, its initial configuration and its features, which all of its recoveries share."""
 
     system: System
     initial: Configuration
@@ -41,7 +41,10 @@ class Setting:
 
 @lru_cache(1024)
 def _extra_action(server: ProcessId, event: Event) -> Action:
-    """Return a step that the bounded system does not offer. The clients record it as any other."""
+    """Return an action in which a server handles an event, for events that the bounded system does not offer.
+
+    A request or a reply also reaches the clients' history, as in the model's own actions.
+    """
     parts: Parts = ((server, event),)
     text = f"{server} handles {type(event).__name__}"
     if isinstance(event, events.ClientRequest):
@@ -138,7 +141,7 @@ class RecoverySteps:
         return any(map(self._script.try_take, self._offered(name, events.Crash())))
 
     def _is_redundant(self, server: Server) -> bool:
-        """Return whether another server has this one's whole log. Without those, the logs conflict."""
+        """Return whether a server's log is a prefix of another's. Without such servers, the logs conflict."""
         log = server.durable.log
         return any(
             other.durable.log[: len(log)] == log for other in self._servers.values() if other != server

@@ -23,7 +23,10 @@ FAULTS = {"crashes": 1, "losses": 1, "duplicates": 1}
 
 
 def sampled_groups(scenario: Scenario, given: Mapping[str, object]) -> list[Mapping[str, int]]:
-    """Return the `GROUPS` with the `FAULTS`, except what the scenario lacks or the user has set."""
+    """Return the parameters of each sampled cluster: one of the `GROUPS`, with the `FAULTS` turned on.
+
+    Parameters that the scenario lacks, or that the user has set, are left out.
+    """
     if not takes_any_parameters(scenario):
         return []
     free = {parameter.name for parameter in scenario.parameters} - given.keys()
@@ -32,7 +35,7 @@ def sampled_groups(scenario: Scenario, given: Mapping[str, object]) -> list[Mapp
 
 
 def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[str, int | None]:
-    """Return the values with which the model has more actions. A recovery ignores their budgets."""
+    """Return parameter values that give the model spare requests, clients and candidates for a recovery."""
     if not takes_any_parameters(scenario):
         return {}
     values = scenario.with_defaults(values)
@@ -47,7 +50,10 @@ def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[s
 
 
 def takes_any_parameters(scenario: Scenario) -> bool:
-    """A user's own build function or property may rely on the size, or on faults that are off."""
+    """Return whether seatrial may choose a scenario's size and faults, because all of its code is built in.
+
+    A user's own build function or property may rely on the size, or on faults that are off.
+    """
     functions: list[object] = [
         scenario.build,
         *(prop.check for prop in scenario.properties if prop.source is None),

@@ -1,11 +1,15 @@
 """Random stories of a Raft group, for the sampled searches of ``check`` and `Fuzz`.
 
-Raft goes wrong when two sides of a group both take themselves for a majority. So a story splits the servers
-into two sides, whose leaders reign in turn. A leader borrows votes from the other side, but mostly
-replicates within its own, and changes the configuration in that side's favour. Other stories are those of an
-operator, whose group keeps its quorum. Only the model's own actions are taken, so every story is a real run.
+Raft goes wrong when two parts of a group both act as a majority. So a story splits the servers into two
+*sides*, which take turns. In each turn, called a *reign*, one server of the side campaigns and performs a few
+operations. That server is the *actor*. It borrows votes from the other side, but mostly replicates within its
+own, and changes the configuration in its side's favour.
 
-The rates were chosen on the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
+For example, n1 wins with votes from n2 and n3, and replicates an entry only to n2. Then n4 wins with n3 and
+n5, and writes a conflicting entry. Other stories imitate an operator, whose group keeps its quorum.
+
+The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
+the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence
@@ -24,7 +28,7 @@ from seatrial.model.raft.variants.membership import configuration_of
 
 REIGNS = (2, 2, 2, 3, 4)
 OPERATIONS = (1, 1, 2, 2, 4)
-"""A story draws its number of reigns from the first, and each reign its operations from the second."""
+"""A story draws its number of reigns from `REIGNS`, and each reign its number of `OPERATIONS`."""
 
 ROUNDS = (0, 0, 1, 4, 4)
 """The rounds of replication after an operation."""
@@ -34,7 +38,10 @@ MAX_COMMANDS = 7
 
 
 class Story:
-    """Tells one story. `initial` is the configuration of a server whose log has none."""
+    """One random run of a Raft group, which `tell` performs on the script of `attempt`.
+
+    `initial` is the configuration of a server whose log has none.
+    """
 
     def __init__(self, initial: Configuration, attempt: Attempt) -> None:
         self._initial = initial
@@ -64,7 +71,7 @@ class Story:
             self._end_with_losses()
 
     def _alternate(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
-        """Let the leaders of two sides reign in turn."""
+        """Split the servers into two sides, which take turns to elect a leader and run `operations`."""
         random = self._random
         self._split()
         for _ in range(random.choice(REIGNS)):
@@ -106,7 +113,7 @@ class Story:
             self._depose(actor)
 
     def _depose(self, leader: ServerId) -> None:
-        """Cut a leader off with the servers that have no vote. The voters go on, so its reads are stale."""
+        """Cut off a leader and the non-voters, let the voters commit without them, and try stale reads."""
         self._reachable = set(self._names)
         self._work(leader, max(ROUNDS))
         self._side = set(self._configuration(leader).voters) - {leader}
@@ -144,7 +151,10 @@ class Story:
             self._side = set(self._names) - self._side
 
     def _draw_operations(self) -> list[Callable[[ServerId], None]]:
-        """Give each operation a weight for this story, because most bugs need few kinds (swarm testing)."""
+        """Return the operations of this story, each repeated as often as its random weight.
+
+        Some weights are 0, because most bugs need only a few kinds of operation (swarm testing).
+        """
         offered = (
             ("request", self._write, (1, 3)),
             ("reply", self._read, (0, 3)),
@@ -163,7 +173,7 @@ class Story:
         return operations
 
     def _next_actor(self) -> ServerId:
-        """Prefer a voter, and one that still takes itself for the leader."""
+        """Choose the current side's next actor, preferring a server that still leads, and then a voter."""
         side = sorted(self._side)
         leaders = [name for name in side if self._server(name).leads()]
         voters = [name for name in side if name in self._configuration(name).voters]
@@ -173,7 +183,11 @@ class Story:
         return self._random.choice(preferred or voters or self._names)
 
     def _partition(self, actor: ServerId, *, needs_quorum: bool) -> None:
-        """Let the actor reach its side. For a quorum, it borrows servers, by preference those that lag."""
+        """Choose the servers that `actor` can exchange messages with: most of its own side.
+
+        With `needs_quorum`, others are added until they form a quorum, usually those with the shortest logs
+        first.
+        """
         random = self._random
         self._reachable = {actor, *(name for name in sorted(self._side) if random.random() < 0.9)}
         others = random.sample(self._names, len(self._names))
@@ -187,7 +201,7 @@ class Story:
     # Operations
 
     def _campaign(self, actor: ServerId) -> None:
-        """Try twice, since the first attempt may only reveal a newer term."""
+        """Let `actor` campaign until it leads, at most twice. The first try may only reveal a newer term."""
         for _ in range(2):
             if self._server(actor).leads():
                 return
@@ -199,7 +213,7 @@ class Story:
             self._deliver()
 
     def _end_promise(self, name: ServerId, leader: ServerId) -> None:
-        """Let as few of the leader's leases expire as the model allows."""
+        """Let a server's promise to `leader` expire, after as few of its leases as the model allows."""
         while not self._take(name, service.PromiseExpires(leader)):
             if not self._take(leader, service.LeaseExpires()):
                 return
@@ -244,7 +258,7 @@ class Story:
                 return
 
     def _retry(self, actor: ServerId) -> None:
-        """Repeat a command, often after a later write."""
+        """Send `actor` an earlier client command again, often after committing newer writes."""
         if self._random.random() < 0.7:
             self._partition(actor, needs_quorum=True)
             self._commit(actor, self._reachable)
@@ -255,7 +269,7 @@ class Story:
                 self._unanswered.append((actor, command))
 
     def _change(self, actor: ServerId) -> None:
-        """Ask for a change. If that is refused, the leader may first have to commit an entry."""
+        """Ask `actor` for a random membership change. If it refuses, commit an entry and ask again."""
         request = events.ChangeRequest(self._draw_configuration(self._configuration(actor)))
         if self._random.random() < 0.1 or not self._script.with_event(request):
             self._take_any(_at(actor, self._script.candidates("change")))
@@ -291,7 +305,7 @@ class Story:
         self._work(actor, max(ROUNDS))
 
     def _transfer(self, actor: ServerId) -> None:
-        """Hand over, perhaps while a write overtakes the message that ends the transfer."""
+        """Ask `actor` to transfer leadership to a random server, sometimes racing with a write."""
         target = self._random.choice(self._names)
         if self._take(actor, TransferRequest(target)) and self._random.random() < 0.5:
             self._take(actor, SendTimeoutNow(target))
@@ -351,7 +365,10 @@ class Story:
             self._script.rewind(length)
 
     def take_over(self, name: ServerId, helpers: Collection[ServerId]) -> None:
-        """Let a server read and campaign with some others. This spends the story, so call it on a copy."""
+        """Let a server serve a read while it reaches only `helpers`, and then perhaps campaign.
+
+        This overwrites the story's own state, so call it on a copy.
+        """
         self._delay_rate = 0
         self._delayed = set(self._script.candidates("deliver"))
         self._commands = []
@@ -368,7 +385,7 @@ class Story:
     # Routine work
 
     def _work(self, actor: ServerId, rounds: int) -> None:
-        """Let a leader replicate, until a round changes nothing in it."""
+        """Let the leader `actor` replicate for up to `rounds` rounds, or until its state stops changing."""
         self._deliver()
         for _ in range(rounds):
             before = self._server(actor)
@@ -385,7 +402,10 @@ class Story:
                 return
 
     def _send(self, leader: Server, peer: ServerId) -> None:
-        """Send a peer what it needs. A heartbeat rarely changes anything, so most are left out."""
+        """Send a peer any pending TimeoutNow, read confirmation, snapshot and entries.
+
+        A heartbeat rarely changes anything, so most are left out.
+        """
         for event in (SendTimeoutNow, service.Confirm, SendSnapshot):
             self._take(leader.id, event(peer))
         progress = leader.progress_of(peer)

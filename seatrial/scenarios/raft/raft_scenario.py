@@ -61,7 +61,10 @@ class RaftScenario(Scenario):
     """A scenario whose processes are Raft servers. It takes the mutants of any variant, and can recover."""
 
     def at(self, values: Mapping[str, Any]) -> Scenario:
-        """Tell the view and the properties the initial voters, which no server's state records."""
+        """Return the scenario with its view and properties set up for the initial voters.
+
+        If their number is unknown, this warns and drops ``committed-on-majority``.
+        """
         known = self._count_voters(values)
         members = _members(values) if known is None else known
         sized = {prop.name: prop for prop in (*membership_properties(members), commit_property(members))}
@@ -157,7 +160,7 @@ class RaftScenario(Scenario):
         return sampled_groups(self, given)
 
     def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
-        """Try a cluster with faults, and then one whose largest minority starts crashed."""
+        """Return parameters with a crash and lost messages, and others with a minority down at first."""
         voters = _members(values)
         sizes = {"terms": 4, "entries": 3, "requests": 3, "in-flight": None}
         faults = ({"down": 0, "crashes": 1, "losses": 2}, {"down": tolerated(voters), "crashes": 0})

@@ -5,7 +5,7 @@ its terms and requests. So the recovery ignores the bounds: every message arrive
 times out at a time, if it has no leader to follow. It takes the model's own actions where it can, so that a
 violation has a trace, and adds those that the parameters have left out.
 
-Only what a client is owed is required. A follower may refuse a read, and a leader a transfer or a certain
+Only Raft's promises to a client are required. A follower may refuse a read, and a leader a transfer or some
 change. An operation that was accepted must complete.
 """
 
@@ -117,7 +117,7 @@ def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
 
 
 def _probe(setting: Setting, attempt: Attempt) -> Stall | None:
-    """Take only the first steps of `_recover` with a bare majority."""
+    """Run a short recovery: take a minority down, and check that the rest elect a leader and commit."""
     attempt.random.seed(attempt.random.randrange(SCHEDULES))
     return _stall_of(_Run(setting, attempt), _Run.elect_with_a_majority)
 
@@ -131,7 +131,10 @@ def _stall_of(run: "_Run", recover: "Callable[[_Run], None]") -> Stall | None:
 
 
 def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
-    """Return whether all recoveries meet a goal, from the end of a run and from each of its phases."""
+    """Return whether no recovery stalls on `goal`, with any schedule, from the run's end or any phase.
+
+    A replay uses this to decide whether a stored stall still occurs.
+    """
     script = attempt.script
     for start in sorted({script.length, *(start for start, _ in attempt.captions)}, reverse=True):
         for seed, recover in product(range(SCHEDULES), (_Run.recover_with_a_majority, _Run.recover)):
@@ -149,7 +152,10 @@ class _StalledError(Exception):
 
 
 class _Run(RecoverySteps):
-    """One recovery. `unmet` is the goal that it is working towards, and why that does not hold."""
+    """One recovery of a Raft group. Its methods raise `_StalledError` if they cannot reach a goal.
+
+    `unmet` has the name of the current goal, and the message to report if the recovery stalls there.
+    """
 
     def __init__(self, setting: Setting, attempt: Attempt) -> None:
         super().__init__(setting, attempt)
@@ -157,7 +163,7 @@ class _Run(RecoverySteps):
         self._requests: dict[int, Value | Command] = {}
         """The request that the leader of each term has been sent."""
         self._suffix = ""
-        """Tells a second request in a term from the first."""
+        """Distinguishes a second request in a term from the first."""
         self.unmet: tuple[str, str] = (ELECTED, say("the cluster has not come to rest"))
 
     def recover(self) -> None:
@@ -193,7 +199,10 @@ class _Run(RecoverySteps):
         return Stall(goal, message, tuple(self.summaries()), is_out_of_steps)
 
     def _unmet_in_loop(self) -> tuple[str, str]:
-        """Explain a recovery that never rests by its last steps. `unmet` may be from before they began."""
+        """Return the unmet goal and a message for a recovery that ran out of steps.
+
+        `unmet` is not used for a loop, since it may date from before the loop began.
+        """
         if self._script.length - self._attempt.phase_start < LOOP_STEPS:  # the user's limit is just too low
             return self.unmet[0], say("the cluster has not come to rest")
         leader = self._leader()
@@ -260,7 +269,10 @@ class _Run(RecoverySteps):
             self._shrink()
 
     def _elect_without_the_crashed(self) -> None:
-        """The model never restarts these servers, so a quorum must make progress without them."""
+        """If some servers are down and the rest are a quorum, require them to elect a leader and commit.
+
+        This is for models that never restart a server.
+        """
         running = [name for name, server in self._servers.items() if server.volatile is not None]
         if running == self._everyone or not self._setting.initial.has_quorum(frozenset(running)):
             return
@@ -299,7 +311,10 @@ class _Run(RecoverySteps):
         return unmet is None
 
     def _reads_before_a_write(self, leader: Server) -> bool:
-        """Return whether a leader that was sent no write answers a read. If it does, that is undone."""
+        """Return whether a leader answers a read before any write in its term. An answered read is undone.
+
+        The result is true for a protocol without ReadIndex.
+        """
         if not self._setting.has_reads:
             return True
         length = self._script.length
@@ -343,7 +358,11 @@ class _Run(RecoverySteps):
         self._requests[term] = self._submit(leader.id, probe)
 
     def _submit(self, name: ServerId, probe: Value | Command) -> Any:
-        """Send a server the model's next request like `probe`, or else that. Return the request."""
+        """Send a server a read or a write, whichever `probe` is, and return the request that was sent.
+
+        One of the model's own requests is preferred, since a trace can name it. Otherwise `probe` itself is
+        sent.
+        """
         for action in self._script.candidates("request"):
             server, event = action.parts[-1]
             request = event.command if isinstance(event, service.Submit) else event.value
@@ -370,7 +389,7 @@ class _Run(RecoverySteps):
                 raise _StalledError
 
     def _answers_read(self, name: ServerId, leader: Server, client: str) -> bool:
-        """Return whether a server answers a read. A follower may refuse it, since the leader can be asked."""
+        """Send a server a read, and return whether it answers. A follower's refusal also counts."""
         length = self._script.length
         written = self._requests.get(leader.durable.current_term)
         key = written.key if isinstance(written, Command) else "probe"
@@ -440,7 +459,7 @@ class _Run(RecoverySteps):
                     raise _StalledError
 
     def _change(self, name: ServerId, target: Configuration) -> None:
-        """Ask a leader for a configuration. Unless its rules forbid that one, it must commit it."""
+        """Ask a leader for the configuration `target`. Stall unless it commits it, or refuses by a policy."""
         if not self._take(name, events.ChangeRequest(target)) and self._is_policy(name, target):
             return
         self._settle()

@@ -34,7 +34,10 @@ from seatrial.support.text import Identifier, clauses, joined, say
 def diagnose(
     values: Values, view: KubernetesView, outage: Sequence[Incident] | None, goal: str | None
 ) -> Diagnosis:
-    """See `FailureModel.diagnose`."""
+    """Return the cluster's layout and, after an `outage`, a remedy for it. A lost quorum also gets a cause.
+
+    `view` is the state in which `goal` fails. Without an outage, it is the first settled state.
+    """
     layout = (*size_lesson(len(view.etcd.voters)), *_zones(view))
     if outage is None:
         return Diagnosis(layout=layout)
@@ -46,12 +49,15 @@ def diagnose(
 
 
 def _remedy(options: str) -> str:
-    """Return options with which the reported outage does not occur."""
+    """Return `options` as a suggestion that promises to avoid the reported outage."""
     return suggest_options(options, Promise.NO_SUCH_OUTAGE)
 
 
 def _better_design(values: Values, options: str, outage: Sequence[Incident]) -> str:
-    """Like `_remedy`, but leave out the partitions that the better design would not survive either."""
+    """Return a suggestion of `options`, with ``--categories`` if partitions could still cause an outage.
+
+    If the outage itself includes such a partition, the suggestion does not promise to avoid it.
+    """
     is_external = "members" in values
     if not values["cuts"] or not (is_external or len(outage) > 1):
         return _remedy(options)
@@ -101,7 +107,10 @@ def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident
 
 
 def _design(values: Values, members: int, *, spreads: bool = False) -> str:
-    """Return the options for a number of members, in three zones if it `spreads` them or they are listed."""
+    """Return the options for a cluster with this many etcd members.
+
+    They are placed in three zones if `spreads` is set, or if the user has listed the members' zones.
+    """
     size = "members" if "members" in values else "control-planes"
     placement = "member-zones" if "members" in values else "control-plane-zones"
     options = [] if values[size] == members else [f"--{size} {members}"]
@@ -206,7 +215,7 @@ def _spreading(values: Values) -> str | None:
 
 
 def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
-    """Yield what a search over failures assumes, each with the option that changes it."""
+    """Yield the assumptions of a search over failures, each with any option that changes it."""
     assumed = partial(Caveat, CaveatKind.ASSUMPTION)
     endpoint = ENDPOINTS[values["api-endpoint"]]
     if endpoint is Endpoint.RELIABLE:

@@ -1,4 +1,4 @@
-"""How a whole cluster shows the bug of each built-in mutant, or why it hides it.
+"""For each built-in mutant, the parameters that expose its bug in a whole cluster, or why none do.
 
 ``tests/search/test_cluster_mutants.py`` follows every entry on both topologies.
 """

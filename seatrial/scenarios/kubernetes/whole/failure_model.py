@@ -45,7 +45,7 @@ from seatrial.scenarios.kubernetes.whole.settled_key import (
 from seatrial.support.text import Identifier, joined, listed, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
-"""The budgets with which 0 leaves out some incidents."""
+"""The fault budgets that a user can set to 0 to leave their incidents out of a search."""
 
 COUNTED_FAILURES = ("deaths", "cuts", "stops")
 """The budgets with which a user can ask for several failures in a row."""
@@ -63,7 +63,7 @@ OPTIONAL_FAULTS = {"stops": say("stopped programs"), **{kind.name: kind.omission
 CATEGORIES = tuple(dict.fromkeys(fault.category for fault in FAULTS))
 
 STATES = 20_000
-"""The budget of a search of all states. Citations name a command that has found its trace within so many."""
+"""The budget of a search of all states. A cited command must still find its trace within this limit."""
 
 STATES_WITH_ONE_MEMBER = 300_000
 """Without messages between the members of etcd, a state takes far less time."""
@@ -340,7 +340,7 @@ class ClusterFailures(StagedVerbs):
                 yield goal, reason
 
     def _try_writes(self) -> str | None:
-        """Write through every backend and member, until one fails."""
+        """Write through each API server and etcd member. Return why a write fails, or None."""
         start = self.script.length
         if not self._pool:
             self._write(None, None)
@@ -369,7 +369,7 @@ class ClusterFailures(StagedVerbs):
         return reason or controllers_run(self.script.locals)
 
     def _try_placements(self, choices: Sequence[Hashable]) -> str | None:
-        """Settle after each of the choices that are due, until the new pod does not run."""
+        """Settle after each of the pending choices. Return why the new pod fails to run, or None."""
         if not choices:
             return new_pod_runs(self.script.locals)
         start = self.script.length
