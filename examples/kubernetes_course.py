@@ -449,7 +449,8 @@ def one_control_plane():
     assert (cluster["p2"].node, cluster.running) == ("w2", ("p1",))
     cluster.phase("The kubelet on w2 starts p2")
     cluster.reconcile("w2")
-    assert cluster.running == ("p1", "p2")
+    cluster.reconcile("w2")  # which reports the result
+    assert (cluster["p2"].phase, cluster.running) == ("Running", ("p1", "p2"))
     cluster.phase("kube-proxy routes the Service to p2")
     cluster.settle()
     assert cluster.responders("p1", "web") == ("p1", "p2")

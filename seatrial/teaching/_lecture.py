@@ -107,7 +107,7 @@ def _emphasized(picture: StatePicture, focus: Collection[str]) -> StatePicture:
         return evolve(item, ids=(*item.ids, names[-1]))
 
     def outlined_host(host: Host) -> Host:
-        parts = [outlined(part, part.name, f"{host.name}/{part.name}") for part in host.parts]
+        parts = [outlined(part, host.name, part.name, f"{host.name}/{part.name}") for part in host.parts]
         return outlined(evolve(host, parts=parts), host.name)
 
     rows = tuple(tuple(map(outlined_host, row)) for row in essentials(picture).rows)

@@ -30,6 +30,9 @@ OUTAGE = "outage"
 """The goal of an exercise in which any outage of the cluster counts."""
 
 
+_Flag = Literal[True, False]  # cattrs would read any text, even "false", as a true bool
+
+
 @frozen
 class Picture:
     """An illustration of the first state after the previous picture that matches `when`.
@@ -165,9 +168,9 @@ class Screen:
     when: Mapping[str, str] = Factory(dict)
     phase: str | None = None
     focus: tuple[str, ...] = ()
-    predict: bool = False
+    predict: _Flag = False
     lemma: str | None = None
-    cite: bool = False
+    cite: _Flag = False
 
 
 @frozen

@@ -13,7 +13,8 @@ def describe_invalid(error: BaseValidationError) -> str:
     problem, _, path = transform_error(error, format_exception=_problem)[0].rpartition(" @ $")
     numbered = re.sub(r"\[(\d+)\]", lambda index: f" {int(index[1]) + 1}", path)
     place = numbered.removeprefix(".").replace(".", ", ") or "the top level"
-    return f'{place}: {problem} (see "Write a lesson" in the teaching guide)'
+    section = "Give the lecture" if place.startswith("lecture") else "Write a lesson"
+    return f'{place}: {problem} (see "{section}" in the teaching guide)'
 
 
 def _problem(error: BaseException, kind: type | None) -> str:

@@ -286,8 +286,13 @@ def _require_traces(lesson: Lesson | Lecture, names: Collection[str]) -> None:
 
 def course_trace_files(traces: Path, *courses: Course) -> tuple[Path, ...]:
     """Return the trace files that some courses use."""
-    used = {name for course in courses for part in course.parts for name in part.traces}
-    return tuple(path for path in trace_files(traces) if _trace_name(path, traces) in used)
+    files = {_trace_name(path, traces): path for path in trace_files(traces)}
+    used = set[str]()
+    for course in courses:
+        for part in course.parts:
+            _require_traces(part, files)
+            used.update(part.traces)
+    return tuple(path for name, path in files.items() if name in used)
 
 
 def _lesson_figures(lesson: Lesson, entries: Mapping[str, GalleryEntry]) -> dict[str, str]:

@@ -91,6 +91,7 @@ CLAIMS = {
     "predict-four": lambda c: len(members(c)) == 4 and len(down(c)) == 1 and writes(c),
     "four": lambda c: len(members(c)) == 4 and len(down(c)) == 2 and not writes(c),
     "proof": lambda c: (len(members(c)), c.etcd.quorum) == (4, 3),
+    "three": lambda c: len(members(c)) == 3 and len(down(c)) == 1 and writes(c),
     "bug": lambda c: roles(c) == ["leader", "follower", "follower"] and c.trace.mutant == "vote-twice",
     "predict-bug": lambda c: roles(c)[2] == "candidate" and c["n3"].term == c["n1"].term,
 }
@@ -234,6 +235,7 @@ def test_own_lecture_is_the_first_link_and_its_text_stays_text(tmp_path, capsys)
         ('"election"', '"elections"', "did you mean election"),
         ('n1 = "leader"', 'n2 = "leader"', "has no state"),
         ("focus =", "fokus =", "fokus"),
+        ("focus =", 'predict = "false"\nfocus =', "predict"),
         ('focus = ["n1"]', 'lemma = "no-such-lemma"', "the screen first: there is no lemma"),
         ("focus =", "cite = true\nfocus =", "only one of focus, lemma and cite"),
         ('"my lecture"', '"../up"', "cannot be part of a file name"),
@@ -242,7 +244,7 @@ def test_own_lecture_is_the_first_link_and_its_text_stays_text(tmp_path, capsys)
         (OWN[OWN.index("[[lecture.screen]]") :], "screen = []", "has no screen"),
         (OWN, "", "add a [[lesson]] or a [[lecture]]"),
     ],
-    ids=range(11),
+    ids=range(12),
 )
 def test_mistake_in_a_lecture_is_one_error(old, new, message, tmp_path, capsys):
     assert_usage_error(build(tmp_path, OWN.replace(old, new), capsys), message)
@@ -281,7 +283,9 @@ def wait_for_step(page, step):
 
 
 @with_site
-@pytest.mark.parametrize("display", [(1280, 720, 18), (390, 780, 11)], ids=["projector", "phone"])
+@pytest.mark.parametrize(
+    "display", [(1280, 720, 18), (390, 780, 11), (844, 390, 8)], ids=["projector", "phone", "phone-sideways"]
+)
 def test_right_arrow_goes_through_the_lecture_before_python_has_loaded(open_page, url, steps, display):
     width, height, smallest = display
     page = open_page(url, width, height)
@@ -328,6 +332,41 @@ def test_messages_travel_to_the_next_screen_and_stop_there(open_page, url, steps
     frame.locator("#play.playing").wait_for(state="attached")
     frame.locator("#play:not(.playing)").wait_for(state="attached")
     assert f"{steps['leader']} / 20" == frame.locator("#where").text_content()
+
+
+@with_site
+def test_player_that_waits_for_python_does_not_stay_below_the_next_sentence(open_page, url, steps):
+    page = open_page(url)
+    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    page.goto(f"{url}{LECTURE.page}#predict-stacked")
+    frame = wait_for_step(page, steps["predict-stacked"])
+    assert not page.locator(".current .still").is_visible()
+    page.keyboard.press("t")
+    frame.locator("[data-name=cp3] > button").press("Enter")
+    page.keyboard.press("Escape")
+    page.keyboard.press("ArrowRight")
+    page.locator("[data-screen=no-quorum] .still").wait_for()
+
+
+@with_site
+def test_single_steps_end_with_the_takeover(open_page, url, steps):
+    page = open_page(f"{url}{LECTURE.page}#master")
+    frame = wait_for_step(page, steps["master"])
+    page.keyboard.press("t")
+    frame.locator("#single").press("Enter")
+    frame.locator("#single[aria-pressed=true]").wait_for()
+    page.keyboard.press("Escape")
+    page.keyboard.press("ArrowRight")
+    wait_for_step(page, steps["api-server"])
+    assert ["1", "2"] == frame.locator(".badge text").all_text_contents()
+
+
+@with_site
+def test_every_still_picture_of_the_cluster_differs_from_the_one_before(site):
+    page = (site / LECTURE.page).read_text(encoding="utf-8")
+    pictures = re.findall(r'<div class="still"><div class="en">(.*?)</div>', page, re.DOTALL)
+    assert len(pictures) > 20
+    assert all(picture != before for before, picture in pairwise(pictures))
 
 
 @with_site

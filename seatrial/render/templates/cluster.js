@@ -6,7 +6,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     return createElement("div", { className: classes.join(" ") }, ...children);
   };
   const SIZES = [1.125, 1]; // in rem
-  const PRESENTED_SIZES = [2, 1.75, 1.625, 1.5, 1.375, 1.25, ...SIZES]; // in a lecture, where the picture is alone
+  const PRESENTED_SIZES = [2, 1.75, 1.625, 1.5, 1.375, 1.25, ...SIZES, 0.875, 0.75, 0.6875, 0.625, 0.5625, 0.5]; // in a lecture, which never scrolls
   const sizes = new Map();
   let stops; // the element for each name that a request can use
   let wires;

@@ -63,11 +63,11 @@
     return created;
   };
 
-  // Opens the current screen in its player. After the `previous` step of the same trace, Raft's player shows the messages travel.
+  // Opens the current screen in its player. If it continues the `previous` screen, Raft's player shows the messages travel.
   const openPlayer = (previous) => {
     const { player, step } = current.dataset;
     const [page] = player.split("#");
-    const isContinued = previous?.dataset.player === player && Number(previous.dataset.step) < Number(step);
+    const isContinued = previous?.nextElementSibling === current && previous.dataset.player === player && Number(previous.dataset.step) < Number(step);
     const url = new URL(player + step, location.href).href;
     frame = frames.get(page) ?? createFrame(url);
     frames.set(page, frame);

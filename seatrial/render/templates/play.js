@@ -181,16 +181,18 @@
   const drawProperties = () => {
     const { current, model } = run;
     const listItems = (isWitness) => model.properties.flatMap(({ name, displayName, description, cites, witness }, index) => {
-      if (witness !== isWitness) return [];
       const since = current.since.get(index);
+      const isBesideThePoint = goal && !isWanted(index) && (witness || !since); // an exercise lists its goal, and any violation
+      if (witness !== isWitness || isBesideThePoint) return [];
       const [className, sign, status] = since ? (witness ? ["seen", "✓", gettext("reached")] : ["fails", "✗", gettext("violated")])
         : witness ? ["unseen", "○", gettext("not reached yet")] : ["holds", "✓", gettext("holds")];
       const button = createElement("button", { type: "button", title: `${name}: ${textAt(description)}${cites ? ` (${cites})` : ""}`, disabled: Boolean(since) || !hasHints }, createElement("i", { ariaHidden: "true" }, sign), textAt(displayName), createElement("span", { className: "hidden" }, ` ${status}`));
       button.addEventListener("click", () => show(index));
       return [createElement("li", { className }, button, since && !witness ? createElement("p", {}, `${gettext("Step {}", since.depth)}: ${textAt(since.text)}`) : null)];
     });
-    const lists = [createElement("h2", {}, gettext("Properties")), createElement("ul", {}, ...listItems(false)), createElement("h2", {}, gettext("Witnesses")), createElement("ul", {}, ...listItems(true))];
-    if (model.liveness.length) {
+    const sections = [[gettext("Properties"), listItems(false)], [gettext("Witnesses"), listItems(true)]].filter(([, items]) => items.length || !goal);
+    const lists = sections.flatMap(([title, items]) => [createElement("h2", {}, title), createElement("ul", {}, ...items)]);
+    if (model.liveness.length && !goal) {
       const names = model.liveness.map(([name, description]) => createElement("li", { title: textAt(description) }, textAt(name)));
       lists.push(createElement("h2", {}, gettext("Not checked here")), createElement("p", {}, gettext("A finite run cannot violate these liveness properties:")), createElement("ul", { className: "unjudged" }, ...names));
     }

@@ -4,6 +4,7 @@
   "use strict";
   const MS = 1000;
   const PACE = 35; // of the model's microseconds in a real millisecond, at normal speed
+  const LECTURE_SPEED = 2; // so that the picture soon agrees with the screen's sentence
   const REFILL = 150 * MS;
   const REWIND = 25 * MS;
   const LONGEST_TICK = 250; // real milliseconds, so that a hidden tab does not jump ahead
@@ -271,7 +272,8 @@
     requestAnimationFrame(tick);
     if (isPaused || commands || !stretch) return;
     const violating = stretch.frames.find((later) => later.step === null && countViolations(later) > countViolations(frame));
-    time = Math.min(violating?.time ?? stretch.end, pauseTime, time + Math.round(elapsed * PACE * query("#speed").value));
+    const speed = pauseTime === Infinity ? query("#speed").value : LECTURE_SPEED;
+    time = Math.min(violating?.time ?? stretch.end, pauseTime, time + Math.round(elapsed * PACE * speed));
     draw();
     if (frame === violating || isAtEnd() || time === pauseTime) pauseAt(() => time);
     if (run && !isRefilling && !stretch.isLast && stretch.end - time < REFILL) {
