@@ -101,10 +101,12 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
     scenario = resolve_scenario(settings.scenario)
     candidates = scenario.scenarios_for(settings.mutant)
     names = settings.selected_names()
-    first, *others = [other for other in candidates if all(map(other.named, names))] or candidates
+    with_property = [other for other in candidates if all(map(other.named, names))]
+    first, *others = with_property or candidates
     selected = evolve(settings, scenario=first.name, name=None, asked=scenario.name)
-    # The user's properties may not suit the others.
-    related = tuple(evolve(selected, scenario=other.name, properties=()) for other in others)
+    # The user's properties may not suit the others, so they are checked there only if one is selected.
+    properties = () if with_property else settings.properties
+    related = tuple(evolve(selected, scenario=other.name, properties=properties) for other in others)
     return evolve(settings if first.name == scenario.name else selected, related=related)
 
 
@@ -119,7 +121,7 @@ def try_related(
         try:
             yield attempt(other)
         except WrongUsage as error:
-            on_refusal(say("{} could not run: {}.", other.scenario, str(error)))
+            on_refusal(say("{} could not run: {}.", other.scenario, str(error).rstrip(".?")))
 
 
 @former_fields(watch="rule_monitor", apart="secondary")

@@ -44,6 +44,7 @@ from seatrial.checker.trace.replay import NotPossible, replay
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
+from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
 
 VACUITY_LIMITS = Limits(states=5_000)
@@ -253,8 +254,12 @@ def find_unexercised(
         exempt |= {*absent} - {*case.added}
     if case.origin and case.origin.asked and (calls := case.rule_calls()) and calls.deviations:
         # The user has not chosen this scenario, and a correct rule may refuse an operation or need larger
-        # bounds. The recovery check notices a real stall. A rule that never differed excuses nothing.
-        exempt |= {*absent} - {*case.added, *case.origin.selected_names()}
+        # bounds. The recovery check notices a real stall. A rule that never differed excuses nothing, and nor
+        # does one whose bounds the user has lowered.
+        values = case.values
+        given = (item for item in case.scenario.parameters if item.name in case.origin.given)
+        if not any(is_lower(values[item.name], item.default_value(values)) for item in given):
+            exempt |= {*absent} - {*case.added, *case.origin.selected_names()}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
     exempt |= implied_exemptions(properties, exempt) - {*case.added}
     return tuple(name for name in absent if name not in exempt)

@@ -109,8 +109,8 @@ MODE_OPTIONS = frozenset(
     "should_deepen",
     default=None,
     help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
-    "On by default for your own mutant if you set no parameters. --no-deepen runs exactly one search, "
-    "without the further searches of the scenario.",
+    "On by default for your own mutant if you set no parameters. --no-deepen runs one exhaustive search, "
+    "without the further searches of the scenario. Sampled runs may follow it.",
 )
 @click.option(
     "--workers",

@@ -84,7 +84,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
             state, or the views before and after a step, and asserts or returns a bool.
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
-        deepen: False runs exactly one search, without the scenario's further searches, like ``--no-deepen``.
+        deepen: False runs one exhaustive search, without the scenario's further ones, like ``--no-deepen``.
             True goes on with growing bounds, like ``--deepen``, until `seconds` have passed.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each. With it, ``categories`` selects

@@ -142,6 +142,8 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
         for name in item.parent.stash.get(_MARK_ARGUMENTS, ()):
             setattr(test, name, item.callspec.params[name])
             test._mark_arguments += (name,)  # noqa: SLF001  # private only to the user's subclass
+        if hasattr(item, "callspec"):
+            test._case_arguments = item.callspec.params  # noqa: SLF001  # as above
     earlier = test.fuzzed
     line = _progress_line(item)
     token = PROGRESS_LINE.set(line)

@@ -1,5 +1,6 @@
 """The time budget that ``pytest --fuzz-time`` gives to a `Fuzz` test."""
 
+from collections.abc import Mapping
 from contextvars import ContextVar
 from typing import Any, ClassVar, NamedTuple
 
@@ -30,6 +31,9 @@ class FuzzTest:
 
     _mark_arguments: tuple[str, ...] = ()
     """The names of the attributes that the plugin has set from ``@pytest.mark.parametrize``."""
+
+    _case_arguments: Mapping[str, object] = {}
+    """All arguments of the parametrized case, including those that fixtures take."""
 
 
 def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:

@@ -25,6 +25,7 @@ pytestmark = pytest.mark.filterwarnings("ignore:In some states")
 @pytest.fixture(autouse=True)
 def _small_budget(monkeypatch):
     monkeypatch.setattr(_budget, "FREE_RUNS", 30)
+    monkeypatch.setattr(_budget, "SHARE", 0)
 
 
 def planning(step, late_pods=PODS, *, is_property=False, **options):
@@ -137,6 +138,25 @@ def test_the_setting_finds_what_the_caveat_warns_of():
 def test_the_setting_takes_only_a_truth_value():
     with pytest.raises(WrongUsage, match="compare_all_orders is 'yes'; pass True or False"):
         check(planning(total, compare_all_orders="yes"))
+
+
+def test_a_lasting_dependence_that_reversing_hides_is_refused(monkeypatch):
+    monkeypatch.undo()  # the default budget and share
+
+    class Scheduler(Process):
+        pods = frozenset({("a", "east"), ("b", "west"), ("c", "east")})
+        tick = 0
+        zone = None
+
+        @may
+        def plan(self):
+            require(self.tick < 2000)
+            zones = [zone for _, zone in list(self.pods)]
+            self.zone = zones[0] if self.tick >= 500 else "east"
+            self.tick += 1
+
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(scenario(lambda: System(scheduler=Scheduler())))
 
 
 def test_a_dict_that_is_filled_from_a_set_stays_unordered():
@@ -265,7 +285,7 @@ def middle_of_five_if_late(pods, is_late):
     [(last_if_late, "refused"), (middle_of_five_if_late, "refused"), (only_one_order, "caveat")],
     ids=["shown by reversing", "in a rare kind of set", "in one order of a usual set"],
 )
-def test_the_verdict_on_a_rare_late_state_does_not_depend_on_the_options(
+def test_apart_from_the_share_the_verdict_on_a_rare_state_does_not_depend_on_the_options(
     step, expected, rare_lane, tmp_path, monkeypatch
 ):
     # Workers change the order of the runs only in a level that needs more reactions than they can report.

@@ -59,6 +59,16 @@ class TestMisspelt(Brief):
 class TestStrategy(Brief):
     parameters = st.just({"servers": 3})
 
+@pytest.mark.parametrize("parameters", [[("servers", 2)]], ids=["pairs"])
+class TestWrongType(Brief):
+    pass
+
+@pytest.mark.parametrize("mutant, servers", [("quorum-half", 2)])
+class TestTaken(Brief):
+    @pytest.fixture(autouse=True)
+    def own_directory(self, tmp_path, mutant, servers):
+        self.traces = tmp_path / f"{mutant}-{servers}"
+
 @pytest.mark.parametrize("hosts", [1, 2])
 class TestProgram(FuzzAsyncio):
     settings = settings(max_examples=2, derandomize=True)
@@ -87,9 +97,14 @@ def test_a_mark_sets_settings_and_parameters(tmp_path):
         "TestSetting[two-None] PASSED",
         "TestMisspelt[2] FAILED",
         "TestStrategy[2] FAILED",
+        "TestWrongType[pairs] FAILED",
+        "TestTaken[quorum-half-2] PASSED",
         "TestProgram[1] PASSED",
         "TestProgram[2] FAILED",
     ]
+    assert "add self.mutant = mutant to that fixture" in output
+    assert "the argument servers=2 goes only to the fixture" in output
+    assert "the argument quorum_size" not in output
     assert "Violated: election-safety" in output
     assert "raft has no parameter 'sevrers'; did you mean servers" in output
     assert 'write @pytest.mark.parametrize("parameters", [...])' in output

@@ -2,6 +2,7 @@
 
 import json
 import shlex
+from fractions import Fraction
 
 import feature_changes as changes
 import pytest
@@ -12,7 +13,7 @@ from hypothesis import settings
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
 from seatrial.checker._phases import advice
 from seatrial.checker._phases.question import Question
-from seatrial.checker.case import CaseSettings, follow_mutant, make_case
+from seatrial.checker.case import CaseSettings, build_case, follow_mutant, make_case
 from seatrial.checker.check import check as search
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.cli.help import help_data
@@ -221,6 +222,32 @@ def test_a_preset_that_sounds_strict_finds_a_built_in_mutant(preset, mutant):
     with pytest.raises(CheckFailed) as failure:
         check(preset, mutant=mutant)
     assert find_scenario("raft").find_mutation_test(mutant).killed_by == failure.value.trace.property
+
+
+class ShortLeaseWithPreVote(changes.LeasesWithPreVote):
+    def lease_duration(self):
+        return Fraction(1, 2)
+
+
+def test_a_mutant_is_refused_if_one_of_its_features_cannot_run_with_it():
+    with pytest.raises(WrongUsage, match="or name the scenario raft-reads-lease"):
+        plan_of("raft", ShortLeaseWithPreVote)
+    assert ["raft-reads-lease"] == plan_of("raft-reads-lease", ShortLeaseWithPreVote)
+
+
+@pytest.mark.slow
+def test_a_selected_scenario_is_vacuous_if_the_users_bound_hides_the_bug():
+    with pytest.raises(CheckFailed, match="VACUOUS"):
+        check("raft", mutant=changes.LongLease, terms=1)
+
+
+def test_a_selected_property_of_the_users_is_checked_with_the_features_too():
+    def anything(_cluster):
+        return True
+
+    settings = CaseSettings("raft", {}, changes.AdoptsProposedTerm, "anything", [anything])
+    related = follow_mutant(settings).related
+    assert [["anything"]] * 2 == [list(build_case(other).added) for other in related]
 
 
 def test_the_first_screen_lists_every_feature():

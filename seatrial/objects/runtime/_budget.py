@@ -8,9 +8,10 @@ Every other run is *sampled*: it is repeated with all its sets reversed. That ex
 it finds most ties, first matches and stored orders in whichever state they occur. For example, the reversed
 run shows that ``min(pods, key=cost)`` returns another pod if two pods have the lowest cost.
 
-The orders of a sampled run depend only on that run, and a spent budget never grows again. Workers, symmetry
-and checkpoints can change the order in which a search expands its states. That decides which runs are the
-first ones, but it has no effect on the later runs.
+Reversing shows nothing if the first and the last member give the same result. A spent budget therefore grows
+again slowly, so that a dependence that lasts for many states is still found. Workers, symmetry and
+checkpoints can change the order in which a search expands its states, and with it the runs that get this
+share. They have no effect on the reversed run.
 """
 
 from collections import Counter, deque
@@ -26,8 +27,11 @@ MAX_COMBINATIONS = 64
 FREE_RUNS = 1000
 """The runs in other orders that a step or a property may make for each combination of lines."""
 
+SHARE = 0.1
+"""The further such runs that a step or a property earns each time that it runs those lines."""
+
 RARE_RUNS = 4
-"""How many runs of each kind are compared in all orders, even if their lines have spent `FREE_RUNS`."""
+"""How many runs of each kind are compared in all orders, even if their lines have no credit left."""
 
 
 class OrderBudget:
@@ -43,7 +47,7 @@ class OrderBudget:
     def __init__(self) -> None:
         self.sampled_lines: set[str] = set()
         self._distrusted: set[str] = set()
-        self._spent: Counter[Hashable] = Counter()
+        self._credit: dict[Hashable, float] = {}
         self._kinds: Counter[Hashable] = Counter()
 
     def plans(self, latest: Callable[[], Attempt], subject: str, outcome: Hashable) -> Iterator[Plan]:
@@ -51,16 +55,18 @@ class OrderBudget:
         choices = latest().choices
         lines = frozenset([where for _, where in choices])
         account = subject, lines
+        credit = self._credit.get(account, FREE_RUNS) + SHARE
+        self._credit[account] = credit
         # The number of alternatives tells the size of a set.
         kinds = {(account, feature) for feature in (*choices, *latest().ties, outcome)}
         is_rare = min(map(self._kinds.__getitem__, kinds)) < RARE_RUNS
         has_one_alternative = len(choices) == 1 and choices[0][0] == 2
         is_trusted = subject not in self._distrusted
         self._distrusted.add(subject)  # for good, if the caller stops early
-        if self._spent[account] < FREE_RUNS or is_rare or has_one_alternative or not is_trusted:
+        if credit > 0 or is_rare or has_one_alternative or not is_trusted:
             self._kinds.update(kinds)
             for plan in _all_plans(latest):
-                self._spent[account] += 1
+                self._credit[account] -= 1
                 yield plan
         else:
             self.sampled_lines |= lines

@@ -41,7 +41,8 @@ PARTNERS = (
 def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]:
     """Return the scenarios that can run a mutant, out of `scenario`, plain Raft and those with its features.
 
-    The list is empty if `scenario` has a mutation test for it, or if it is not a mutant of Raft.
+    The list is empty if `scenario` has a mutation test for it, or if it is not a mutant of Raft. Raises
+    WrongUsage if one of the mutant's features could not run with it, since a bug there would go unnoticed.
     """
     if scenario.find_mutation_test(mutant):
         return []
@@ -57,7 +58,14 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
     else:
         selected = [next(other.name for other in scenarios() if other.find_mutation_test(name))]
     candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
-    return [other for other in candidates if _runs(other, name, protocol)]
+    suitable = [other for other in candidates if _runs(other, name, protocol)]
+    names = [other.name for other in suitable]
+    if suitable and (missing := [other for other in selected if other not in names]):
+        raise WrongUsage(
+            f"no scenario has all the features of {name}, since {missing[0]} lacks a rule that it uses; "
+            f"write a mutant for each feature, or name the scenario {names[0]} to check only its features"
+        )
+    return suitable
 
 
 def _runs(scenario: Scenario, mutant: str, protocol: type) -> bool:
