@@ -8,7 +8,11 @@ from typing import Any
 
 
 def _with_append_time_changes(scenario: Any) -> Any:
-    """Ask the scenario, because the engines import this module and must not import a model."""
+    """Return the variant of a scenario in which a membership change takes effect as soon as it is appended.
+
+    Runs stored by release 0.7 need that variant. Return None if the scenario has none. The scenario builds
+    it, because the engines import this module, which therefore must not import a model.
+    """
     undo = getattr(scenario, "with_append_time_changes", None)
     return undo() if undo else None
 

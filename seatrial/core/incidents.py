@@ -266,9 +266,11 @@ class FailureModel(Protocol):
         """
 
     def key(self, choices: Sequence[Any], *, is_detailed: bool) -> Hashable:
-        """Return a value that is equal for states with the same future, in which `choices` are due.
+        """Return a key for the current state, so that the search can merge states with the same future.
 
-        Unless it `is_detailed`, that holds only for the goals, the correct rules and the usual start.
+        `choices` are the alternatives that `proceed` has just returned. Unless `is_detailed`, the key is
+        coarser: states with equal keys then agree only on the goals, and only if the case has no mutant and
+        does not start after a story.
         """
 
     def final_key(self, choices: Sequence[Any]) -> Hashable:

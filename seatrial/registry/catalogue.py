@@ -320,7 +320,11 @@ def real_implementations() -> Mapping[str, str]:
 
 
 def is_command(suffix: str) -> bool:
-    """Return whether the part of a scenario name after ``@`` is a driver command."""
+    """Return whether the part of a scenario name after ``@`` is a command that starts an implementation.
+
+    It is if it contains a space, a slash or a backslash. Otherwise it names an implementation, such as
+    ``etcd``.
+    """
     return " " in suffix or "/" in suffix or "\\" in suffix
 
 
@@ -383,7 +387,11 @@ def find_table(name: str) -> "Table":
 
 
 def find_survey(name: str) -> "Survey":
-    """Look up a `Survey`: a table that is calculated for a given probability."""
+    """Return the `Survey` with this name, or raise WrongUsage if there is none.
+
+    A survey is a table computed from a probability, such as the availability of each topology given the
+    probability that a host is up.
+    """
     surveys: tuple[Survey, ...] = _all("SURVEYS")
     return _find("survey", name, surveys)
 

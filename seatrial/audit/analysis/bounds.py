@@ -95,7 +95,12 @@ class Group:
         ]
 
     def _searched(self, room: Room, endings: Endings) -> Bounds:
-        """Return the bounds that remain after discarding the endings that the free resources rule out."""
+        """Return the group's possible numbers of ready pods, from a search that ignored resources.
+
+        `endings` has the final states of that search. One is discarded if `room` proves that one of its
+        pending pods would find room, or that its ready pods cannot all fit. The result also says whether the
+        outcome may depend on the resources that other groups take or free.
+        """
         problem = self.problem
 
         def may_be_full(waiting: Waiting) -> bool:

@@ -149,11 +149,12 @@ class Room:
         return not (self._problem.batch or (self._problem.has_preemption and len(rivals) > _MANY_PODS))
 
     def _if_few_leave(self, nodes: Nodes, rivals: Sequence[int], *, is_settled: bool) -> Iterator[Capacity]:
-        """Yield the capacities that rely on a bound on the number of preemptions, if there is one.
+        """Yield each `Capacity` (free resources against demand) that assumes a limited number of preemptions.
 
-        A preemption takes its victims from one node. The rivals that the failure does not displace therefore
-        stay where they are, except on that many nodes. A rival ends with at most one new pod, however often
-        it moves.
+        `rivals` are the indexes of the replicas that compete for room. A preemption evicts pods from one node
+        only, so the rivals that the failure does not displace need new room on at most one node per
+        preemption. Each rival counts as at most one new pod. If `is_settled`, a result may hold only in
+        settled states. Nothing is yielded if no useful limit is known.
         """
         problem = self._problem
         if not problem.has_preemption:

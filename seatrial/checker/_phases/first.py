@@ -29,7 +29,12 @@ SYMMETRY_STATES = 1_000_000
 
 
 def search(question: Question, known: Known) -> Known:
-    """Run the first search, or postpone it. The engine takes over if a reduction cannot decide it."""
+    """Run the search that the user has asked for, and return `known`, the results so far, with its report.
+
+    If the scenario has a suitable reduction, that is tried first, and the ordinary search runs if it gives no
+    verdict. A large search may be cut short and marked `Known.is_postponed`, so that cheaper searches can run
+    before a later call repeats it in full.
+    """
     known = evolve(known, is_postponed=False)
     searches = known.searches
     plain = Run(question.given, question.first_limits, is_first=True)

@@ -112,7 +112,11 @@ class Drills:
         return is_working
 
     def _settle(self, passes: int) -> bool:
-        """Do the background work, and return whether it changed anything."""
+        """Try every action of the kinds marked `background`, and return whether any local state has changed.
+
+        The actions of each kind are tried in random order, and the messages that they send are delivered.
+        This is done up to `passes` times, and stops after a pass that changes no local state.
+        """
         execution = self._execution
         start = execution.nodes
         for _ in range(passes):

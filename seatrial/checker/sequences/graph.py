@@ -169,7 +169,7 @@ class Graph:
         self.starts = list(range(len(self.states)))
 
     def restarted_at(self, index: int) -> "Graph":
-        """Return a graph with only one of these states."""
+        """Return a new graph of the same case that has only ``self.states[index]``, and no edges."""
         graph = Graph(self.case, self._goals, self._merging, self._categories)
         graph.states.append(self.states[index])
         return graph

@@ -69,7 +69,11 @@ class Interpreter:
 
     @cached_property
     def is_procedure(self) -> bool:
-        """Whether the function returns only None, and has no condition whose result it discards."""
+        """Whether the function returns only None by design, like one that checks with ``assert`` statements.
+
+        This is false if a statement computes a condition and ignores it, such as a bare ``x == y``, since
+        that suggests a missing ``return``.
+        """
         return self._returns <= {_Value.NONE} and not any(map(_discards_condition, self._bodies[-1:]))
 
     @cached_property

@@ -202,7 +202,10 @@ class StateSet(set[Any], metaclass=StandIn):
 
 
 class FrozenStateSet(frozenset[Any], metaclass=StandIn):
-    """A frozenset in the state."""
+    """A stand-in for a frozenset in a model's state, whose iteration order is chosen by the search.
+
+    A snapshot does not record the order of a set, so any order is possible.
+    """
 
     __slots__ = ()
     __class__ = property(lambda _: frozenset)

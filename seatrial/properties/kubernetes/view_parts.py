@@ -76,7 +76,10 @@ class ApiLabel(Label):
 
 
 class EndpointLabel(Label):
-    """A kind of API endpoint."""
+    """A string in a view that says how clients reach the API servers, such as ``"balancer"`` or ``"vip"``.
+
+    Comparing it with a string that is not a value of `Endpoint` raises an error.
+    """
 
     __slots__ = ()
     noun = "API endpoint"

@@ -117,7 +117,12 @@ class WholeClusterScenario(ClusterScenario):
         return values if self.is_outdated(values) else super().from_stored(values)
 
     def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
-        """Up to release 0.6, an omitted capacity was never raised, and every health check asked readyz."""
+        """Return the parameters that a stored trace omits ambiguously, with their values up to release 0.6.
+
+        In those releases, an omitted ``capacity`` was never raised above its default, and an omitted
+        ``health-check`` meant ``readyz``. The result is empty if the trace selects the outdated first
+        revision of the model.
+        """
         values = self.with_defaults(self.from_stored(stored))
         readings = {"capacity": values["capacity"]}
         if not uses_readyz(values):

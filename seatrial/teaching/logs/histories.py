@@ -48,7 +48,11 @@ class Undecided(WrongUsage):
 
 @frozen
 class Term:
-    """The variables of one term. `logs` are those at its end."""
+    """The Z3 variables that describe one Raft term.
+
+    By server name, `logs` has the log at the end of the term, `leads` whether the server is the term's
+    leader, and `votes` whether it voted for that leader.
+    """
 
     logs: dict[str, Counts]
     leads: dict[str, Formula]

@@ -57,7 +57,10 @@ def domain_constraints(s: Any, domains: Domains) -> Constraints:
 
 
 def _is_quorum(s: Any, servers: Sequence[str]) -> Any:
-    """Return the formula that the quorum named after `servers` contains no other server."""
+    """Return the formula that every member of the quorum constant for `servers` is one of those servers.
+
+    The constant's name joins the servers' names, as in ``s1+s2``. `s` provides the symbols of the proof.
+    """
     quorum = s.of("q", "+".join(servers))
     return s.forall(
         lambda n: implies(s.member(n, quorum), reduce(or_, (n == s.of("n", server) for server in servers)))

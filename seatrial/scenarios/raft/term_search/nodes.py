@@ -176,10 +176,11 @@ class Nodes:
         return self._nodes[Node(states, inbox | messages, facts)]
 
     def close(self, number: NodeId) -> Move:
-        """Extend a node with the results of all its silent steps, until it stops growing.
+        """Extend a `Node`, the set of states that one server may be in, with all that its silent steps reach.
 
-        Return the move to the extended node, with all messages that those steps send. Raises UnboundedError
-        if the node does not stop growing.
+        A step is silent if it leaves the server's `Visible` part, such as its term and log, unchanged. Return
+        a `Move` with the id of the extended node, the messages that those steps send, and the properties that
+        they may violate or reach. Raises UnboundedError if the node does not stop growing.
         """
         if number in self._closed:
             return self._closed[number]

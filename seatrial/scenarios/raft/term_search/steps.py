@@ -318,7 +318,11 @@ class Steps:
         return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
 
     def _split(self, server: Server) -> tuple[LocalId, Facts]:
-        """Return the id of a state without its `Progress` and `Committed` records, and their ids."""
+        """Separate a server's state from its replication progress and its history of committed entries.
+
+        Return the id of the remaining state, and the set of ids of the removed `Progress` and `Committed`
+        records.
+        """
         facts: list[Progress | Committed] = list(server.history.committed)
         if facts or server.history.false_quorum_:
             server = replace(server, history=History(server.history.elected))

@@ -216,7 +216,11 @@ def probes(layout: Layout, group: Group) -> Iterator[Action]:
 
 
 def choices(layout: Layout) -> Iterator[Action]:
-    """Yield the changes of the server that gets the next request."""
+    """Yield the actions with which a client switches to another server for its next requests.
+
+    The user picks an API server or returns to the load balancer, the load balancer picks an API server, and
+    an API server without an etcd member on its host picks a member.
+    """
     options: list[tuple[str, str | None]] = [(USER, None)]
     for host in layout.control_hosts:
         options += [(USER, host), (BALANCER, host)]

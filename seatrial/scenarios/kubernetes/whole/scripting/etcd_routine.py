@@ -129,7 +129,11 @@ class RaftRoutine(KubernetesVerbs):
         return term_at(log, len(log)) or 0, len(log)
 
     def _propose(self, leader: Status, *, everywhere: bool = False) -> None:
-        """Let a leader append the waiting requests and replicate its log, and let members apply it."""
+        """Let a leader append the waiting requests, replicate its log to reachable members, and apply it.
+
+        A follower is brought up to the leader's commit index and applies the log only if a request is waiting
+        at it, or if `everywhere` is set.
+        """
         for action in self._at(self._group.server_on(leader.host), "propose"):
             self.script.try_take(action)
         peers = [peer.host for peer in self._survey().members_near(leader) if peer.host != leader.host]
