@@ -7,7 +7,7 @@ print and on a site without live pages.
 
 from collections.abc import Collection, Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 
 from attrs import evolve, frozen
 from markupsafe import Markup
@@ -23,11 +23,9 @@ from seatrial.render.html.page import render
 from seatrial.render.pictures.detail import essentials
 from seatrial.render.pictures.strip import picture_series
 from seatrial.render.svg.panels import with_requests
+from seatrial.teaching._gallery_entry import GalleryEntry
 from seatrial.teaching.course import Lecture, Picture, Screen, Theorem, Walkthrough, match_pictures
 from seatrial.teaching.lesson import prove_theorem
-
-if TYPE_CHECKING:
-    from seatrial.teaching.gallery import GalleryEntry
 
 _Shape = TypeVar("_Shape", Host, Part)
 
@@ -41,14 +39,14 @@ class _Slide:
     """
 
     screen: Screen
-    entry: "GalleryEntry"
+    entry: GalleryEntry
     moment: Moment
     drawings: list[Markup]
     transcript: str | None
 
 
 def lecture_html(
-    lecture: Lecture, entries: Mapping[str, "GalleryEntry"], files: Mapping[str, Path], index: str
+    lecture: Lecture, entries: Mapping[str, GalleryEntry], files: Mapping[str, Path], index: str
 ) -> str:
     """Return the page of a lecture, with a link to the site's `index`.
 
@@ -67,7 +65,7 @@ def lecture_html(
     )
 
 
-def _slide(screen: Screen, entry: "GalleryEntry", file: Path) -> _Slide:
+def _slide(screen: Screen, entry: GalleryEntry, file: Path) -> _Slide:
     walkthrough = Walkthrough(screen.trace, (Picture(screen.text, screen.when, phase=screen.phase),))
     ((_, moment),) = match_pictures(walkthrough, entry.narrative)
     (moment,) = with_requests(entry.narrative, [moment])

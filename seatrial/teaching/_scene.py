@@ -15,8 +15,10 @@ def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> 
     if picture.client:  # only a whole cluster has so many programs
         hops = [hop for request in requests for hop in request]
         picture = essentials(evolve(picture, routes=hops))
-    hosts = [host for row in picture.rows for host in row]
-    drawn = {picture.client, *(stop for host in hosts for item in (host, *host.parts) for stop in item.ids)}
+    drawn = {picture.client}
+    for row in picture.rows:
+        for host in row:
+            drawn.update(host.ids, *(part.ids for part in host.parts))
     return {
         "rows": [[_host(host) for host in row] for row in picture.rows],
         "zones": [
