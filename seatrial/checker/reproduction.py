@@ -194,9 +194,8 @@ def how_to_repeat(
     """Return two remarks, a lead-in and the command that repeats a finding in the scenario of `case`.
 
     The list is empty unless seatrial chose that scenario for the mutant, and a command can name the mutant.
-    It is also empty if the user has added properties, which this command would leave out.
     """
-    if case.origin is None or case.origin.asked is None or isinstance(case.mutant, LocalName) or case.added:
+    if case.origin is None or case.origin.asked is None or isinstance(case.mutant, LocalName):
         return []
     words = [*options_of(case.scenario, given, always=given)]
     words += [word for name, value in options if value is not None for word in (name, str(value))]

@@ -61,13 +61,13 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action
-from seatrial.core.view import warn_without_raising
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
 from seatrial.testing._default_runs import is_chosen, mark_default
 from seatrial.testing._fixed_keys import series_key, with_fixed_keys
+from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import warn_of_stray_checks
 from seatrial.testing.counterexample import explain
@@ -77,7 +77,6 @@ from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.progress import show_progress
-from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.settings import FuzzSettings, gather_settings
 from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
@@ -228,7 +227,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
     check_internals()
     check_spelling(test, SETTINGS)
     gather_settings(test, SETTINGS)
-    _add_marked_parameters(test)
+    add_marked_parameters(test, SETTINGS)
     fuzz = FuzzSettings.of(test)
     if fuzz.scenario is None:
         raise WrongUsage(
@@ -245,7 +244,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         warn_of_stray_checks(test)
         check_types(fuzz)
         check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
-        _warn_of_unused_arguments(test, sizes.scenario)
+        warn_of_unused_arguments(test, SETTINGS, sizes.scenario)
         models = Models(fuzz, sizes)
         if sizes.strategy is None:
             models.select(())
@@ -257,40 +256,6 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         if usage_error is None:
             raise
         raise WrongUsage(str(usage_error)) from None
-
-
-def _add_marked_parameters(test: Any) -> None:
-    """Add the arguments of ``@pytest.mark.parametrize`` that are not settings to the test's `parameters`."""
-    __tracebackhide__ = True
-    for name in test._mark_arguments:  # noqa: SLF001  # private only to the user's subclass
-        if name in SETTINGS:
-            if not fits_setting(name, getattr(test, name)):
-                raise WrongUsage(f"parametrize sets {name} to {getattr(test, name)!r}, which it cannot be")
-            continue
-        if not isinstance(test.parameters, Mapping):
-            raise WrongUsage(
-                f"parametrize cannot set {name}, because parameters is not a dictionary; "
-                'write @pytest.mark.parametrize("parameters", [...])'
-            )
-        test.parameters = {**test.parameters, name: getattr(test, name)}
-
-
-def _warn_of_unused_arguments(test: Any, scenario: Scenario) -> None:
-    """Warn if a fixture has taken an argument with the name of a setting or parameter, but not set it."""
-    parameters = {parameter.name for parameter in scenario.parameters}
-    for name, value in test._case_arguments.items():  # noqa: SLF001  # private only to the user's subclass
-        is_parameter = name.replace("_", "-") in parameters
-        setting = "parameters" if is_parameter else name
-        if setting not in SETTINGS or setting in vars(test):
-            continue
-        current = getattr(test, setting)
-        if value != (current.get(name) if is_parameter and isinstance(current, Mapping) else current):
-            wanted = f"{{**self.parameters, {name!r}: {name}}}" if is_parameter else name
-            message = (
-                f"the argument {name}={value!r} goes only to the fixture that takes it, and has no effect on "
-                f"the test; add self.{setting} = {wanted} to that fixture"
-            )
-            warn_without_raising(message, 1)
 
 
 class _Runner:

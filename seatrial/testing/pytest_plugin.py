@@ -43,8 +43,8 @@ _UNREPORTED = pytest.StashKey[list[Any]]()
 _FIXTURE_INSTANCES = pytest.StashKey[dict[type, list[Any]]]()
 """For each test class, the instances on which fixtures with a wider scope may have set attributes."""
 
-_MARK_ARGUMENTS = pytest.StashKey[list[str]]()
-"""On the node of a test class, the arguments of its ``parametrize`` marks that no fixture takes."""
+_MARK_ARGUMENTS = pytest.StashKey[dict[str, bool]]()
+"""On the node of a test class, whether a fixture takes each argument of its ``parametrize`` marks."""
 
 
 class _Test(NamedTuple):
@@ -80,14 +80,15 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
     test: Any = metafunc.definition
     if not is_fuzz_test(test):
         return
-    unused = test.parent.stash[_MARK_ARGUMENTS] = []
+    is_taken: dict[str, bool] = {}
     for mark in test.iter_markers("parametrize"):
         names = mark.kwargs.get("argnames") or mark.args[0]
         if isinstance(names, str):
             names = names.replace(",", " ").split()
         if not mark.kwargs.get("indirect"):
-            unused += [name for name in names if name not in metafunc.fixturenames]
-    metafunc.fixturenames += unused
+            is_taken |= {name: name in metafunc.fixturenames for name in names}
+    test.parent.stash[_MARK_ARGUMENTS] = is_taken
+    metafunc.fixturenames += [name for name in is_taken if not is_taken[name]]
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -139,11 +140,13 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))
     if is_fuzz_test(item):
-        for name in item.parent.stash.get(_MARK_ARGUMENTS, ()):
-            setattr(test, name, item.callspec.params[name])
-            test._mark_arguments += (name,)  # noqa: SLF001  # private only to the user's subclass
-        if hasattr(item, "callspec"):
-            test._case_arguments = item.callspec.params  # noqa: SLF001  # as above
+        for name, is_taken in item.parent.stash.get(_MARK_ARGUMENTS, {}).items():
+            value = item.callspec.params[name]
+            if is_taken:
+                test._fixture_arguments = {**test._fixture_arguments, name: value}  # noqa: SLF001  # as below
+            else:
+                setattr(test, name, value)
+                test._mark_arguments += (name,)  # noqa: SLF001  # private only to the user's subclass
     earlier = test.fuzzed
     line = _progress_line(item)
     token = PROGRESS_LINE.set(line)

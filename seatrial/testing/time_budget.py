@@ -32,8 +32,8 @@ class FuzzTest:
     _mark_arguments: tuple[str, ...] = ()
     """The names of the attributes that the plugin has set from ``@pytest.mark.parametrize``."""
 
-    _case_arguments: Mapping[str, object] = {}
-    """All arguments of the parametrized case, including those that fixtures take."""
+    _fixture_arguments: Mapping[str, object] = {}
+    """The other arguments of that mark, which fixtures take."""
 
 
 def share(seconds: float, tests: int, started: int, *, is_last: bool) -> float:

@@ -68,6 +68,7 @@ class TestTaken(Brief):
     @pytest.fixture(autouse=True)
     def own_directory(self, tmp_path, mutant, servers):
         self.traces = tmp_path / f"{mutant}-{servers}"
+        self.parameters = {"crashes": 1}
 
 @pytest.mark.parametrize("hosts", [1, 2])
 class TestProgram(FuzzAsyncio):
@@ -102,7 +103,7 @@ def test_a_mark_sets_settings_and_parameters(tmp_path):
         "TestProgram[1] PASSED",
         "TestProgram[2] FAILED",
     ]
-    assert "add self.mutant = mutant to that fixture" in output
+    assert "that takes it; set self.mutant there" in output
     assert "the argument servers=2 goes only to the fixture" in output
     assert "the argument quorum_size" not in output
     assert "Violated: election-safety" in output

@@ -20,6 +20,7 @@ from seatrial.cli.help import help_data
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
 from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.render.text.report import suggest_bounds
 
@@ -233,6 +234,15 @@ def test_a_mutant_is_refused_if_one_of_its_features_cannot_run_with_it():
     with pytest.raises(WrongUsage, match="or name the scenario raft-reads-lease"):
         plan_of("raft", ShortLeaseWithPreVote)
     assert ["raft-reads-lease"] == plan_of("raft-reads-lease", ShortLeaseWithPreVote)
+
+
+class KeepsLease(Transfer):
+    def overrides_lease(self, *_):
+        return False
+
+
+def test_a_rule_that_needs_a_partner_feature_runs_with_it():
+    assert [f"raft+{LEASES}+{LEARNERS}+transfer"] == plan_of("raft", KeepsLease)[-1:]
 
 
 @pytest.mark.slow

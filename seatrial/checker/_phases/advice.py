@@ -15,6 +15,8 @@ def add(question: Question, known: Known) -> Known:
     if known.is_early or report.case.mutant is None or report.case.witness:
         return known
     finding = finding_of(report)
+    if (report.trace or finding) and question.settings.properties:
+        return known  # the command to repeat it would leave out the user's properties
     if report.trace or finding:
         from seatrial.checker.reproduction import how_to_repeat  # noqa: PLC0415  # slow to import
 

@@ -23,25 +23,28 @@ def simulate_with_related(
 
     The scenarios get equal shares of a time limit.
     """
+    properties = options.pop("properties", ())
     first = follow_mutant(
         CaseSettings(
-            scenario, given, options["mutant"], options["property"], start_from=options["start_from"]
+            scenario, given, options["mutant"], options["property"], properties, options["start_from"]
         )
     )
     plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 + len(first.related)))
-    report = simulate(first.scenario, given, plan, asked=first.asked, **options)
+    report = simulate(first.scenario, given, plan, asked=first.asked, properties=properties, **options)
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
-    options.update(properties=(), open_checkpoint=None, asked=scenario)
+    options.update(open_checkpoint=None, asked=scenario)
     remarks: list[str] = []
     others = try_related(
-        first, lambda other: simulate(other.scenario, given, short, **options), remarks.append
+        first,
+        lambda other: simulate(other.scenario, given, short, properties=other.properties, **options),
+        remarks.append,
     )
     while not _is_final(report) and (other := next(others, None)):
         if _is_final(other):
             report = other
         else:
             remarks.append(other.case.survival_remark(other.simulation.runs))
-    if report.trace or report.simulation.unmet:
+    if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
         remarks = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
     return evolve(report, case=report.case.with_remarks(*remarks))
 

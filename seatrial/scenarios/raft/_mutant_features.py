@@ -60,7 +60,9 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
     candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
     suitable = [other for other in candidates if _runs(other, name, protocol)]
     names = [other.name for other in suitable]
-    if suitable and (missing := [other for other in selected if other not in names]):
+    # Apart from the presets, the last scenario has the features of all.
+    needed = [other for other in selected if other in PRESETS.values() or other == selected[-1]]
+    if suitable and (missing := [other for other in needed if other not in names]):
         raise WrongUsage(
             f"no scenario has all the features of {name}, since {missing[0]} lacks a rule that it uses; "
             f"write a mutant for each feature, or name the scenario {names[0]} to check only its features"
