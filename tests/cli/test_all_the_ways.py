@@ -92,11 +92,16 @@ def run(tmp_path, monkeypatch, capsys):
     return run
 
 
+def without_options(text):
+    return re.sub(r" \(--[\w-]+ 1\)", "", unwrapped(text))
+
+
 def assert_shows(answer, text):
     caveats = [caveat["text"] for caveat in answer["caveats"]]
     assert caveats
     for sentence in (answer["headline"], *answer["findings"], *answer["checked"], *caveats):
-        assert unwrapped(sentence) in unwrapped(text)
+        # The released line "not checked:" of a pipe has an option after some items of its caveat.
+        assert unwrapped(sentence) in unwrapped(text) or unwrapped(sentence) in without_options(text)
 
 
 def reproduce(run, trace_id, tmp_path, monkeypatch):

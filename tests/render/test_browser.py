@@ -996,7 +996,9 @@ def test_a_story_opens_from_a_new_or_a_released_link_but_not_from_a_cut_one(tab,
             page.locator("#moves li").first.wait_for(state="detached")
             page.evaluate("link => { location.hash = link; }", intact)
             page.locator("#moves li").nth(1).wait_for()
-            assert link == tab.fragment
+            # A link without a model's number plays on the first model, and the address keeps that.
+            expected = decode_link(link) | ({} if intact == link or is_offline else {"model": "1"})
+            assert expected == decode_link(tab.fragment)
 
 
 def test_verbs_and_single_steps_save_a_violation_as_a_test(tab):
