@@ -126,7 +126,7 @@ class Operations:
         self._minority = minority
 
     def _fail_over(self) -> None:
-        """Take operations on the majority's side until it has background work, as an election does for Raft.
+        """Take operations on the majority's side until it has background work of its own.
 
         Operations that do not achieve this are undone.
         """

@@ -1,7 +1,7 @@
 """Run a scenario's recovery `Procedure`, and shrink the run after which it fails.
 
 A protocol that does nothing violates no safety property. So after a random run, the scenario's procedure ends
-the faults and drives the system towards its goals, such as a leader that commits a new request.
+the faults and drives the system towards its goals, such as an answer to a new request.
 
 A failure has two parts: the *story*, which is the actions before the recovery, and the recovery itself, which
 follows from the story and a seed. Only the story is shrunk at first. For example, if a cluster stays down

@@ -113,7 +113,7 @@ class SimulationReport:
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
     verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
     `simulation` describe the first runs, even if the trace comes from the `wide` ones. A stall, such as a
-    Raft group that elects no leader, is only bounded evidence. It counts as a violation if the user has asked
+    system that answers no request, is only bounded evidence. It counts as a violation if the user has asked
     for recovery checks, which `demands_recovery` records.
     """
 
@@ -496,7 +496,7 @@ def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
 
 
 def _has_stalled(simulation: Simulation) -> bool:
-    """Return whether a recovery has given up on a goal in `Procedure.statements`, such as an election."""
+    """Return whether a recovery has given up on a goal in `Procedure.statements`."""
     unmet = simulation.unmet
     goals = simulation.recovery.procedure.statements if simulation.recovery else {}
     return unmet is not None and unmet.kind is FindingKind.STALL and unmet.property in goals
