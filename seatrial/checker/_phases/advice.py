@@ -6,7 +6,7 @@ from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker.case import Case
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, listed, say
 
 
 def add(question: Question, known: Known) -> Known:
@@ -37,7 +37,7 @@ def why_it_survived(question: Question, case: Case) -> Iterator[str]:
         if parameter.is_fault or parameter.wide != 0 or parameter.default_value(case.values) != 0
     ]
     if off:
-        yield say("Your options turn off {}, so a bug that needs any of that cannot show.", joined(", ", off))
+        yield say("Your options turn off {}, which may hide a bug.", listed(off))
     is_followed = question.settings.related or question.settings.asked
     if case.mutant and not is_followed and not case.scenario.find_mutation_test(case.mutant):
         yield from case.scenario.survivor_remarks(case.mutant)
