@@ -193,6 +193,9 @@ def _why_pending(rules: Rules, spec: Spec) -> Cause:
         if remaining & ~passing:
             failed[name] = failed.get(name, 0) | remaining & ~passing
         remaining &= passing
+    if scheduler.CORDONED in failed:
+        # Both kinds of cordon share one count, because a replay checks the numbers in a stored message.
+        failed[scheduler.CORDONED] |= failed.pop(scheduler.CORDONED_BEFORE, 0)
     lacking = (
         Identifier(problem.nodes.resources[resource])
         for resource, amount in spec.requests

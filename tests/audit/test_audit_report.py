@@ -165,3 +165,20 @@ def test_language_applies_to_the_screen_but_not_to_saved_json(capsys, tmp_path):
     run_in_process(capsys, *command, english)
     assert "報告已存到" in run_in_process(capsys, *command, chinese, "--lang", "zh-TW").out
     assert english.read_bytes() == chinese.read_bytes()
+
+
+def test_a_node_that_was_already_cordoned_should_be_uncordoned(tmp_path):
+    objects = [node("a"), node("b", unschedulable=True), *workload("web", ["a"])]
+    report = audit(tmp_path, objects, lose="a")
+    answer = report.cases[0].workloads["default/web"]
+    assert "uncordon a node, or add one" == answer.remedy
+    assert "no node fits: 1 down, 1 already cordoned" == answer.reason
+    assert "ST-GAACHOHGOX" == report.trace.id
+
+
+def test_old_and_new_cordons_share_one_count(tmp_path):
+    """A stored trace replays only if the numbers in its message stay the same."""
+    objects = [node("a"), node("b", unschedulable=True), *workload("web", ["a"])]
+    answer = audit(tmp_path, objects, drain="a").cases[0].workloads["default/web"]
+    assert "no node fits: 2 cordoned" == answer.reason
+    assert "add a node that it can use before the drain" == answer.remedy

@@ -8,18 +8,16 @@ from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Requests, Spec
 from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.state import Place
 
-CORDONED, AFFINITY, ANTI_AFFINITY, SPREAD, RESOURCES = (
-    "cordoned",
-    "affinity",
-    "anti-affinity",
-    "spread",
-    "resources",
-)
+CORDONED = "cordoned by the drain"
+AFFINITY = "affinity"
+ANTI_AFFINITY = "anti-affinity"
+SPREAD = "spread"
+RESOURCES = "resources"
 ABSENT = "absent"
 
 DOWN, CORDONED_BEFORE, TAINTED = "down", "cordoned", "tainted"
 SELECTOR, VOLUME, VOLUME_IN_USE = "node selector", "volume", "volume in use"
-"""The filters that no step changes. A spec lists their results in `Spec.exclusions`."""
+"""The filters that no step changes. A spec lists their results in `Spec.exclusions`, which traces store."""
 
 
 def counted_nodes(spread: Spread, stage: DrainStage) -> Mask:
