@@ -11,7 +11,7 @@ from seatrial.audit.cluster import PodSpec, PodTerm, SpreadConstraint
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.resources import read_requests
-from seatrial.audit.dump.selectors import read_node_selector, read_selector
+from seatrial.audit.dump.selectors import read_node_selector, read_selector, selects_namespace
 from seatrial.audit.dump.volumes import VolumeReader
 from seatrial.audit.selectors import (
     NOT_READY,
@@ -21,11 +21,9 @@ from seatrial.audit.selectors import (
     Selector,
     Toleration,
     equals,
-    matches,
 )
 
 _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
-_NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 PACKING_SCHEDULER = "gke.io/optimize-utilization-scheduler"
 """GKE's scheduler profile that prefers full nodes. Scoring is not modelled, so it counts as the default."""
@@ -86,14 +84,9 @@ class SpecReader:
 
     def _namespaces_matching(self, selector: Selector) -> tuple[frozenset[str], frozenset[str]]:
         """Return the namespaces that match, and those that may."""
-        certain, uncertain = set[str](), set[str]()
-        by_name = frozenset(requirement for requirement in selector if requirement.key == _NAMESPACE_NAME)
-        for name in self._namespaces:
-            dumped = self._objects["Namespace"].get(("", name))
-            labels = (dumped["metadata"].text_map("labels") if dumped else {}) | {_NAMESPACE_NAME: name}
-            if matches(selector if dumped else by_name, labels):
-                (certain if dumped or by_name == selector else uncertain).add(name)
-        return frozenset(certain), frozenset(uncertain)
+        selected = {name: selects_namespace(self._objects, selector, name) for name in self._namespaces}
+        certain = frozenset(name for name in selected if selected[name])
+        return certain, frozenset(name for name in selected if selected[name] is None)
 
 
 def replacement_of(pod: PodSpec, template: PodSpec) -> PodSpec:

@@ -1,7 +1,10 @@
-"""Read label selectors and node selectors."""
+"""Read label selectors and node selectors, and match namespaces."""
 
 from seatrial.audit.dump.fields import Fields
-from seatrial.audit.selectors import NODE_NAME, NOTHING, NodeSelector, Requirement, Selector, equals
+from seatrial.audit.dump.objects import Objects
+from seatrial.audit.selectors import NODE_NAME, NOTHING, NodeSelector, Requirement, Selector, equals, matches
+
+_NAMESPACE_NAME = "kubernetes.io/metadata.name"
 
 
 def read_selector(parent: Fields, name: str) -> Selector:
@@ -25,3 +28,14 @@ def read_node_selector(selector: Fields) -> NodeSelector:
 def _requirement(expression: Fields, key: str = "") -> Requirement:
     operator = expression.choice("operator", "In", "NotIn", "Exists", "DoesNotExist", "Gt", "Lt")
     return Requirement(key or expression.text("key"), operator, frozenset(expression.texts("values")))
+
+
+def selects_namespace(objects: Objects, selector: Selector, name: str) -> bool | None:
+    """Return whether a selector matches a namespace, or None if the dump lacks the labels to tell."""
+    labels = {_NAMESPACE_NAME: name}
+    if dumped := objects["Namespace"].get(("", name)):
+        return matches(selector, dumped["metadata"].text_map("labels") | labels)
+    by_name = frozenset(requirement for requirement in selector if requirement.key == _NAMESPACE_NAME)
+    if not matches(by_name, labels):
+        return False
+    return True if by_name == selector else None

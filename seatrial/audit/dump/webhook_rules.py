@@ -6,10 +6,9 @@ from typing import NamedTuple
 
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
-from seatrial.audit.dump.selectors import read_selector
+from seatrial.audit.dump.selectors import read_selector, selects_namespace
 from seatrial.audit.selectors import Selector, matches
 
-_NAMESPACE_NAME = "kubernetes.io/metadata.name"
 _CLUSTER_SCOPED = frozenset({"nodes", "csinodes", "volumeattachments"})
 
 
@@ -35,9 +34,9 @@ class Hook:
         self.fields = fields
         self.is_mutating = kind == "MutatingWebhookConfiguration"
         self.fails_closed = fields.text("failurePolicy", default) != "Ignore"
-        self._namespaces = objects["Namespace"]
+        self._objects = objects
         self._object_selector = self._selector("objectSelector")
-        self._has_conditions = bool(fields.objects("matchConditions"))
+        self.has_conditions = bool(fields.objects("matchConditions"))
         self._selects_namespace = cache(self._match_namespace)
 
     def covers(self, request: Request) -> bool:
@@ -70,17 +69,10 @@ class Hook:
         matched = {matches(self._object_selector, candidate) for candidate in labels}
         if in_namespace is False or matched == {False}:
             return False
-        return True if in_namespace and matched == {True} and not self._has_conditions else None
+        return True if in_namespace and matched == {True} and not self.has_conditions else None
 
     def _match_namespace(self, name: str) -> bool | None:
-        selector = self._selector("namespaceSelector")
-        labels = {_NAMESPACE_NAME: name}
-        if dumped := self._namespaces.get(("", name)):
-            return matches(selector, dumped["metadata"].text_map("labels") | labels)
-        by_name = frozenset(requirement for requirement in selector if requirement.key == _NAMESPACE_NAME)
-        if not matches(by_name, labels):
-            return False
-        return True if by_name == selector else None
+        return selects_namespace(self._objects, self._selector("namespaceSelector"), name)
 
     def _selector(self, name: str) -> Selector:
         """Read one of the webhook's selectors. Unlike most selectors, a missing one matches everything."""

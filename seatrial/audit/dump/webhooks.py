@@ -57,7 +57,6 @@ class WebhookReader:
         name = hook.fields.text("name")
         selector = self._selector(hook)
         backends = self._backends(hook)
-        has_conditions = bool(hook.fields.objects("matchConditions"))
         covered = {}
         for pod, new in self._new.items() if hook.covers(CREATE_POD) else ():
             if (is_called := hook.selects(pod.namespace, new.labels)) is not False:
@@ -80,8 +79,8 @@ class WebhookReader:
             dict(needs),
             is_replaceable=all(matches(selector or NOTHING, self._new[pod].labels[0]) for pod in backends),
             doubt=None if selector else unlocated,
-            is_unserved=selector is not None and not (backends or has_conditions),
-            has_conditions=has_conditions,
+            is_unserved=selector is not None and not (backends or hook.has_conditions),
+            has_conditions=hook.has_conditions,
         )
 
     def _selector(self, hook: Hook) -> Selector | None:
