@@ -32,6 +32,10 @@ class Fields:
     def __getitem__(self, name: str) -> "Fields":
         return self._object(name, self.content.get(name))
 
+    def updated(self, changes: Mapping[str, Any]) -> "Fields":
+        """Return a copy in which some fields are added or replaced."""
+        return Fields({**self.content, **changes}, self.path)
+
     def invalid(self, name: str, expected: str) -> WrongUsage:
         """Return, without raising it, an error that says that the field `name` must be `expected`."""
         return WrongUsage(f"{self.path}{name} must be {expected}; correct it, or dump the cluster again")
@@ -119,3 +123,7 @@ class Fields:
         if isinstance(value, dict | list):
             raise self.invalid(name, "a single value")
         return str(value)
+
+
+EMPTY = Fields({}, "")
+"""Stands for an object that is not in the dump."""

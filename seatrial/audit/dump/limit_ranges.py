@@ -29,7 +29,7 @@ def with_defaults(spec: Fields, ranges: Sequence[Fields]) -> Fields:
         return {**container.content, "resources": resources}
 
     containers = {name: list(map(filled, spec.objects(name))) for name in CONTAINER_LISTS}
-    return Fields({**spec.content, **containers}, spec.path)
+    return spec.updated(containers)
 
 
 def range_violations(spec: Fields, ranges: Sequence[Fields]) -> Iterator[str]:
@@ -62,7 +62,7 @@ def _broken_rules(spec: Fields, limit_range: Fields) -> Iterator[str]:
                     yield f"default limit of {name} below the request"
                 if limits[name] > spec["resources"].quantities("limits").get(name, limits[name]):
                     yield f"default limit of {name} above that of the pod"
-        of_containers = pod_requests(Fields({**spec.content, "resources": None}, spec.path))
+        of_containers = pod_requests(spec.updated({"resources": None}))
         for name, amount in spec["resources"].quantities("requests").items():
             if of_containers.get(name, 0) > amount:
                 yield f"default request of {name} above that of the pod"

@@ -8,7 +8,7 @@ from attrs import evolve, frozen
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import Kind, Pod, Refusal
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.limit_ranges import range_violations, with_defaults
 from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
 from seatrial.audit.dump.openshift import constraint_of, ungranted_field, with_granted_contexts
@@ -38,7 +38,6 @@ _MANY_RANGES = Doubt(
 _OTHER_CLASS = Doubt(
     "its pods have another PriorityClass than its template gives", _TRY_IT, name="plugin:Priority"
 )
-_EMPTY = Fields({}, "")
 
 
 @frozen
@@ -61,14 +60,14 @@ class NewPod:
 def controller_of(objects: Objects, pod: Pod) -> Fields:
     """Return the object that has the template of a pod's replacement, or an empty one."""
     if pod.workload is None or pod.workload.kind == Kind.POD:
-        return _EMPTY
+        return EMPTY
     if pod.workload.kind == Kind.DEPLOYMENT:
-        dumped = objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
+        dumped = objects["Pod"].get((pod.namespace, pod.name), EMPTY)
         for owner in dumped["metadata"].objects("ownerReferences"):
             if replica_set := objects[Kind.REPLICA_SET].get((pod.namespace, owner.text("name"))):
                 return replica_set
     name = pod.workload.name.rpartition("/")[2]
-    return objects[pod.workload.kind].get((pod.namespace, name), _EMPTY)
+    return objects[pod.workload.kind].get((pod.namespace, name), EMPTY)
 
 
 class NewPodReader:
@@ -102,7 +101,7 @@ class NewPodReader:
         """
         if not self._has_rules:
             return pod, NewPod((pod.labels,), (), is_certain=False, refusal=None)
-        running = self._objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
+        running = self._objects["Pod"].get((pod.namespace, pod.name), EMPTY)
         template = controller_of(self._objects, pod)["spec"]["template"]
         labels = {key: value for key, value in pod.labels.items() if key not in pod.added_labels}
         labels |= template["metadata"].text_map("labels")
@@ -143,7 +142,7 @@ class NewPodReader:
         template gets the running pod's overhead and, if the dump has no PriorityClasses, its class name.
         """
         if is_running:
-            return Fields({**spec.content, "priority": None, "preemptionPolicy": None}, spec.path)
+            return spec.updated({"priority": None, "preemptionPolicy": None})
         names = ("overhead",) if self._priorities.are_dumped else ("overhead", "priorityClassName")
         added = {name: running.content[name] for name in names if name in running}
         return Fields({**added, **spec.content}, spec.path) if added else spec
@@ -165,7 +164,7 @@ class NewPodReader:
             yield filled, refusals
 
     def _namespace(self, name: str) -> Fields:
-        return self._objects["Namespace"].get(("", name), _EMPTY)
+        return self._objects["Namespace"].get(("", name), EMPTY)
 
     def _is_closing(self, namespace: str) -> bool:
         dumped = self._namespace(namespace)

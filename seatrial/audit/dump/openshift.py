@@ -34,7 +34,7 @@ def with_granted_contexts(template: Fields, running: Fields) -> Fields:
             # An SCC gives a new container the same defaults as the others.
             similar = granted.get(container.text("name")) or next(iter(granted.values()), container)
             spec[name].append(_filled(container, similar))
-    return Fields({**template.content, "spec": spec}, template.path)
+    return template.updated({"spec": spec})
 
 
 def ungranted_field(template: Fields, running: Fields) -> str:

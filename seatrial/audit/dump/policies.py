@@ -13,7 +13,7 @@ from attrs import evolve
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Pod, Webhook
 from seatrial.audit.dump.field_check import unread_fields
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import NewPod
 from seatrial.audit.dump.objects import POLICY_KINDS, Name, Objects
 from seatrial.audit.dump.sources import Dump
@@ -40,8 +40,8 @@ def read_policies(
     stand_ins = []
     for doubt, match in (*_bindings(objects), *_unread_webhooks(hooks), *uncollected):
         doubts[doubt.name] = doubt
-        fields = Fields({**match.content, "name": doubt.name}, match.path)
-        stand_ins.append(Hook(objects, "ValidatingWebhookConfiguration", Fields({}, ""), fields))
+        fields = match.updated({"name": doubt.name})
+        stand_ins.append(Hook(objects, "ValidatingWebhookConfiguration", EMPTY, fields))
     for webhook in WebhookReader(objects, stand_ins, new, budgets).webhooks:
         yield evolve(webhook, doubt=doubts[webhook.name])
 
@@ -81,7 +81,7 @@ def _bindings(objects: Objects) -> Iterator[_Match]:
             actions = set(binding["spec"].texts("validationActions"))
             if actions and actions <= {"Warn", "Audit"}:
                 continue
-            policy = objects[kind].get(("", binding["spec"].text("policyName")), Fields({}, ""))
+            policy = objects[kind].get(("", binding["spec"].text("policyName")), EMPTY)
             match: dict[str, Any] = {"rules": _EVERY_REQUEST}
             for source in (policy["spec"]["matchConstraints"], binding["spec"]["matchResources"]):
                 match |= {key: source[key].content for key in _SELECTORS if source[key]}

@@ -33,4 +33,4 @@ class Priorities:
         if (spec.integer("priority", value), spec.text("preemptionPolicy", policy)) != (value, policy):
             return spec, f"{name or '(none)'} contradicts the priority or preemptionPolicy of its template"
         resolved = {"priorityClassName": name, "priority": value, "preemptionPolicy": policy}
-        return Fields({**spec.content, **resolved}, spec.path), ""
+        return spec.updated(resolved), ""

@@ -8,14 +8,13 @@ from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Pod, Unmodelled
 from seatrial.audit.dump.classification import TABLE
 from seatrial.audit.dump.field_check import Unread, unread_fields
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import controller_of
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import claims_of
 from seatrial.audit.model.problem import Phase
 from seatrial.support.text import Identifier, say
 
-_EMPTY = Fields({}, "")
 _NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")
 _APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/"
 _FAILED_CREATE = Doubt(
@@ -33,7 +32,7 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
     elsewhere = {}
     in_controller = cache(_in_controller)
     for pod in pods:
-        running = objects["Pod"].get((pod.namespace, pod.name), _EMPTY)
+        running = objects["Pod"].get((pod.namespace, pod.name), EMPTY)
         controller = controller_of(objects, pod)
         unread = [*unread_fields(running["spec"], "PodSpec", "pod"), *_in_annotations(running)]
         unread += _in_volumes(objects, pod, running, controller)
@@ -41,7 +40,7 @@ def read_unmodelled(objects: Objects, pods: Sequence[Pod], budgets: Sequence[Dis
             elsewhere[pod] = [doubt for doubt, row in unread if row and row.is_about_host]
         if pod.workload and controller:
             kind = pod.workload.kind
-            top = objects[kind].get((pod.namespace, pod.workload.name.rpartition("/")[2]), _EMPTY)
+            top = objects[kind].get((pod.namespace, pod.workload.name.rpartition("/")[2]), EMPTY)
             unread += in_controller(top, kind)
             unread += in_controller(controller, "ReplicaSet") if controller is not top else ()
         for doubt, row in dict.fromkeys(unread):
@@ -97,8 +96,8 @@ def _in_volumes(objects: Objects, pod: Pod, running: Fields, controller: Fields)
     volumes = running["spec"].objects("volumes") + controller["spec"]["template"]["spec"].objects("volumes")
     claims = [volume["persistentVolumeClaim"].text("claimName") for volume in volumes]
     for name in filter(None, dict.fromkeys(claims + claims_of(controller, pod.name))):
-        claim = objects["PersistentVolumeClaim"].get((pod.namespace, name), _EMPTY)
-        spec = objects["PersistentVolume"].get(("", claim["spec"].text("volumeName")), _EMPTY)["spec"]
+        claim = objects["PersistentVolumeClaim"].get((pod.namespace, name), EMPTY)
+        spec = objects["PersistentVolume"].get(("", claim["spec"].text("volumeName")), EMPTY)["spec"]
         for unread in unread_fields(spec, "PersistentVolumeSpec", "volume"):
             if not (unread.row and unread.row.is_about_host and spec["nodeAffinity"]):
                 yield unread
@@ -121,7 +120,7 @@ def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt 
 
     Admission may add that selector to a new pod. A selector that the pod already has is modelled.
     """
-    annotations = objects["Namespace"].get(("", namespace), _EMPTY)["metadata"]["annotations"]
+    annotations = objects["Namespace"].get(("", namespace), EMPTY)["metadata"]["annotations"]
     for annotation in filter(annotations.text, _NODE_SELECTORS):
         present = {f"{key}={value}" for key, value in spec.text_map("nodeSelector").items()}
         if not present.issuperset(annotations.text(annotation).replace(" ", "").split(",")):

@@ -9,7 +9,7 @@ from attrs import evolve
 from seatrial.audit.cause import Doubt, first_open
 from seatrial.audit.cluster import Kind, Node, Pod, PodSpec, Workload
 from seatrial.audit.dump import jobs
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.objects import DUMP_AGAIN, Objects, is_built_in
 from seatrial.audit.dump.pods import (
     PodReader,
@@ -122,7 +122,7 @@ class WorkloadReader:
             [pod for pod in dumped if not is_terminating(pod)],
             self._on_missing_nodes.get(owner, []),
         )
-        fields, has_scale = controller or Fields({}, ""), controller is not None and kind in _SCALED
+        fields, has_scale = controller or EMPTY, controller is not None and kind in _SCALED
         wanted = len(dumped if kind == Kind.STATEFUL_SET else active)
         if has_scale:
             wanted = max(fields["spec"].integer("replicas", 1), 0)
