@@ -1,7 +1,7 @@
 """Count volumes against the attachment limits of CSINodes, as the scheduler's NodeVolumeLimits does."""
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from attrs import evolve
@@ -30,9 +30,7 @@ class _Volume(NamedTuple):
     handle: str
 
 
-def with_attachments(
-    objects: Objects, nodes: Iterable[Node], pods: Sequence[Pod]
-) -> tuple[list[Node], list[Pod]]:
+def with_attachments(objects: Objects, nodes: list[Node], pods: list[Pod]) -> tuple[list[Node], list[Pod]]:
     """Return the nodes and pods with volume attachments added as a resource, one for each CSI driver.
 
     A driver's limit becomes an allocatable amount of the node, and a pod's volumes become requests. A volume
@@ -41,7 +39,7 @@ def with_attachments(
     """
     limits = driver_limits(objects)
     if not limits:
-        return list(nodes), list(pods)
+        return nodes, pods
     volumes = {
         pod: {volume for volume in _volumes_of(objects, pod) if volume.driver in limits} for pod in pods
     }

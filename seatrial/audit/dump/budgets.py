@@ -27,6 +27,7 @@ def read_budgets(
         selector = read_selector(spec, "selector")
         if not selector and budget.text("apiVersion") == "policy/v1beta1":
             selector = NOTHING
+        full_name = f"{namespace}/{name}"
         covered = tuple(sorted(index.select(frozenset({namespace}), selector), key=lambda pod: pod.name))
         is_relative = "maxUnavailable" in spec or spec.text("minAvailable").endswith("%")
         if is_relative:
@@ -40,7 +41,7 @@ def read_budgets(
         ):
             expected = None
         yield DisruptionBudget(
-            f"{namespace}/{name}",
+            full_name,
             selector,
             covered,
             desired=None if expected is None else _desired(spec, expected),
@@ -48,7 +49,7 @@ def read_budgets(
             is_broken=expected == 0,
             evicts_unready=spec.text("unhealthyPodEvictionPolicy") == "AlwaysAllow",
             operator=_operator(budget, covered),
-            doubts=tuple(_doubts(f"{namespace}/{name}", budget)),
+            doubts=tuple(_doubts(full_name, budget)),
         )
 
 

@@ -56,14 +56,13 @@ def read_source(source: Source) -> str:
             data = sys.stdin.buffer.read(MAX_BYTES + 1)
         else:
             with Path(source).open("rb") as file:
-                is_too_large = Path(source).stat().st_size > MAX_BYTES
-                data = b"" if is_too_large else file.read(MAX_BYTES + 1)
-            if is_too_large:
-                raise too_large(name)
-        if len(data) > MAX_BYTES:
-            raise too_large(name)
+                if Path(source).stat().st_size > MAX_BYTES:
+                    raise too_large(name)
+                data = file.read(MAX_BYTES + 1)
     except OSError as error:
         raise WrongUsage(f"{name} cannot be read: {error.strerror}") from error
+    if len(data) > MAX_BYTES:
+        raise too_large(name)
     return decode(data, name)
 
 

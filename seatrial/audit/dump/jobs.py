@@ -19,28 +19,23 @@ def waits_for_old_pod(job: Fields) -> bool:
 def retries_left(job: Fields, pods: Sequence[Fields]) -> int | None:
     """Return how many pods a Job can lose without failing, or None if evictions do not count."""
     spec = job["spec"]
-    limits = [
-        spec.integer("backoffLimit", 2**31 if "backoffLimitPerIndex" in spec else DEFAULT_BACKOFF_LIMIT)
-    ]
-    limits[0] -= job["status"].integer("failed") + len(
-        job["status"]["uncountedTerminatedPods"].texts("failed")
-    )
+    has_limit_per_index = "backoffLimitPerIndex" in spec
+    left = spec.integer("backoffLimit", 2**31 if has_limit_per_index else DEFAULT_BACKOFF_LIMIT)
+    left -= _ended_pods(job, "failed")
     if waits_for_old_pod(job):  # then a pod counts only once it has ended
-        limits[0] -= job["status"].integer("terminating")
-    if "backoffLimitPerIndex" in spec:
+        left -= job["status"].integer("terminating")
+    if has_limit_per_index:
         failures = (pod["metadata"]["annotations"].integer(_INDEX_FAILURES) for pod in pods)
-        limits.append(spec.integer("backoffLimitPerIndex") - max(failures, default=0))
-    rule = _rule_for_disruptions(spec)
-    action = rule.text("action") if rule else "Count"
-    return None if action == "Ignore" else max(min(limits), 0) if action == "Count" else 0
+        left = min(left, spec.integer("backoffLimitPerIndex") - max(failures, default=0))
+    rules = filter(_is_about_disruptions, spec["podFailurePolicy"].objects("rules"))
+    action = next((rule.text("action") for rule in rules), "Count")
+    return None if action == "Ignore" else max(left, 0) if action == "Count" else 0
 
 
 def job_doubts(job: Fields, active: int) -> Iterator[Doubt]:
     """Yield the reasons why a Job with some active pods may not replace one of them."""
     spec = job["spec"]
-    succeeded = job["status"].integer("succeeded") + len(
-        job["status"]["uncountedTerminatedPods"].texts("succeeded")
-    )
+    succeeded = _ended_pods(job, "succeeded")
     if spec["template"]["spec"].text("nodeName"):
         yield Doubt("its template sets nodeName, which bypasses the scheduler", "use a nodeSelector instead")
     is_ending = any(job.condition(name).text("status") == "True" for name in _ENDINGS)
@@ -70,8 +65,9 @@ def has_earlier_rule(job: Fields) -> bool:
     return False
 
 
-def _rule_for_disruptions(spec: Fields) -> Fields | None:
-    return next(filter(_is_about_disruptions, spec["podFailurePolicy"].objects("rules")), None)
+def _ended_pods(job: Fields, outcome: str) -> int:
+    """Return how many pods have ``failed`` or ``succeeded``, including those that are not counted yet."""
+    return job["status"].integer(outcome) + len(job["status"]["uncountedTerminatedPods"].texts(outcome))
 
 
 def _is_about_disruptions(rule: Fields) -> bool:

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.resources import containers_of
 
-_APPARMOR = "container.apparmor.security.beta.kubernetes.io/"
+APPARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/"
 _ENFORCE = "pod-security.kubernetes.io/enforce"
 _VERSION = re.compile(r"v1\.(\d{1,4})", re.ASCII)
 _LATEST = 10_000
@@ -62,7 +62,7 @@ def security_violation(namespace: Fields, pod: Fields) -> str:
 
 def _has_unconfined_annotation(pod: Fields) -> bool:
     annotations = pod["metadata"]["annotations"]
-    profiles = (annotations.text(key) for key in annotations.content if key.startswith(_APPARMOR))
+    profiles = (annotations.text(key) for key in annotations.content if key.startswith(APPARMOR_PREFIX))
     return any(profile and not profile.startswith(("runtime/default", "localhost/")) for profile in profiles)
 
 

@@ -94,17 +94,13 @@ def _usage(requests: frozenset[tuple[str, int]], specs: Sequence[Fields]) -> dic
     }
 
 
-def _container_resources(spec: Fields) -> list[Fields]:
-    return [container["resources"] for container in containers_of(spec)]
-
-
 def _unspecified(hard: Mapping[str, int], spec: Fields) -> str:
     """Return the name of a request or limit that a quota requires and some container lacks, or ""."""
     for name in () if spec["resources"] else _MUST_BE_STATED:
         for part in ("requests", "limits"):
             if f"{part}.{name}" in hard and not all(
-                name in resources[part] or name in resources["limits"]
-                for resources in _container_resources(spec)
+                name in container["resources"][part] or name in container["resources"]["limits"]
+                for container in containers_of(spec)
             ):
                 return f"{part}.{name}"
     return ""
@@ -127,8 +123,8 @@ def _matches_scope(expression: Fields, spec: Fields) -> bool:
             return ("activeDeadlineSeconds" in spec) == (scope == "Terminating")
         case "BestEffort" | "NotBestEffort":
             amounts = (
-                resources.quantities(part)
-                for resources in (spec["resources"], *_container_resources(spec))
+                item["resources"].quantities(part)
+                for item in (spec, *containers_of(spec))
                 for part in ("requests", "limits")
             )
             return any(amount.get(name) for amount in amounts for name in _MUST_BE_STATED) != (

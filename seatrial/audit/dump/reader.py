@@ -54,7 +54,7 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
     if not objects["Pod"]:
         gaps.append(Doubt("the dump has no pods", DUMP_AGAIN))
     reader = WorkloadReader(objects, nodes, accepted)
-    limited_nodes, pods = with_attachments(objects, nodes.values(), reader.pods)
+    limited_nodes, pods = with_attachments(objects, list(nodes.values()), reader.pods)
     hooks = read_hooks(objects)
     new = dict(map(NewPodReader(objects, hooks).read, pods))
     pods = list(new)

@@ -16,7 +16,6 @@ import zlib
 from contextlib import suppress
 from itertools import combinations, pairwise
 from pathlib import PurePath
-from typing import Any
 
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents, without_logs
@@ -325,17 +324,12 @@ def shows_objects(data: bytes, *, at_start: bool = False) -> bool:
     return bool(_LIST.match(text) or (has_keys and GROUPS.keys() & _KIND.findall(text)))
 
 
-def contains_objects(documents: list[Any], subject: str) -> bool:
-    """Return whether data may have an object that is read, at any depth. `subject` is the default kind."""
-    return any(held_kinds(documents, subject))
-
-
 def is_damaged_part(file: BundleFile, text: str, error: WrongUsage) -> bool:
     """Return whether a file whose reading raised `error` was meant to hold objects that the audit reads."""
     subject = kind_in_path(file)
     if isinstance(error, NotObjectsError):
         parsed = parse_documents(without_logs(text)[0], file.label)
-        return contains_objects(parsed, subject) or bool(subject and _ends_in_first_key(text))
+        return any(held_kinds(parsed, subject)) or bool(subject and _ends_in_first_key(text))
     mentioned = [kind for kind in _KIND.findall(_REFERENCE.sub("", text)) if kind != "List"]
     is_refusal = "Status" in mentioned or KUBECTL_ERROR.search(text)
     if subject or (is_refusal and PLURALS.keys() & (mentioned + _REFUSED.findall(text))):

@@ -47,7 +47,7 @@ def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
     if dump.doubtful and not dump.is_damaged:
         files = sorted(file.name for file in dump.doubtful)
         yield say("these empty or invalid files are not failed dumps: {}", some_of(files, 3))
-    if dump.has_manifests:
+    if dump.manifests:
         names = [f"{kind} {item['metadata'].text('name')}" for kind, item in dump.manifests]
         yield say("the skipped objects without a uid were not applied: {}", some_of(names, 3))
     if not dump.follows_command() and any(_absent_kinds(dump)):  # one list cannot show an empty kind

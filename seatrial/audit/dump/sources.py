@@ -52,8 +52,7 @@ class Dump:
         promised: For each kind, a file that is named after it but holds data of an unknown form.
         warnings: Signs that the dump is incomplete.
         is_damaged: Whether whole lists of objects may be missing, which keeps the audit from passing.
-        has_manifests: Whether a file was skipped because its objects have no uid.
-        manifests: The objects of those skipped files, with their kinds.
+        manifests: The objects, with their kinds, of the files that were skipped because none has a uid.
         empty_pod_lists: The number of empty lists of pods, each of which stands for a namespace without pods.
         mentioned: For each ``(kind, namespace, name)`` that a table or a list of names mentions, that file.
         running: The node and namespace of each pod in a must-gather's inventories of nodes.
@@ -70,7 +69,6 @@ class Dump:
     promised: dict[str, str] = Factory(dict)
     warnings: list[str] = Factory(list)
     is_damaged: bool = False
-    has_manifests: bool = False
     manifests: _Items = Factory(list)
     empty_pod_lists: int = 0
     mentioned: dict[tuple[str, str, str], str] = Factory(dict)
@@ -111,13 +109,13 @@ def read_dump(sources: Iterable[Source]) -> Dump:
     """
     dump = Dump()
     for source in sources:
+        name = name_of(source)
         if source != "-" and Path(source).is_dir():
-            _read_bundle(dump, directory_files(Path(source)), name_of(source))
+            _read_bundle(dump, directory_files(Path(source)), name)
         elif is_compressed(source):
             with archive_files(source) as files:
-                _read_bundle(dump, files, name_of(source))
+                _read_bundle(dump, files, name)
         else:
-            name = name_of(source)
             parsed = _parse(dump, read_source(source), name)
             add_objects(dump.objects, built_in_items(parsed, name, dump.listed), name)
     for kind, file in dump.described.items():
@@ -247,7 +245,6 @@ def _add_stored(dump: Dump, found: dict[BundleFile, _Items]) -> None:
     )
     for file in sorted(found, key=lambda file: (file.path.parent.parts, file.path.name)):
         if has_uids and not any("uid" in item["metadata"] for _, item in found[file]):
-            dump.has_manifests = True
             dump.manifests += found[file]
             dump.skipped.append(file.name)
         else:
@@ -337,7 +334,6 @@ def _content(file: BundleFile) -> bytes | None:
 
 
 def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
-    subject = relevance.kind_in_path(file)
     dump.enables_policies |= shows_enabled_policies(text)
     dump.running.update(running_namespaces(file.path, text))
     if file.path.match("insights-operator/gathers.json") and '"status_reports"' in text:
@@ -356,15 +352,16 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
         else:
             dump.listed |= listed
             return items if items or kind else None
-    _note_other_text(dump, file, text, subject)
+    _note_other_text(dump, file, text)
     return None
 
 
-def _note_other_text(dump: Dump, file: BundleFile, text: str, subject: str) -> None:
+def _note_other_text(dump: Dump, file: BundleFile, text: str) -> None:
     """Record the kinds and objects that a file of other text mentions, to compare with the dump later.
 
     Raises WrongUsage if the file is clearly meant to hold objects, but holds an error message.
     """
+    subject = relevance.kind_in_path(file)
     rows = dict.fromkeys(named_objects(text, subject), file.name)
     dump.mentioned |= rows
     if not subject or text.startswith("No resources found"):

@@ -11,12 +11,12 @@ from seatrial.audit.dump.field_check import Unread, unread_fields
 from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import controller_of
 from seatrial.audit.dump.objects import Objects
+from seatrial.audit.dump.pod_security import APPARMOR_PREFIX
 from seatrial.audit.dump.pods import claims_of
 from seatrial.audit.model.problem import Phase
 from seatrial.support.text import Identifier, say
 
 _NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")
-_APP_ARMOR = "container.apparmor.security.beta.kubernetes.io/"
 _FAILED_CREATE = Doubt(
     "its controller reports that a new pod was refused",
     "see why with kubectl describe",
@@ -80,7 +80,7 @@ def _in_annotations(pod: Fields) -> Iterator[Unread]:
     """
     annotations = pod["metadata"]["annotations"]
     for key in annotations.content:
-        if key.startswith(_APP_ARMOR) and annotations.text(key).startswith("localhost/"):
+        if key.startswith(APPARMOR_PREFIX) and annotations.text(key).startswith("localhost/"):
             profile = Fields({"type": "Localhost"}, pod.path)
             yield from unread_fields(
                 profile, "AppArmorProfile", "pod.containers.securityContext.appArmorProfile"

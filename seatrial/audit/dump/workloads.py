@@ -268,10 +268,12 @@ def _controller_doubts(
     if kind == Kind.JOB:
         yield from jobs.job_doubts(controller, wanted)
     if kind in _SCALED:
-        yield from _unrest(kind, controller, [pod for pod in dumped if not is_terminating(pod)], wanted)
+        yield from _replication_doubts(
+            kind, controller, [pod for pod in dumped if not is_terminating(pod)], wanted
+        )
 
 
-def _unrest(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> Iterator[Doubt]:
+def _replication_doubts(kind: str, controller: Fields, pods: list[Fields], wanted: int) -> Iterator[Doubt]:
     """Return the doubts about a controller that is changing or short of pods, or that sets ``nodeName``."""
     update = controller["status"].text("updateRevision")
     revisions = {pod["metadata"]["labels"].text("controller-revision-hash", update) for pod in pods}
