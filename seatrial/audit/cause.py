@@ -4,6 +4,8 @@ from collections.abc import Collection, Iterable
 
 from attrs import frozen
 
+from seatrial.support.text import Identifier, say
+
 MARK_OUT_OF_SERVICE = "once the node is off, mark it out of service (--out-of-service shows the result)"
 ABSENT_KINDS = "kinds that were not dumped stop no pod"
 
@@ -32,6 +34,11 @@ class Doubt(Cause):
     """
 
     name: str = ""
+
+
+def claim_doubt(reason: str, claim: str, remedy: str = "") -> Doubt:
+    """Return a doubt about a PersistentVolumeClaim. `reason` has a placeholder for the claim."""
+    return Doubt(say(reason, say("the claim {}", Identifier(claim))), remedy, say(reason, "a PVC"))
 
 
 def first_open(doubts: Iterable[Doubt], accepted: Collection[str]) -> Doubt | None:

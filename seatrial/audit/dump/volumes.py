@@ -5,13 +5,12 @@ from collections.abc import Iterable
 
 from attrs import Factory, define
 
-from seatrial.audit.cause import Doubt
+from seatrial.audit.cause import Doubt, claim_doubt
 from seatrial.audit.cluster import OLD_TOPOLOGY_PREFIX, TOPOLOGY_PREFIX, Claim
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.selectors import read_node_selector
 from seatrial.audit.selectors import SURGE, NodeSelector, Requirement
-from seatrial.support.text import Identifier, say
 
 _TOPOLOGY_LABELS = tuple(
     prefix + name for prefix in (TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX) for name in ("zone", "region")
@@ -74,14 +73,16 @@ class VolumeReader:
             volume_name = claim["spec"].text("volumeName") if claim else ""
             bound = self._objects["PersistentVolume"].get(("", volume_name))
             if claim and not volume_name:
-                volumes.doubts.append(_doubt("{} is not bound, and provisioning is not modelled", name))
+                volumes.doubts.append(claim_doubt("{} is not bound, and provisioning is not modelled", name))
             elif claim and (
                 "deletionTimestamp" in claim["metadata"] or claim["status"].text("phase") == "Lost"
             ):
-                volumes.doubts.append(_doubt("{} is lost or being deleted, so no new pod can use it", name))
+                volumes.doubts.append(
+                    claim_doubt("{} is lost or being deleted, so no new pod can use it", name)
+                )
             elif not claim or not bound:
                 volumes.doubts.append(
-                    _doubt("the volume of {} is not in the dump", name, "add pv,pvc to kubectl get")
+                    claim_doubt("the volume of {} is not in the dump", name, "add pv,pvc to kubectl get")
                 )
             else:
                 self._add(volumes, name, claim["spec"].texts("accessModes"), bound)
@@ -107,10 +108,6 @@ class VolumeReader:
             is_unattached = is_mounted_only or any(kind in spec for kind in _UNATTACHED)
             is_attachable = True if nodes else False if is_unattached else None
             volumes.exclusive_claims.add(Claim(name, is_single_pod, is_attachable, nodes))
-
-
-def _doubt(reason: str, claim: str, remedy: str = "") -> Doubt:
-    return Doubt(say(reason, say("the claim {}", Identifier(claim))), remedy, say(reason, "a PVC"))
 
 
 def disk_name(volume: str) -> str:

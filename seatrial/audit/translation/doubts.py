@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Doubt, first_open
+from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Doubt, claim_doubt, first_open
 from seatrial.audit.cluster import Kind, Pod
 from seatrial.audit.model.masks import contains, mask_of
 from seatrial.audit.selectors import NODE_NAME, matches, tolerates
@@ -164,15 +164,11 @@ def _attachment_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
             continue
         holders = mask_of(index.number[node] for node in claim.attached_to) if pod.node is None else 0
         if situation.is_cut_off(index.node_of(pod)) or holders & situation.down & ~situation.fenced:
-            reason = "the volume of {} may stay attached to the lost node"
-            yield Doubt(
-                say(reason, say("the claim {}", Identifier(claim.name))),
-                MARK_OUT_OF_SERVICE,
-                say(reason, "a PVC"),
+            yield claim_doubt(
+                "the volume of {} may stay attached to the lost node", claim.name, MARK_OUT_OF_SERVICE
             )
         elif index.claim_users[pod.namespace, claim.name] > 1:
-            reason = "several pods use {}, which one node at a time can mount"
-            yield Doubt(say(reason, say("the claim {}", Identifier(claim.name))), "", say(reason, "a PVC"))
+            yield claim_doubt("several pods use {}, which one node at a time can mount", claim.name)
 
 
 def _is_related_to_strays(pod: Pod, situation: Situation) -> bool:
