@@ -197,7 +197,7 @@ def _revealed_by(solution: Solution, situation: Situation) -> Complications:
     These are the budgets managed by an operator that may block the drain, and the webhooks whose pods may not
     recover.
     """
-    known, cluster, ranges = situation.complications, situation.index.cluster, solution.possible.ranges
+    known, cluster, ranges = situation.complications, situation.cluster, solution.possible.ranges
     relaxed = {
         budget.name
         for budget in cluster.budgets

@@ -71,7 +71,7 @@ def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
             )
         else:
             yield stuck_terminating(pod)
-    for budget in situation.index.cluster.budgets:
+    for budget in situation.cluster.budgets:
         if any(pod.workload and pod.workload.is_incomplete for pod in budget.pods):
             yield Doubt(
                 say(
@@ -85,7 +85,7 @@ def _doubts_about_budgets(
     situation: Situation, translation: Translation, solution: Solution
 ) -> Iterator[Doubt]:
     problem, remedy = translation.problem, "see how the operator handles a cordoned node"
-    for managed in situation.index.cluster.budgets:
+    for managed in situation.cluster.budgets:
         if managed.name in situation.complications.relaxed and not situation.is_lifted(managed):
             condition = say("blocks the drain unless {} steps in", as_typed(managed.operator))
             yield Doubt(

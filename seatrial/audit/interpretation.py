@@ -49,7 +49,7 @@ class Interpretation:
         problem = translation.problem
         self._targets = {target.name: target for target in problem.workloads}
         self._exposed = {pod.workload for pod in situation.complications.exposed}
-        strays = situation.index.cluster.strays.values() if situation.has_zone else ()
+        strays = situation.cluster.strays.values() if situation.has_zone else ()
         self._in_unknown_zone = {pod.workload for pods in strays for pod in pods if not pod.is_per_node}
         self._ending = cache(_ending)
         self._returning: dict[str, list[int]] = {}
@@ -66,13 +66,13 @@ class Interpretation:
 
     def workloads(self) -> set[Workload | None]:
         """Return the workloads that may be affected, even if they have no pod on the failed nodes."""
-        unlocated = filter(self._is_unlocated, self._situation.index.cluster.workloads)
+        unlocated = filter(self._is_unlocated, self._situation.cluster.workloads)
         return {*(pod.workload for pod in self._situation.movers), *unlocated}
 
     def _is_unlocated(self, workload: Workload) -> bool:
         """Return whether a workload may be affected through pods that the model does not have."""
         return (
-            bool(self._situation.index.cluster.gaps)
+            bool(self._situation.cluster.gaps)
             or workload.is_incomplete
             or workload in self._in_unknown_zone
             or workload.name in self._translation.endangered

@@ -86,11 +86,11 @@ def _coarse(situation: Situation, ceiling: int | None) -> Complications:
         or not (pod.phase is Phase.TERMINATING or contains(situation.down, index.node_of(pod)))
     )
     endless = min((pod.spec.priority for pod in lower if pod.may_never_end), default=top)
-    cut_off = situation.down & ~situation.fenced
     hindered = frozenset(
         pod
         for pod in exposed | movers
-        if pod.replacement.priority > endless or cut_off & ~situation.untolerated(pod.replacement.tolerations)
+        if pod.replacement.priority > endless
+        or situation.cut_off & ~situation.untolerated(pod.replacement.tolerations)
     )
     return evolve(
         situation.complications, exposed=exposed, hindered=hindered, is_coarse=True, ceiling=ceiling
@@ -256,7 +256,7 @@ class _Finder:
         """Yield the preemptors that may choose a victim that never ends."""
         index, situation = self._index, self._situation
         pods = [pod for pod in exposed if pod.may_never_end and pod.node]
-        pods += [pod for node in nodes_in(situation.down & ~situation.fenced) for pod in index.pods_on[node]]
+        pods += [pod for node in nodes_in(situation.cut_off) for pod in index.pods_on[node]]
         endless = {(index.node_of(pod), pod.spec.priority) for pod in pods}
         for replica in self.ceilings:
             pod, nodes = situation.movers[replica], self._problem.spec_of(replica).candidates

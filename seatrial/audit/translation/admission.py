@@ -26,7 +26,7 @@ def refusals(situation: Situation) -> Mapping[Pod, Refusal | Doubt]:
 
     Doubts that the user has accepted are left out.
     """
-    admission = situation.index.cluster.admission
+    admission = situation.cluster.admission
     findings: list[_Finding] = []
     if situation.complications.exposed:
         findings += (
@@ -70,7 +70,7 @@ def refused_daemons(situation: Situation) -> dict[str, Doubt]:
 
 
 def _unaccepted(situation: Situation, findings: Sequence[_Finding]) -> list[_Finding]:
-    accepted = situation.index.cluster.accepted
+    accepted = situation.cluster.accepted
     return [
         (pod, cause) for pod, cause in findings if isinstance(cause, Refusal) or cause.name not in accepted
     ]
@@ -86,7 +86,7 @@ def _on_surge_node(cause: Refusal | Doubt) -> Doubt:
 def _is_recreated(situation: Situation, pod: Pod) -> bool:
     """Return whether the controller of a pod may try to create a replacement for it."""
     assert pod.workload is not None
-    is_awaited = pod.workload.waits_for_old_pod and situation.is_cut_off(situation.index.node_of(pod))
+    is_awaited = pod.workload.waits_for_old_pod and situation.is_cut_off(pod)
     return pod.workload.kind != Kind.POD and not is_awaited and situation.may_be_replaced(pod)
 
 
@@ -145,7 +145,7 @@ def _freed(situation: Situation, quota: Quota, replaced: set[Pod]) -> tuple[Coun
     surely, maybe = Counter[str](), Counter[str]()
     for pod in filter(quota.held.__contains__, situation.movers):
         freed = dict(quota.held[pod])
-        if situation.is_cut_off(situation.index.node_of(pod)):
+        if situation.is_cut_off(pod):
             freed.pop(OBJECT_COUNT, None)
         maybe.update(freed)
         if pod.may_never_end:

@@ -147,7 +147,7 @@ def attached_claim(pod: Pod, situation: Situation) -> str:
     old pod to end, because it then creates no replacement.
     """
     is_replaced = pod.workload and not pod.workload.waits_for_old_pod
-    if not (is_replaced and situation.is_cut_off(situation.index.node_of(pod))):
+    if not (is_replaced and situation.is_cut_off(pod)):
         return ""
     return min(
         (claim.name for claim in pod.replacement.exclusive_claims if pod.node in claim.attached_to),
@@ -163,7 +163,7 @@ def _attachment_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
         if claim.is_attachable is False and not claim.is_single_pod:
             continue
         holders = mask_of(index.number[node] for node in claim.attached_to) if pod.node is None else 0
-        if situation.is_cut_off(index.node_of(pod)) or holders & situation.down & ~situation.fenced:
+        if situation.is_cut_off(pod) or holders & situation.cut_off:
             yield claim_doubt(
                 "the volume of {} may stay attached to the lost node", claim.name, MARK_OUT_OF_SERVICE
             )
@@ -173,7 +173,7 @@ def _attachment_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
 
 def _is_related_to_strays(pod: Pod, situation: Situation) -> bool:
     """Return whether a node that is not in the dump, or one of its pods, can change where a pod may go."""
-    strays = [stray for pods in situation.index.cluster.strays.values() for stray in pods]
+    strays = [stray for pods in situation.cluster.strays.values() for stray in pods]
     spec = pod.replacement
     pairs = [(term, stray) for stray in strays for term in spec.affinity | spec.anti_affinity]
     pairs += [(term, pod) for stray in strays for term in stray.spec.anti_affinity]

@@ -54,13 +54,17 @@ class Situation:
     `seatrial.audit.model.problem.Problem`.
 
     Attributes:
+        cut_off: The nodes that are down but not marked out of service.
         movers: The pods that may be evicted, created or bound.
         untolerated: A memoized function from tolerations to the nodes with a taint that they do not tolerate.
         evicting: A memoized function from tolerations to the nodes whose taints eventually evict such a pod.
     """
 
     def __init__(self, index: ClusterIndex, failure: Failure, complications: Complications) -> None:
-        self.index, self.complications, nodes = index, complications, index.cluster.nodes
+        self.index = index
+        self.cluster = index.cluster
+        self.complications = complications
+        nodes = index.cluster.nodes
         self.lost = mask_of(index.number[name] for name in failure.lost if name in index.number)
         self.down = self.lost | mask_of(number for number, node in enumerate(nodes) if not node.is_ready)
         self.drain = tuple(index.number[name] for name in failure.drained)
@@ -70,7 +74,8 @@ class Situation:
         self._tainted = defaultdict(int, index.tainted)
         self._tainted[OUT_OF_SERVICE] |= self.lost if failure.is_fenced else 0
         self.fenced = self.down & self._with_taint(OUT_OF_SERVICE.key)
-        undecided = self.down & ~self.fenced & ~self._with_taint(UNREACHABLE) & ~self._with_taint(NOT_READY)
+        self.cut_off = self.down & ~self.fenced
+        undecided = self.cut_off & ~self._with_taint(UNREACHABLE) & ~self._with_taint(NOT_READY)
         zones = halted_zones(nodes, {nodes[number].name for number in nodes_in(self.down)})
         halted = [mask_of(index.number[node.name] for node in zone) & undecided for zone in zones]
         self.racing = tuple(filter(None, halted))
@@ -82,7 +87,7 @@ class Situation:
         self.stuck = mask_of(
             node
             for node in self.drain
-            if self.is_cut_off(node) and not all(pod.is_node_bound for pod in index.pods_on[node])
+            if contains(self.cut_off, node) and not all(pod.is_node_bound for pod in index.pods_on[node])
         )
         self.evicting = cache(self._evicting)
         displaced = (pod for node in nodes_in(self.down | self.drained) for pod in index.pods_on[node])
@@ -92,13 +97,13 @@ class Situation:
         self.movers = list(dict.fromkeys((*filter(self._may_move, (*index.unsettled, *displaced)), *exposed)))
         self.untolerated = cache(self._untolerated)
 
-    def is_cut_off(self, node: int) -> bool:
-        """Return whether a node is down but not marked out of service, so that its pods never end."""
-        return contains(self.down & ~self.fenced, node)
+    def is_cut_off(self, pod: Pod) -> bool:
+        """Return whether a pod is on one of the `cut_off` nodes, and so never ends."""
+        return contains(self.cut_off, self.index.node_of(pod))
 
     def is_lifted(self, budget: DisruptionBudget) -> bool:
         """Return whether a budget would block the drain, and the user accepts that its operator lifts it."""
-        return budget.name in self.complications.relaxed and budget.doubt_name in self.index.cluster.accepted
+        return budget.name in self.complications.relaxed and budget.doubt_name in self.cluster.accepted
 
     def is_ready(self, pod: Pod) -> bool:
         return pod.phase is Phase.READY and not contains(self.down, self.index.node_of(pod))

@@ -22,8 +22,8 @@ class SpecBuilder:
         self._situation, self._index = situation, situation.index
         self._movers = set(situation.movers)
         self._lowest_priority = min((pod.replacement.priority for pod in self._movers), default=0)
-        cut_off = (pod for node in nodes_in(situation.down) for pod in self._index.pods_on[node])
-        self._endless = {*cut_off, *self._index.unsettled}
+        on_down_nodes = (pod for node in nodes_in(situation.down) for pod in self._index.pods_on[node])
+        self._endless = {*on_down_nodes, *self._index.unsettled}
         self._exposed = situation.complications.exposed
         is_reused = self._exposed or situation.batch
         self._vacated = (
@@ -137,7 +137,7 @@ class SpecBuilder:
         is_single_pod = any(claim.is_single_pod for claim in spec.exclusive_claims)
         yield (
             VOLUME_IN_USE,
-            index.all_nodes if is_single_pod and situation.is_cut_off(index.node_of(pod)) else 0,
+            index.all_nodes if is_single_pod and situation.is_cut_off(pod) else 0,
         )
 
     def _needed(self, pod: Pod) -> tuple[tuple[int, ...], bool]:
@@ -208,7 +208,7 @@ class SpecBuilder:
         """Return whether a tally counts a pod on its present node, whatever happens."""
         node = self._index.node_of(pod)
         is_held = pod.phase is Phase.TERMINATING and pod.may_never_end and pod.takes_room
-        if counts_terminating and (is_held or self._situation.is_cut_off(node)):
+        if counts_terminating and (is_held or self._situation.is_cut_off(pod)):
             return True
         if node == NOWHERE or pod in self._movers or pod.phase is Phase.TERMINATING:
             return False
@@ -218,7 +218,7 @@ class SpecBuilder:
         """Return the index of a disruption budget in `budgets`, adding it if necessary."""
         number = self._budget_numbers.setdefault(budget, len(self.budgets))
         if number == len(self.budgets) and self._situation.is_lifted(budget):
-            self.budgets.append(Budget(budget.name, desired=0, fixed=0, is_broken=False, evicts_unready=True))
+            self.budgets.append(Budget(budget.name, desired=0, fixed=0, evicts_unready=True))
         elif number == len(self.budgets):
             self.budgets.append(
                 Budget(

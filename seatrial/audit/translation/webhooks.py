@@ -28,7 +28,7 @@ class WebhookOutages:
 
     def __init__(self, situation: Situation) -> None:
         self._situation = situation
-        webhooks = situation.index.cluster.admission.webhooks
+        webhooks = situation.cluster.admission.webhooks
         self._interrupted = [webhook for webhook in webhooks if may_lose_all_backends(situation, webhook)]
         self._lasting = set(self._interrupted)
         self._doubted = self._unaccepted()
@@ -78,7 +78,7 @@ class WebhookOutages:
                 yield self._doubt(webhook, request)
 
     def _unaccepted(self) -> list[Webhook]:
-        accepted = self._situation.index.cluster.accepted
+        accepted = self._situation.cluster.accepted
         return [webhook for webhook in self._interrupted if self._doubt(webhook, "").name not in accepted]
 
     def _doubt(self, webhook: Webhook, request: str) -> Doubt:
