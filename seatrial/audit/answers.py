@@ -38,6 +38,10 @@ class Drain(StrEnum):
     COMPLETES = "completes"
 
 
+BLOCKING_DRAINS = frozenset({Drain.BLOCKS, Drain.MAY_BLOCK})
+"""The results of a drain that is known to block in at least one order."""
+
+
 class Impact(StrEnum):
     """The severity of the worst known outcome. Members are ordered from worst to best."""
 

@@ -10,7 +10,7 @@ from seatrial.audit.acceptance import check_accepted
 from seatrial.audit.answers import Case, Impact
 from seatrial.audit.auditor import Auditor
 from seatrial.audit.cluster import Cluster, Workload
-from seatrial.audit.control_plane import ControlPlane, find_control_plane, is_server
+from seatrial.audit.control_plane import find_control_plane, is_server
 from seatrial.audit.dump.documents import Source
 from seatrial.audit.dump.members import read_members
 from seatrial.audit.dump.reader import read_cluster
@@ -148,23 +148,23 @@ def audit_cluster(
             f"{'--batch' if batch else '--surge'} applies only to a rolling drain; add --rolling"
         )
     members = None if etcd_members is None else read_members(etcd_members)
-    accepted = [accept] if isinstance(accept, str) else accept
-    cluster = read_cluster(dumps, frozenset(name for names in accepted for name in read_names(names)))
+    cluster = read_cluster(dumps, frozenset(name for names in _as_list(accept) for name in read_names(names)))
     check_accepted(cluster)
     control_plane = find_control_plane(cluster, members)
-    lose, drain, ignore = (
-        [names] if isinstance(names, str) else list(names) for names in (lose, drain, ignore)
-    )
-    if lose or drain or rolling:
-        failure = _named(cluster, control_plane, lose, drain, is_fenced=out_of_service)
+    lose = _as_list(lose)
+    drain = _as_list(drain)
+    is_default = not (lose or drain or rolling)
+    if is_default:
+        failures = default_failures(cluster, is_fenced=out_of_service, hosts=control_plane.live_hosts)
+    else:
+        external = [voter.name for voter in control_plane.voters if voter.is_external]
+        failure = named_failure(cluster, lose, drain, external, is_fenced=out_of_service)
         if rolling:
-            loss = _named(cluster, control_plane, lose, (), is_fenced=out_of_service)
+            loss = named_failure(cluster, lose, (), external, is_fenced=out_of_service)
             nodes = failure.drained or _upgradable(cluster, loss)
             failure = rolling_drain(loss, nodes, batch=batch or 1, has_surge=surge)
         failures = [failure]
-    else:
-        failures = default_failures(cluster, is_fenced=out_of_service, hosts=control_plane.live_hosts)
-    ignored = _ignored(cluster, ignore)
+    ignored = _ignored(cluster, _as_list(ignore))
     auditor = Auditor(cluster, control_plane, set[Workload]().union(*ignored.values()), Impact(fail_on))
     cases: list[Case] = []
     share = max(_MIN_STATES, min(MAX_STATES, _TOTAL_STATES // len(failures)))
@@ -178,17 +178,14 @@ def audit_cluster(
             control_plane,
             tuple(sorted(cases, key=severity)),
             Impact(fail_on),
-            is_default=not (lose or drain or rolling),
+            is_default=is_default,
             unmatched=tuple(pattern for pattern, workloads in ignored.items() if not workloads),
         )
     )
 
 
-def _named(
-    cluster: Cluster, plane: ControlPlane, lose: Sequence[str], drain: Sequence[str], *, is_fenced: bool
-) -> Failure:
-    external = [voter.name for voter in plane.voters if voter.is_external]
-    return named_failure(cluster, lose, drain, external, is_fenced=is_fenced)
+def _as_list(names: str | Sequence[str]) -> Sequence[str]:
+    return [names] if isinstance(names, str) else list(names)
 
 
 def _upgradable(cluster: Cluster, loss: Failure) -> list[str]:

@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial.audit.acceptance import with_option
 from seatrial.audit.analysis.solve import Analysis, Effort, Solution
-from seatrial.audit.answers import Answer, Case, Drain, Impact, Method, Recovery
+from seatrial.audit.answers import BLOCKING_DRAINS, Answer, Case, Drain, Impact, Method, Recovery
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import PER_NODE_KINDS, Cluster, Kind, Workload
 from seatrial.audit.control_plane import ControlPlane
@@ -94,15 +94,20 @@ class Auditor:
             situation, translation, solution = self._solve(situation, failure, max_states)
             doubt = next(iter(cluster.gaps), outage)
             result = Interpretation(situation, translation, solution, doubt)
-            answers = [result.answer(*pair) for pair in self._unmoved(situation, result.workloads())]
+            answers = [
+                result.answer(*pair) for pair in self._answers_without_moves(situation, result.workloads())
+            ]
             drain = None
             if failure.drained:
                 drain, causes = (
                     (Drain.UNKNOWN, (doubt,)) if doubt else drain_result(situation, translation, solution)
                 )
-            run = next(iter(solution.blocked), None) if drain in {Drain.BLOCKS, Drain.MAY_BLOCK} else None
+            run = next(iter(solution.blocked), None) if drain in BLOCKING_DRAINS else None
         else:
-            answers = [_without_controllers(situation, answer) for _, answer in self._unmoved(situation, ())]
+            answers = [
+                _without_controllers(situation, answer)
+                for _, answer in self._answers_without_moves(situation, ())
+            ]
             drain = (Drain.BLOCKS if writes is False else Drain.UNKNOWN) if failure.drained else None
         if not cluster.strays.keys().isdisjoint(failure.lost):
             causes = (_UNDUMPED,)
@@ -117,7 +122,7 @@ class Auditor:
             answer for answer in map(_with_last_daemon, answers) if answer != self._unaffected[answer.name]
         )
         affected = tuple(sorted(changed, key=_severity))
-        is_down = (outage and not isinstance(outage, Doubt)) or drain in {Drain.BLOCKS, Drain.MAY_BLOCK}
+        is_down = (outage and not isinstance(outage, Doubt)) or drain in BLOCKING_DRAINS
         is_open = outage or cluster.gaps or drain is Drain.UNKNOWN or causes
         impact, verdict = self._judge(
             Impact.DOWN if is_down else Impact.UNKNOWN if is_open else Impact.NONE, affected
@@ -140,13 +145,13 @@ class Auditor:
                 problem, is_coarse=situation.complications.is_coarse, keeps_partners=keeps_partners(situation)
             )
             complications = with_victims(
-                situation, problem, analysis, max(max_states // _STATES_PER_VICTIM, _MIN_VICTIMS)
+                situation, analysis, max(max_states // _STATES_PER_VICTIM, _MIN_VICTIMS)
             )
             if complications == situation.complications:
                 # These are the nodes at which something outside the model may stop the drain.
                 held = mask_of(situation.index.node_of(pod) for pod in endless_pods(situation))
-                held |= situation.drained if any(WebhookOutages(situation).drain_doubts()) else 0
-                held |= situation.drained if unmodelled_eviction(situation) else 0
+                if any(WebhookOutages(situation).drain_doubts()) or unmodelled_eviction(situation):
+                    held |= situation.drained
                 may_stop = [number for number, stage in enumerate(problem.schedule) if stage.draining & held]
                 solution = analysis.solve(effort, may_stop)
                 complications = _revealed_by(solution, situation)
@@ -170,7 +175,7 @@ class Auditor:
             is_open = impact is Impact.UNKNOWN
         return impact, Verdict.UNDETERMINED if is_open else Verdict.HOLDS
 
-    def _unmoved(
+    def _answers_without_moves(
         self, situation: Situation, more: Iterable[Workload | None]
     ) -> Iterator[tuple[Workload, Answer]]:
         """Yield ``(workload, answer)`` with the answer that each workload would have if no pod moved.
@@ -197,16 +202,17 @@ def _revealed_by(solution: Solution, situation: Situation) -> Complications:
     These are the budgets managed by an operator that may block the drain, and the webhooks whose pods may not
     recover.
     """
-    known, cluster, ranges = situation.complications, situation.cluster, solution.possible.ranges
+    known = situation.complications
+    ranges = solution.possible.ranges
     relaxed = {
         budget.name
-        for budget in cluster.budgets
+        for budget in situation.cluster.budgets
         if budget.operator
         and any(pod.workload and pod.workload.name in solution.blockers for pod in budget.pods)
     }
     failing = {
         webhook
-        for webhook in cluster.admission.webhooks
+        for webhook in situation.cluster.admission.webhooks
         if may_lose_all_backends(situation, webhook)
         and not any(
             workload

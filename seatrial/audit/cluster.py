@@ -2,6 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from enum import Enum, StrEnum, auto
+from functools import cached_property
 from typing import NamedTuple
 
 from attrs import Factory, frozen
@@ -411,9 +412,9 @@ class Cluster:
     remarks: tuple[str, ...] = ()
     assumptions: tuple[str, ...] = ()
     accepted: frozenset[str] = frozenset()
-    zones: Mapping[str, tuple[str, ...]] = Factory(lambda self: _zones(self.nodes), takes_self=True)
 
-
-def _zones(nodes: tuple[Node, ...]) -> dict[str, tuple[str, ...]]:
-    zones = sorted({node.zone for node in nodes} - {""})
-    return {zone: tuple(node.name for node in nodes if node.zone == zone) for zone in zones}
+    @cached_property
+    def zones(self) -> Mapping[str, tuple[str, ...]]:
+        """The names of the nodes in each zone."""
+        zones = sorted({node.zone for node in self.nodes} - {""})
+        return {zone: tuple(node.name for node in self.nodes if node.zone == zone) for zone in zones}

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING
 from attrs import field, frozen
 
 from seatrial.audit.analysis.outcomes import Run
-from seatrial.audit.answers import Case, Drain, Impact, Recovery
+from seatrial.audit.answers import BLOCKING_DRAINS, Case, Drain, Impact, Recovery
 from seatrial.audit.cluster import Cluster
 from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.listing import all_of
@@ -118,7 +118,7 @@ def severity(case: Case) -> tuple[object, ...]:
         list(Impact).index(case.impact),
         case.writes is not False,
         -sum(answer.ready_min == 0 for answer in failing),
-        case.drain not in {Drain.BLOCKS, Drain.MAY_BLOCK},
+        case.drain not in BLOCKING_DRAINS,
         -sum(answer.ready_before - answer.ready_min for answer in failing),
     )
 

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from attrs import Factory, define
 
 from seatrial.audit import phrases
-from seatrial.audit.answers import Answer, Case, Drain, Impact
+from seatrial.audit.answers import BLOCKING_DRAINS, Answer, Case, Drain, Impact
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.support.text import say
 
@@ -62,7 +62,7 @@ def _harms(case: Case) -> Iterator[tuple[Impact, str, Cause, Answer | None]]:
             cause,
             None,
         )
-    is_blocked = case.drain in {Drain.BLOCKS, Drain.MAY_BLOCK}
+    is_blocked = case.drain in BLOCKING_DRAINS
     for cause in case.drain_causes:
         summary = cause.summary or cause.reason
         if case.drain and case.drain is not Drain.COMPLETES:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from shlex import quote
 
-from seatrial.audit.answers import Case, Drain, Impact, Method
+from seatrial.audit.answers import BLOCKING_DRAINS, Case, Impact, Method
 from seatrial.audit.cause import ABSENT_KINDS, Doubt
 from seatrial.audit.findings import Findings
 from seatrial.audit.listing import some_of
@@ -87,7 +87,7 @@ def _outages(findings: Findings) -> Iterator[str]:
     cases = findings.cases
     if any(case.control_plane and not isinstance(case.control_plane, Doubt) for case in cases):
         yield say("The control plane can stop working.")
-    if any(case.drain in {Drain.BLOCKS, Drain.MAY_BLOCK} for case in cases):
+    if any(case.drain in BLOCKING_DRAINS for case in cases):
         yield _STUCK
     down = {workload.name for case in cases for workload in case.affected if workload.impact is Impact.DOWN}
     if down:

@@ -26,11 +26,11 @@ from seatrial.audit.analysis.solve import Analysis
 from seatrial.audit.cluster import Pod
 from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.preemption import SHORTLIST
-from seatrial.audit.model.problem import JUST_STARTED, Phase, Problem, Requests
+from seatrial.audit.model.problem import JUST_STARTED, Phase, Requests
 from seatrial.audit.translation.situation import Complications, Situation
 
 
-def with_victims(situation: Situation, problem: Problem, analysis: Analysis, limit: int) -> Complications:
+def with_victims(situation: Situation, analysis: Analysis, limit: int) -> Complications:
     """Return the complications of a situation, extended by the pods that its moving pods may preempt.
 
     If there are more than `limit` such pods, stop identifying them one by one. Instead, expose all pods of
@@ -41,11 +41,11 @@ def with_victims(situation: Situation, problem: Problem, analysis: Analysis, lim
         return known
     if known.ceiling is not None:
         # A bound on the preemptions also means that no victim preempts, so the finder sees all that do.
-        is_closed = analysis.room.preemptions is not None and _Finder(situation, problem, analysis).spares(
+        is_closed = analysis.room.preemptions is not None and _VictimFinder(situation, analysis).spares(
             known.ceiling
         )
         return known if is_closed else _coarse(situation, None)
-    finder = _Finder(situation, problem, analysis)
+    finder = _VictimFinder(situation, analysis)
     if not finder.ceilings:
         return known
     exposed = {*known.exposed, *finder.arrivals(), *finder.in_conflict()}
@@ -97,20 +97,18 @@ def _coarse(situation: Situation, ceiling: int | None) -> Complications:
     )
 
 
-class _Finder:
+class _VictimFinder:
     """Finds the pods that the preemptors of one problem may choose as victims.
 
     Attributes:
         ceilings: For each replica that may preempt, a priority that all of its victims are below.
     """
 
-    def __init__(self, situation: Situation, problem: Problem, analysis: Analysis) -> None:
-        self._situation, self._index, self._problem, self._room = (
-            situation,
-            situation.index,
-            problem,
-            analysis.room,
-        )
+    def __init__(self, situation: Situation, analysis: Analysis) -> None:
+        self._situation = situation
+        self._index = situation.index
+        self._problem = analysis.problem
+        self._room = analysis.room
         self.movers, self._capacities = set(situation.movers), cache(self._capacities_above)
         self.ceilings: dict[int, int] = {}
         for replicas, options in analysis.waits():
@@ -119,12 +117,10 @@ class _Finder:
                 priority = situation.movers[replica].replacement.priority
                 if priority not in by_priority:
                     by_priority[priority] = self._ceiling(replica, priority, options)
-                self.ceilings[replica] = max(
-                    by_priority[priority], self.ceilings.get(replica, by_priority[priority])
-                )
-        self._reach: dict[int, Mask] = defaultdict(
-            int
-        )  # the nodes on which pods below each ceiling are at risk
+                ceiling = by_priority[priority]
+                self.ceilings[replica] = max(ceiling, self.ceilings.get(replica, ceiling))
+        # These are the nodes on which the pods below each ceiling are at risk.
+        self._reach: dict[int, Mask] = defaultdict(int)
         for replica, ceiling in self.ceilings.items():
             self._reach[ceiling] |= self._nodes_of(replica)
 
@@ -225,7 +221,7 @@ class _Finder:
         for node in nodes_in(index.all_nodes):
             at_risk = sorted(filter(self._is_at_risk_in_place, index.pods_on[node]), key=_importance)
             free = Counter(dict(enumerate(problem.nodes.free[node])))
-            taken = cache(partial(_total, arriving, node))
+            taken = cache(partial(_arriving_requests, arriving, node))
             for (priority, minus_started), equals in groupby(at_risk, key=_importance):
                 pods, others = list(equals), taken(priority, is_new=-minus_started == JUST_STARTED)
                 short = {resource for resource in wanted if others[resource] > free[resource]}
@@ -268,7 +264,7 @@ def _importance(pod: Pod) -> tuple[int, int]:
     return pod.spec.priority, -pod.started
 
 
-def _total(
+def _arriving_requests(
     arriving: Sequence[tuple[Mask, int | None, Counter[int]]], node: int, priority: int, *, is_new: bool
 ) -> Counter[int]:
     """Return the most that new pods can request on a node before a pod of this priority is put back.

@@ -104,7 +104,9 @@ class Analysis:
     """
 
     def __init__(self, problem: Problem, *, is_coarse: bool = False, keeps_partners: bool = False) -> None:
-        self._problem, self._members, self._bystanders = problem, list[list[int]](), list[int]()
+        self.problem = problem
+        self._members: list[list[int]] = []
+        self._bystanders: list[int] = []
         for replicas in related_replicas(problem) or [[]]:
             if (
                 is_coarse
@@ -164,7 +166,7 @@ class Analysis:
 
         `may_stop` lists the stages at which something outside the model may block the drain.
         """
-        problem = self._problem
+        problem = self.problem
         groups = self._groups
         enters_cordons = any(spec.preempts and spec.tolerates_cordon for spec in problem.specs)
         bounds = [group.bounds(self.room, enters_cordons=enters_cordons) for group in groups]
