@@ -36,6 +36,11 @@ class Doubt(Cause):
     name: str = ""
 
 
+def summary_of(cause: Cause) -> str:
+    """Return the reason of a cause without specific names or numbers."""
+    return cause.summary or cause.reason
+
+
 def claim_doubt(reason: str, claim: str, remedy: str = "") -> Doubt:
     """Return a doubt about a PersistentVolumeClaim. `reason` has a placeholder for the claim."""
     return Doubt(say(reason, say("the claim {}", Identifier(claim))), remedy, say(reason, "a PVC"))

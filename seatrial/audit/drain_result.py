@@ -6,7 +6,7 @@ from attrs import evolve
 
 from seatrial.audit.analysis.solve import Solution
 from seatrial.audit.answers import Drain
-from seatrial.audit.cause import SEARCH_CUT_SHORT, TOO_MANY_ORDERS, Cause, Doubt, first_open
+from seatrial.audit.cause import SEARCH_CUT_SHORT, TOO_MANY_ORDERS, Cause, Doubt, first_open, summary_of
 from seatrial.audit.cluster import Pod
 from seatrial.audit.explanation import why_blocked
 from seatrial.audit.interpretation import doubt_about
@@ -105,6 +105,6 @@ def _doubts_about_budgets(
             yield evolve(
                 doubt,
                 reason=say("{}: {}", Identifier(name), doubt.reason),
-                summary=doubt.summary or doubt.reason,
+                summary=summary_of(doubt),
                 subject=name,
             )

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from attrs import evolve
 
-from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause
+from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause, summary_of
 from seatrial.audit.listing import counted
 from seatrial.audit.model import scheduler
 from seatrial.audit.model.masks import Mask, contains, nodes_in
@@ -137,13 +137,10 @@ def why_not_ready(rules: Rules, workload: str) -> Cause:
 
 
 def _was_preempted(rules: Rules, index: int) -> bool:
-    problem, origin = rules.problem, rules.problem.replicas[index].node
-    stage, was_evicted = problem.schedule[rules.state.stage], rules.state.places[index].generation > 0
-    is_displaced = contains(problem.down, origin) or (
-        problem.replicas[index].is_drained
-        and origin in problem.drain
-        and not contains(stage.upcoming, origin)
-    )
+    problem = rules.problem
+    replica = problem.replicas[index]
+    was_evicted = rules.state.places[index].generation > 0
+    is_displaced = contains(problem.down, replica.node) or problem.has_drained(replica, rules.stage)
     return problem.has_preemption and was_evicted and not is_displaced
 
 
@@ -186,7 +183,7 @@ def _why_pending(rules: Rules, spec: Spec) -> Cause:
     summary and the remedy.
     """
     problem = rules.problem
-    remaining = ((1 << len(problem.nodes.names)) - 1) & ~problem.schedule[rules.state.stage].absent
+    remaining = ((1 << len(problem.nodes.names)) - 1) & ~rules.stage.absent
     failed: dict[str, Mask] = {}
     static = ((name, ~nodes) for name, nodes in spec.exclusions)
     for name, passing in (*static, *rules.scheduler.filters(spec, rules.state.stage)):
@@ -241,7 +238,7 @@ def _is_repelled_by_lost_pod(rules: Rules, spec: Spec, nodes: Mask) -> bool:
 def why_blocked(rules: Rules) -> Iterator[Cause]:
     """Yield a cause for each down node and each pod that blocks the drain in the current state of `rules`."""
     problem, names = rules.problem, rules.problem.nodes.names
-    for node in nodes_in(problem.stuck & problem.schedule[rules.state.stage].draining):
+    for node in nodes_in(problem.stuck & rules.stage.draining):
         reason = "{} is down, so its pods never finish terminating"
         yield Cause(say(reason, Identifier(names[node])), MARK_OUT_OF_SERVICE, say(reason, "a drained node"))
     for index, place in enumerate(rules.state.places):
@@ -290,15 +287,16 @@ def _why_refused(rules: Rules, index: int) -> Cause:
         )
     for other in covered:
         phase = places[other].phase
-        if phase is Phase.PENDING or (phase is Phase.GONE and problem.replicas[other].refused_by):
-            cause = (
-                _why_pending(rules, problem.spec_of(other))
-                if phase is Phase.PENDING
-                else _cause_of_loss(rules, problem.replicas[other])
-            )
-            summary = say("a budget waits for a pod, but {}", cause.summary or cause.reason)
-            state = "another is pending" if phase is Phase.PENDING else "another is not replaced"
-            return Cause(say("{}, and {} ({})", reason, state, cause.reason), cause.remedy, summary)
+        if phase is Phase.PENDING:
+            cause = _why_pending(rules, problem.spec_of(other))
+            state = "another is pending"
+        elif phase is Phase.GONE and problem.replicas[other].refused_by:
+            cause = _cause_of_loss(rules, problem.replicas[other])
+            state = "another is not replaced"
+        else:
+            continue
+        summary = say("a budget waits for a pod, but {}", summary_of(cause))
+        return Cause(say("{}, and {} ({})", reason, state, cause.reason), cause.remedy, summary)
     return Cause(
         say("{}, and has none to spare", reason),
         "add a replica, or relax the budget",

@@ -6,7 +6,7 @@ from attrs import Factory, define
 
 from seatrial.audit import phrases
 from seatrial.audit.answers import BLOCKING_DRAINS, Answer, Case, Drain, Impact
-from seatrial.audit.cause import Cause, Doubt
+from seatrial.audit.cause import Cause, Doubt, summary_of
 from seatrial.support.text import say
 
 
@@ -38,9 +38,8 @@ def group_by_cause(cases: Sequence[Case]) -> list[CauseGroup]:
             group.cases[case.name] = None
             if answer:
                 known = group.answers.get(answer.name)
-                group.answers[answer.name] = (
-                    known if known and known.ready_min <= answer.ready_min else answer
-                )
+                if known is None or answer.ready_min < known.ready_min:
+                    group.answers[answer.name] = answer
             elif cause.subject:
                 group.answers.setdefault(cause.subject, None)
     return sorted(
@@ -56,18 +55,14 @@ def group_by_cause(cases: Sequence[Case]) -> list[CauseGroup]:
 
 def _harms(case: Case) -> Iterator[tuple[Impact, str, Cause, Answer | None]]:
     if cause := case.control_plane:
-        yield (
-            Impact.UNKNOWN if isinstance(cause, Doubt) else Impact.DOWN,
-            cause.summary or cause.reason,
-            cause,
-            None,
-        )
-    is_blocked = case.drain in BLOCKING_DRAINS
+        yield Impact.UNKNOWN if isinstance(cause, Doubt) else Impact.DOWN, summary_of(cause), cause, None
     for cause in case.drain_causes:
-        summary = cause.summary or cause.reason
+        summary = summary_of(cause)
         if case.drain and case.drain is not Drain.COMPLETES:
             summary = say("{}, because {}", phrases.DRAINS[case.drain], summary)
-        yield Impact.DOWN if is_blocked else Impact.UNKNOWN, summary, cause, None
-    for answer in () if case.control_plane else case.affected:  # they would only repeat its cause
+        yield Impact.DOWN if case.drain in BLOCKING_DRAINS else Impact.UNKNOWN, summary, cause, None
+    if case.control_plane:
+        return  # the answers would only repeat its cause
+    for answer in case.affected:
         if answer.cause and answer.impact is not Impact.NONE:
-            yield answer.impact, answer.cause.summary or answer.cause.reason, answer.cause, answer
+            yield answer.impact, summary_of(answer.cause), answer.cause, answer

@@ -24,7 +24,8 @@ def notes_on(
         yield "Losing the only node loses everything, and is not counted. A rolling drain is tried instead."
     elif is_default and (zone := only_zone(cluster)):
         yield say("Losing the only zone, {}, loses every node, and is not counted.", Identifier(zone))
-    yield from _on_rolling(cluster, plane, cases[0]) if cases[0].failure.batch else ()
+    if cases[0].failure.batch:
+        yield from _on_rolling(cluster, plane, cases[0])
     yield "Scheduler scoring is not modelled: a pod may go to any node that fits."
     for gap in cluster.gaps[:1]:
         yield say("The dump is incomplete: {}; {}.", gap.reason, gap.remedy)
@@ -162,7 +163,7 @@ def _on_rolling(cluster: Cluster, plane: ControlPlane, case: Case) -> Iterator[s
         fatal := next((nodes for nodes in batches if plane.writes({*failure.lost, *nodes}) is False), None)
     ):
         yield say("No node is restarted. Writes would stop while {} restarted.", some_of(fatal))
-    failed = {*case.failure.drained, *case.failure.lost}
+    failed = {*failure.drained, *failure.lost}
     if others := [node.name for node in cluster.nodes if node.name not in failed]:
         yield say("Not drained: {}.", some_of(others))
 

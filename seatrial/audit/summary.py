@@ -35,13 +35,11 @@ def answer(findings: Findings) -> Iterator[str]:
         yield say("The cluster survives {}.", failures)
     elif impact is Impact.DOWN:
         outages = [*_outages(findings)]
-        is_only_stuck = outages == [_STUCK]
-        yield (
-            say("A drain can get stuck in {}.", failures)
-            if is_only_stuck
-            else say("The cluster does not survive {}.", failures)
-        )
-        yield from () if is_only_stuck else outages
+        if outages == [_STUCK]:
+            yield say("A drain can get stuck in {}.", failures)
+        else:
+            yield say("The cluster does not survive {}.", failures)
+            yield from outages
     elif impact is Impact.UNKNOWN:
         yield say("The audit cannot tell whether the cluster fully recovers from {}.", failures)
     elif findings.cluster.gaps or any(map(_may_go_down, cases)):

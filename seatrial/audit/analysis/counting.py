@@ -135,7 +135,9 @@ class Counting:
         sure = self._surely_ready(stage)
         for index, replica in enumerate(problem.replicas):
             spec = problem.specs[replica.spec]
-            may_stay = replica.phase is Phase.READY and (spec.budgets or not self._is_drained(replica, stage))
+            may_stay = replica.phase is Phase.READY and (
+                spec.budgets or not problem.has_drained(replica, stage)
+            )
             is_replaced = replica.phase is Phase.PENDING or not replica.obstacle
             may_return = is_replaced and spec.candidates & ~problem.down and spec.gets_ready is not False
             low[replica.workload] += index in sure
@@ -144,17 +146,12 @@ class Counting:
             low[workload] = max(low[workload], count)
         return [Range(low[workload], high[workload]) for workload in range(len(problem.workloads))]
 
-    def _is_drained(self, replica: Replica, stage: DrainStage) -> bool:
-        return (
-            replica.is_drained
-            and replica.node in self._problem.drain
-            and not contains(stage.upcoming, replica.node)
-        )
-
     def _stays(self, replica: Replica, stage: DrainStage) -> bool:
         """Return whether a replica is ready, cannot be preempted, and has not been drained by this stage."""
         is_exposed = self._problem.specs[replica.spec].is_exposed
-        return replica.phase is Phase.READY and not is_exposed and not self._is_drained(replica, stage)
+        return (
+            replica.phase is Phase.READY and not is_exposed and not self._problem.has_drained(replica, stage)
+        )
 
     def _is_ready_if_bound(self, replica: Replica) -> bool:
         """Return whether a replica ends up ready, unless it finds no node or waits for a predecessor."""

@@ -147,10 +147,8 @@ class _Sampler:
 
     def _unsettled(self) -> list[int]:
         """Return the replicas that may have a step, in their order. In a large problem most have none."""
-        places, absent = (
-            self._rules.state.places,
-            self._rules.problem.schedule[self._rules.state.stage].absent,
-        )
+        places = self._rules.state.places
+        absent = self._rules.stage.absent
         return [
             index
             for index in self._order

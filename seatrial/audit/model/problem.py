@@ -14,7 +14,7 @@ from typing import TypeAlias, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.audit.model.masks import Mask, mask_of
+from seatrial.audit.model.masks import Mask, contains, mask_of
 from seatrial.audit.model.schedule import DrainStage, schedule_of
 from seatrial.core.encoding import OMIT_DEFAULT
 
@@ -353,6 +353,12 @@ class Problem:
 
     def spec_of(self, replica: int) -> Spec:
         return self.specs[self.replicas[replica].spec]
+
+    def has_drained(self, replica: Replica, stage: DrainStage) -> bool:
+        """Return whether the drain has asked for the eviction of a replica's first pod by a stage."""
+        return (
+            replica.is_drained and replica.node in self.drain and not contains(stage.upcoming, replica.node)
+        )
 
     def is_well_formed(self) -> bool:
         """Return whether all sizes agree and all indexes are in range.

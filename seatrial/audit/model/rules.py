@@ -8,6 +8,7 @@ from operator import is_not
 from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.preemption import Preemption
 from seatrial.audit.model.problem import NOWHERE, RACE_LIMIT, Phase, Problem
+from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.scheduler import Scheduler
 from seatrial.audit.model.state import Place, State, Step, Verb, initial_state, successor
 
@@ -30,6 +31,11 @@ class Rules:
         if state is not None:
             self.state = state
             self._move_all(start)
+
+    @property
+    def stage(self) -> DrainStage:
+        """The current stage of the drain."""
+        return self.problem.schedule[self.state.stage]
 
     @property
     def preemption(self) -> Preemption | None:
@@ -150,16 +156,15 @@ class Rules:
         steps = [*self.node_steps(), *(step for index in replicas for step in self.pod_steps(index))]
         steps += [Step(Verb.BIND, index) for index in replicas if self.feasible(index)]
         if self.preemption:
-            for index in (
-                index for index in replicas if self.may_preempt(index) and not self.feasible(index)
-            ):
-                steps += self.preemption.steps(self.state, index)
+            for index in replicas:
+                if self.may_preempt(index) and not self.feasible(index):
+                    steps += self.preemption.steps(self.state, index)
         return not any(map(self.must_happen, steps))
 
     @property
     def is_draining(self) -> bool:
         """Whether the drain is waiting for pods to leave its current nodes."""
-        draining = self.problem.schedule[self.state.stage].draining
+        draining = self.stage.draining
         return bool(draining) and (
             bool(draining & self.problem.stuck)
             or any(place.listed or contains(draining, place.terminating) for place in self.state.places)
@@ -188,7 +193,7 @@ class Rules:
     def _is_tainted_away(self, index: int) -> bool:
         """Return whether a pod is deleted because its node is lost, or has been replaced by a surge node."""
         place = self.state.places[index]
-        return contains(self.problem.schedule[self.state.stage].absent, place.node) or (
+        return contains(self.stage.absent, place.node) or (
             place.phase is Phase.UNREACHABLE
             and self.problem.replicas[index].is_evictable
             and not contains(sum(self.problem.racing) & ~self.state.tainted, place.node)
