@@ -103,10 +103,10 @@ class Counting:
             ):
                 sure.add(index)
                 low[replica.workload] += 1
-        targets = ((problem.workloads[workload], low[workload], count) for workload, count in high.items())
-        ranges = {
-            target.name: Range(target.fixed + least, target.fixed + most) for target, least, most in targets
-        }
+        ranges = {}
+        for workload, count in high.items():
+            target = problem.workloads[workload]
+            ranges[target.name] = Range(target.fixed + low[workload], target.fixed + count)
         return Outcomes({Stage(problem.last_stage, is_blocked=False): ranges})
 
     def waits(self) -> Iterator[tuple[Spec, Options]]:

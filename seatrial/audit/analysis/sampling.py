@@ -45,11 +45,6 @@ class Plan:
     targets: Collection[int] = ()
 
 
-def sample(problem: Problem, plan: Plan, random: Random, seen: Outcomes) -> None:
-    """Perform one run according to a plan, and add the settled states that it reaches to `seen`."""
-    _Sampler(problem, plan, random).run(seen)
-
-
 def steer(problem: Problem, random: Random, number: int, up: Collection[int], down: Collection[int]) -> Plan:
     """Return a random plan that favours some workloads in `up`, or hinders some in `down`.
 
@@ -95,7 +90,9 @@ def _some(random: Random, workloads: Collection[int], round_number: int) -> list
     return random.sample(sorted(workloads), min(max(count, 1), len(workloads)))
 
 
-class _Sampler:
+class Sampler:
+    """Performs one run of a problem according to a plan."""
+
     def __init__(self, problem: Problem, plan: Plan, random: Random) -> None:
         self._rules, self._plan, self._random = Rules(problem), plan, random
         self._steps: list[Step] = []

@@ -27,7 +27,7 @@ from seatrial.audit.analysis.counting import Counting, Options
 from seatrial.audit.analysis.groups import connected, related_replicas, restrict
 from seatrial.audit.analysis.outcomes import Outcomes, Run, Stage, Summary, combine
 from seatrial.audit.analysis.room import Room, stays_unless_preempted
-from seatrial.audit.analysis.sampling import Plan, sample, steer
+from seatrial.audit.analysis.sampling import Plan, Sampler, steer
 from seatrial.audit.analysis.search import Visit, explore, interchangeable_nodes
 from seatrial.audit.model.masks import mask_of, nodes_in
 from seatrial.audit.model.problem import NOWHERE, Problem, Replica
@@ -150,16 +150,13 @@ class Analysis:
         """
         for replicas, group in zip(self._members, self._groups, strict=True):
             for spec, options in group.waits(self.room):
-                if not options.may_fail(partial(self.room.may_be_full, spec)):
-                    continue
-                yield (
-                    [
+                if options.may_fail(partial(self.room.may_be_full, spec)):
+                    alike = [
                         replica
                         for index, replica in enumerate(replicas)
                         if group.problem.spec_of(index) is spec
-                    ],
-                    options,
-                )
+                    ]
+                    yield alike, options
 
     def solve(self, effort: Effort, may_stop: Collection[int] = ()) -> Solution:
         """Return bounds on the outcomes of the problem, and the runs that were found.
@@ -201,24 +198,24 @@ class Analysis:
         ):
             # No run shows how far the drain gets, which matters unless it has only one node.
             seen = Summary(seen.ranges, seen.worst) if problem.last_stage == 1 else Summary()
+        groups_in_doubt: dict[str, list[str]] = {}
+        for part, _ in doubtful:
+            names = [target.name for target in part.workloads]
+            groups_in_doubt |= dict.fromkeys(names, names)
         return Solution(
-            combine(parts.possible, problem.last_stage),
-            seen,
-            {name: run for part in parts.seen for (_, name), run in part.worst.items()},
-            blocked,
-            {
+            possible=combine(parts.possible, problem.last_stage),
+            seen=seen,
+            examples={name: run for part in parts.seen for (_, name), run in part.worst.items()},
+            blocked=blocked,
+            blockers={
                 name
                 for part in parts.possible
                 for stage, ranges in part.ranges.items()
                 if stage.is_blocked
                 for name in ranges
             },
-            {
-                name: names
-                for names in ([target.name for target in part.workloads] for part, _ in doubtful)
-                for name in names
-            },
-            parts.searchable,
+            doubtful=groups_in_doubt,
+            searchable=parts.searchable,
         )
 
 
@@ -283,7 +280,7 @@ class _Refinement:
             if problem.has_preemption:
                 cost *= 1 + len(problem.nodes.names) // _NODES_PER_STATE
             runs = min(_MAX_RUNS, self._effort.max_states // cost)
-            sample(problem, Plan(), self._random, self._seen)
+            Sampler(problem, Plan(), self._random).run(self._seen)
             self._sample(min(_FIRST_RUNS, runs) if problem.reuses_room else _FIRST_RUNS)
             if not (self._is_exact or self._is_only_in_doubt or self._search()):
                 self._sample(runs)
@@ -370,7 +367,8 @@ class _Refinement:
             is_drain_decided = (seen.can_block, seen.can_complete) == (bounds.can_block, bounds.can_complete)
             if not up and not down and is_drain_decided:
                 return
-            sample(problem, steer(problem, self._random, self._runs, up, down), self._random, self._seen)
+            plan = steer(problem, self._random, self._runs, up, down)
+            Sampler(problem, plan, self._random).run(self._seen)
             self._runs += 1
 
     def _search(self) -> bool:
@@ -395,9 +393,10 @@ class _Refinement:
             return False
         self._possible = [found]
         self._bounds = combine(self._possible, problem.last_stage)
-        if not _has_doubt(problem):
-            self._seen = found
-        return not _has_doubt(problem)
+        if _has_doubt(problem):
+            return False
+        self._seen = found
+        return True
 
 
 def _seems_larger(problem: Problem, classes: Sequence[int], limit: int) -> bool:

@@ -32,7 +32,7 @@ SHORTLIST = 100
 """The minimum number of candidate nodes that the scheduler compares. If there are more, it takes a sample."""
 
 _MAX_ORDERS = 2048
-"""The maximum number of combinations, such as orders of equally important pods, that `_limited` allows."""
+"""The maximum number of combinations, such as orders of equally important pods, in `_limited_product`."""
 
 _PRIORITY_OFFSET = 2**31
 """Added to each victim's priority, so that more victims never have a smaller sum."""
@@ -262,19 +262,18 @@ class Preemption:
         The status of a budget may be stale, and still count terminating pods as ready. An uncertain budget
         may also allow no disruption at all.
         """
-        budgets, current, healthy = (
-            self._problem.budgets,
-            self._allowances(self._healthy),
-            list(self._healthy),
-        )
+        current = self._allowances(self._healthy)
+        healthy = list(self._healthy)
         for occupant in chain.from_iterable(self._occupants.values()):
             for budget in self._specs[occupant.replica].budgets:
                 healthy[budget] += occupant.is_terminating
         options = (
             {allowed, 0 if budget.is_uncertain else allowed, stale}
-            for budget, allowed, stale in zip(budgets, current, self._allowances(healthy), strict=True)
+            for budget, allowed, stale in zip(
+                self._problem.budgets, current, self._allowances(healthy), strict=True
+            )
         )
-        return _limited([sorted(values) for values in options])
+        return _limited_product([sorted(values) for values in options])
 
     def _choices(self, state: State, index: int, node: int, allowances: _Allowances) -> list[_Choice]:
         """Return the choices on a node for every order of its equally important pods."""
@@ -282,7 +281,7 @@ class Preemption:
         if not lower or not self._fits(state, index, node, lower):
             return []
         tied = [self._orders(list(pods)) for _, pods in groupby(lower, key=lambda pod: pod[:2])]
-        orders = [list(chain(*order)) for order in _limited(tied)]
+        orders = [list(chain(*order)) for order in _limited_product(tied)]
         self.orders_tried += len(orders)
         found = {self._choose(state, index, node, order, allowances, is_plain=False) for order in orders}
         return sorted(filter(None, found))
@@ -296,9 +295,9 @@ class Preemption:
         """
         budgets = [len(self._specs[pod.replica].budgets) for pod in pods]
         if len(pods) <= 3 or max(budgets) > 1:
-            rankings = _limited([range(len(pods))] * len(pods))  # all orders
+            rankings = _limited_product([range(len(pods))] * len(pods))  # all orders
         else:
-            rankings = _limited([range(4) if count else range(2) for count in budgets])
+            rankings = _limited_product([range(4) if count else range(2) for count in budgets])
         return list(
             dict.fromkeys(
                 tuple(pod for _, pod in sorted(zip(ranks, pods, strict=True))) for ranks in rankings
@@ -415,7 +414,7 @@ class Preemption:
         )
 
 
-def _limited(options: Sequence[Sequence[_T]]) -> Iterable[tuple[_T, ...]]:
+def _limited_product(options: Sequence[Sequence[_T]]) -> Iterable[tuple[_T, ...]]:
     """Return the Cartesian product of `options`, or raise `TooManyTiesError` if it exceeds `_MAX_ORDERS`."""
     if prod(map(len, options)) > _MAX_ORDERS:
         raise TooManyTiesError
