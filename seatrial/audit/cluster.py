@@ -5,7 +5,7 @@ from enum import Enum, StrEnum, auto
 from functools import cached_property
 from typing import NamedTuple
 
-from attrs import Factory, frozen
+from attrs import frozen
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.model.problem import JUST_STARTED, Obstacle, Phase
@@ -34,10 +34,10 @@ class Node:
     allocatable: Mapping[str, int]
     readiness: str
     addresses: frozenset[str]
-    operating_system: str = ""
-    drivers: frozenset[str] | None = None
+    operating_system: str
+    drivers: frozenset[str] | None
     """The names of its CSI drivers, or None if its CSINode is not in the dump."""
-    lacks_network: bool = False
+    lacks_network: bool
     """Whether its kubelet reports that it is not ready because the network plugin is not."""
 
     @property
@@ -69,7 +69,7 @@ class PodTerm:
     topology: str
     selector: Selector
     namespaces: frozenset[str]
-    uncertain: frozenset[str] = frozenset()
+    uncertain: frozenset[str]
 
 
 @frozen(cache_hash=True)
@@ -124,7 +124,7 @@ class PodSpec:
     priority: int
     may_preempt: bool
     doubts: tuple[Doubt, ...]
-    system: str = ""
+    system: str
 
 
 class Kind(StrEnum):
@@ -257,8 +257,8 @@ class DisruptionBudget:
     is_relative: bool
     is_broken: bool
     evicts_unready: bool
-    operator: str = ""
-    doubts: tuple[Doubt, ...] = ()
+    operator: str
+    doubts: tuple[Doubt, ...]
 
     @property
     def doubt_name(self) -> str:
@@ -292,7 +292,7 @@ class Quota:
     held: Mapping[Pod, Mapping[str, int]]
     charged: Mapping[Pod, Mapping[str, int]]
     unspecified: Mapping[Pod, str]
-    unsure: frozenset[Pod] = frozenset()
+    unsure: frozenset[Pod]
 
 
 class Refusal(NamedTuple):
@@ -339,11 +339,11 @@ class Webhook:
     name: str
     backends: tuple[Pod, ...]
     covered: Mapping[Pod, bool]
-    needs: Mapping[Need, Mapping[Pod, str]] = Factory(dict)
-    is_replaceable: bool = True
-    doubt: Doubt | None = None
-    is_unserved: bool = False
-    has_conditions: bool = False
+    needs: Mapping[Need, Mapping[Pod, str]]
+    is_replaceable: bool
+    doubt: Doubt | None
+    is_unserved: bool
+    has_conditions: bool
 
 
 @frozen(eq=False)
@@ -354,9 +354,9 @@ class Admission:
         refused: The pods whose replacements a built-in admission plugin refuses, whatever the failure.
     """
 
-    quotas: tuple[Quota, ...] = ()
-    webhooks: tuple[Webhook, ...] = ()
-    refused: Mapping[Pod, Refusal | Doubt] = Factory(dict)
+    quotas: tuple[Quota, ...]
+    webhooks: tuple[Webhook, ...]
+    refused: Mapping[Pod, Refusal | Doubt]
 
 
 @frozen(eq=False)
@@ -371,19 +371,19 @@ class Unmodelled:
             runs.
     """
 
-    pods: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
-    evictions: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
-    nodes: Mapping[str, Sequence[Doubt]] = Factory(dict)
-    elsewhere: Mapping[Pod, Sequence[Doubt]] = Factory(dict)
+    pods: Mapping[Pod, Sequence[Doubt]]
+    evictions: Mapping[Pod, Sequence[Doubt]]
+    nodes: Mapping[str, Sequence[Doubt]]
+    elsewhere: Mapping[Pod, Sequence[Doubt]]
 
 
 @frozen
 class Platform:
     """Where a cluster runs: the names of its managed service and autoscaler, and whether it is in a cloud."""
 
-    service: str = ""
-    autoscaler: str = ""
-    is_cloud: bool = False
+    service: str
+    autoscaler: str
+    is_cloud: bool
 
 
 @frozen(eq=False)
@@ -394,24 +394,24 @@ class Cluster:
         gaps: Parts missing from the dump that could change any answer.
         is_damaged: Whether whole lists of objects may be missing from the dump. If so, no failure can pass.
         strays: The pods of each node that is not in the dump.
+        accepted: The names of the doubts that the user takes to be harmless.
         remarks: What was skipped or assumed in reading the dump.
         assumptions: Short forms of the assumptions about the dump on which the verdict rests.
-        accepted: The names of the doubts that the user takes to be harmless.
     """
 
     nodes: tuple[Node, ...]
     workloads: tuple[Workload, ...]
     pods: tuple[Pod, ...]
     budgets: tuple[DisruptionBudget, ...]
-    gaps: tuple[Doubt, ...] = ()
-    is_damaged: bool = False
-    strays: Mapping[str, tuple[Pod, ...]] = Factory(dict)
-    admission: Admission = Admission()
-    unmodelled: Unmodelled = Unmodelled()
-    platform: Platform = Platform()
+    gaps: tuple[Doubt, ...]
+    is_damaged: bool
+    strays: Mapping[str, tuple[Pod, ...]]
+    admission: Admission
+    unmodelled: Unmodelled
+    platform: Platform
+    accepted: frozenset[str]
     remarks: tuple[str, ...] = ()
     assumptions: tuple[str, ...] = ()
-    accepted: frozenset[str] = frozenset()
 
     @cached_property
     def zones(self) -> Mapping[str, tuple[str, ...]]:

@@ -43,7 +43,7 @@ class Failure:
     has_surge: bool = False
 
 
-def default_failures(cluster: Cluster, *, is_fenced: bool, hosts: Collection[str] = ()) -> list[Failure]:
+def default_failures(cluster: Cluster, *, is_fenced: bool, hosts: Collection[str]) -> list[Failure]:
     """Return the failures to try if the user names none.
 
     These are the loss of each zone, and the loss and the drain of each ready node. The loss of each host in

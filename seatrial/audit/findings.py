@@ -50,9 +50,9 @@ class Findings:
     cluster: Cluster = field(repr=False)
     control_plane: ControlPlane
     cases: tuple[Case, ...]
-    fail_on: Impact = Impact.DEGRADED
-    is_default: bool = False
-    unmatched: tuple[str, ...] = ()
+    fail_on: Impact
+    is_default: bool
+    unmatched: tuple[str, ...]
     """The patterns of workloads to ignore that match none."""
 
     @property

@@ -86,7 +86,7 @@ class Effort:
     """
 
     max_states: int
-    seeks_outages: bool = False
+    seeks_outages: bool
 
 
 @define
@@ -158,7 +158,7 @@ class Analysis:
                     ]
                     yield alike, options
 
-    def solve(self, effort: Effort, may_stop: Collection[int] = ()) -> Solution:
+    def solve(self, effort: Effort, may_stop: Collection[int]) -> Solution:
         """Return bounds on the outcomes of the problem, and the runs that were found.
 
         `may_stop` lists the stages at which something outside the model may block the drain.

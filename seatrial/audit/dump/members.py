@@ -20,8 +20,8 @@ class Member:
 
     name: str
     hosts: frozenset[str]
-    is_learner: bool = False
-    is_started: bool = True
+    is_learner: bool
+    is_started: bool
 
 
 def read_members(source: Source) -> tuple[Member, ...]:

@@ -35,7 +35,7 @@ def is_packed(data: bytes) -> bool:
     return data.startswith((*_ZIP, *_DECOMPRESSORS, *_UNSUPPORTED)) or documents.is_tar(data)
 
 
-def may_hold_objects(data: bytes, *, is_compressed: bool, name: str = "") -> bool:
+def may_hold_objects(data: bytes, *, is_compressed: bool, name: str) -> bool:
     """Return whether a compressed or binary file may contain Kubernetes objects.
 
     The result is also True if the file cannot be unpacked or is too large, since objects cannot be ruled out.

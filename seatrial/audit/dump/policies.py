@@ -34,7 +34,7 @@ def read_policies(
     hooks: Sequence[Hook],
     new: Mapping[Pod, NewPod],
     budgets: Sequence[DisruptionBudget],
-    uncollected: Iterable[_Match] = (),
+    uncollected: Iterable[_Match],
 ) -> Iterator[Webhook]:
     doubts = {}
     stand_ins = []

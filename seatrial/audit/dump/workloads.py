@@ -49,7 +49,7 @@ class WorkloadReader:
         strays: The pods of each node that is not in the dump.
     """
 
-    def __init__(self, objects: Objects, nodes: Mapping[str, Node], accepted: Collection[str] = ()) -> None:
+    def __init__(self, objects: Objects, nodes: Mapping[str, Node], accepted: Collection[str]) -> None:
         self._accepted = accepted
         self._objects, self.pod_reader = objects, PodReader(objects, nodes)
         self.workloads: dict[str, Workload] = {}
