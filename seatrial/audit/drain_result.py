@@ -52,8 +52,8 @@ def unmodelled_eviction(situation: Situation) -> Doubt | None:
     """
     index = situation.index
     doubts = [doubt for doubt, nodes in index.doubted.items() if nodes & situation.drained]
-    for pod in situation.movers if situation.drain else ():
-        if situation.may_be_replaced(pod):
+    for pod in situation.movers:
+        if situation.drain and situation.may_be_replaced(pod):
             doubts += index.cluster.unmodelled.evictions.get(pod, ())
     return first_open(doubts, index.cluster.accepted)
 

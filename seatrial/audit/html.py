@@ -26,7 +26,9 @@ def render_html(findings: Findings) -> str:
         zones[node.zone].append(node)
     for pod in cluster.pods:
         pods[pod.node].append(pod)
-    style, script = read("style.css") + _asset("audit.css"), _asset("audit.js")
+    templates = files("seatrial.audit") / "templates"
+    style = read("style.css") + (templates / "audit.css").read_text(encoding="utf-8")
+    script = (templates / "audit.js").read_text(encoding="utf-8")
     return (
         environment()
         .overlay(loader=PackageLoader("seatrial.audit"))
@@ -54,7 +56,3 @@ def _marks(case: Case) -> Json:
         "drained": case.failure.drained,
         "workloads": [[answer.name, answer.recovery] for answer in case.affected],
     }
-
-
-def _asset(name: str) -> str:
-    return (files("seatrial.audit") / "templates" / name).read_text(encoding="utf-8")

@@ -98,7 +98,8 @@ class _Report:
     def _case(self, case: Case) -> Iterator[str]:
         writes = phrases.writes(case)
         outcomes = [say("control-plane {}", writes) if self.is_terminal else writes]
-        outcomes += [say(phrases.DRAINS[case.drain])] if case.drain else []
+        if case.drain:
+            outcomes.append(say(phrases.DRAINS[case.drain]))
         yield from self._wrap(say("{}: {}", case.name, joined("; ", outcomes)))
         answers = case.affected if self.is_complete else case.affected[:_MAX_ROWS]
         settled = phrases.settled if self.is_terminal else phrases.settled_fraction

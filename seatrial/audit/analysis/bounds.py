@@ -53,11 +53,9 @@ class Group:
         """
         problem = self.problem
         is_too_long = problem.batch and len(problem.drain) > _MAX_ROLLING_NODES
-        return (
-            None
-            if is_too_long or any(spec.is_exposed for spec in problem.specs)
-            else self._abstraction.search()
-        )
+        if is_too_long or any(spec.is_exposed for spec in problem.specs):
+            return None
+        return self._abstraction.search()
 
     def demand(self) -> Demand:
         """Return an upper bound on the pods that the group can add to the nodes that stay in use."""

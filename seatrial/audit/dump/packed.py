@@ -27,7 +27,16 @@ _DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
 }
 _ZIP = (b"PK\x03\x04", b"PK\x05\x06")
 _UNSUPPORTED = (b"\x28\xb5\x2f\xfd", b"7z\xbc\xaf", b"Rar!\x1a")
-_ERRORS = (OSError, EOFError, RuntimeError, ValueError, zlib.error, lzma.LZMAError)
+_ERRORS = (
+    OSError,
+    EOFError,
+    RuntimeError,
+    ValueError,
+    zlib.error,
+    lzma.LZMAError,
+    zipfile.BadZipFile,
+    tarfile.TarError,
+)
 _MAX_DEPTH = 8
 
 
@@ -51,7 +60,7 @@ def may_hold_objects(data: bytes, *, is_compressed: bool, name: str) -> bool:
                 file = _entry(f"{directory}/{file.path.name}")  # an archive's name counts like a directory's
             if size > documents.MAX_BYTES or _shows_objects(file, content):
                 return True
-    except (*_ERRORS, zipfile.BadZipFile, tarfile.TarError):
+    except _ERRORS:
         return True
     return is_compressed and not is_packed(data)
 

@@ -96,7 +96,9 @@ def _usage(requests: frozenset[tuple[str, int]], specs: Sequence[Fields]) -> dic
 
 def _unspecified(hard: Mapping[str, int], spec: Fields) -> str:
     """Return the name of a request or limit that a quota requires and some container lacks, or ""."""
-    for name in () if spec["resources"] else _MUST_BE_STATED:
+    if spec["resources"]:
+        return ""
+    for name in _MUST_BE_STATED:
         for part in ("requests", "limits"):
             if f"{part}.{name}" in hard and not all(
                 name in container["resources"][part] or name in container["resources"]["limits"]

@@ -107,16 +107,14 @@ def _creation_doubts(
     objects: Objects, namespace: str, running: Fields, controller: Fields
 ) -> Iterator[Doubt]:
     template = controller["spec"]["template"]
-    if missing := _missing_account(objects, namespace, template["spec"] or running["spec"]):
-        yield missing
-    if selector := _new_node_selector(objects, namespace, running["spec"] or template["spec"]):
-        yield selector
+    yield from _account_doubts(objects, namespace, template["spec"] or running["spec"])
+    yield from _node_selector_doubts(objects, namespace, running["spec"] or template["spec"])
     if controller.condition("ReplicaFailure").text("reason") == "FailedCreate":
         yield _FAILED_CREATE
 
 
-def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt | None:
-    """Return a doubt if a pod's namespace has a node selector that the pod lacks, or else None.
+def _node_selector_doubts(objects: Objects, namespace: str, spec: Fields) -> Iterator[Doubt]:
+    """Yield one doubt if a pod's namespace has a node selector that the pod lacks.
 
     Admission may add that selector to a new pod. A selector that the pod already has is modelled.
     """
@@ -124,12 +122,12 @@ def _new_node_selector(objects: Objects, namespace: str, spec: Fields) -> Doubt 
     for annotation in filter(annotations.text, _NODE_SELECTORS):
         present = {f"{key}={value}" for key, value in spec.text_map("nodeSelector").items()}
         if not present.issuperset(annotations.text(annotation).replace(" ", "").split(",")):
-            return Doubt(
+            yield Doubt(
                 say("its namespace has a node selector ({}) that its pods lack", Identifier(annotation)),
                 "restart its pods, and dump the cluster again",
                 name="plugin:PodNodeSelector",
             )
-    return None
+            return
 
 
 def _node_doubts(node: Fields) -> Iterator[Doubt]:
@@ -140,18 +138,17 @@ def _node_doubts(node: Fields) -> Iterator[Doubt]:
         )
 
 
-def _missing_account(objects: Objects, namespace: str, spec: Fields) -> Doubt | None:
-    """Return a doubt if a pod's service account seems to have been deleted, or else None.
+def _account_doubts(objects: Objects, namespace: str, spec: Fields) -> Iterator[Doubt]:
+    """Yield a doubt if a pod's service account seems to have been deleted.
 
     Every namespace has the account ``default``. If the dump lacks that one too, the namespace's accounts were
     not dumped, and nothing can be concluded.
     """
     accounts = objects["ServiceAccount"]
     name = spec.text("serviceAccountName") or spec.text("serviceAccount", "default")
-    if (namespace, "default") not in accounts or (namespace, name) in accounts:
-        return None
-    return Doubt(
-        say("its service account {} is not in the dump, and a new pod needs it", Identifier(name)),
-        "create the account",
-        name="plugin:ServiceAccount",
-    )
+    if (namespace, "default") in accounts and (namespace, name) not in accounts:
+        yield Doubt(
+            say("its service account {} is not in the dump, and a new pod needs it", Identifier(name)),
+            "create the account",
+            name="plugin:ServiceAccount",
+        )

@@ -150,5 +150,6 @@ def _freed(situation: Situation, quota: Quota, replaced: set[Pod]) -> tuple[Coun
         maybe.update(freed)
         if pod.may_never_end:
             freed.pop(OBJECT_COUNT, None)
-        surely.update(freed if pod in replaced else {})
+        if pod in replaced:
+            surely.update(freed)
     return surely, maybe

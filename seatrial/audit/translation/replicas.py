@@ -55,6 +55,7 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
     """
     movers, index = situation.movers, situation.index
     doubts: dict[str, Doubt] = {}
+    doubt: Doubt | None
     optional = set[Pod]()
     moving: dict[Workload, dict[Pod, int]] = defaultdict(dict)
     for number, pod in enumerate(movers):
@@ -68,11 +69,11 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
         fallback = failing_jobs.get(workload.name, UNEXPLAINED if workload in unexplained else None)
         for pod in pods:
             refusal = refused.get(pod)
-            if (
-                doubt := refusal
-                if isinstance(refusal, Doubt)
-                else first_open(doubts_about(pod, situation), index.cluster.accepted) or fallback
-            ):
+            if isinstance(refusal, Doubt):
+                doubt = refusal
+            else:
+                doubt = first_open(doubts_about(pod, situation), index.cluster.accepted) or fallback
+            if doubt:
                 doubts.setdefault(workload.name, doubt)
                 optional.add(pod)
 
@@ -98,7 +99,7 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
         index.nodes,
         tuple(spec_numbers),
         tuple(builder.tallies),
-        tuple(builder.budgets),
+        builder.budgets(),
         tuple(replicas[number] for number in range(len(movers))),
         tuple(targets),
         situation.down,
@@ -170,10 +171,8 @@ def _replica(  # noqa: PLR0917  # the pod, its two indexes and its two kinds of 
     assert pod.workload is not None
     node, phase, is_stateful = situation.index.node_of(pod), pod.phase, pod.workload.waits_for_old_pod
     if phase in {Phase.TERMINATING, Phase.MISSING}:
-        node, phase = (
-            NOWHERE,
-            Phase.GONE if refusal.obstacle else Phase.MISSING if is_stateful else Phase.PENDING,
-        )
+        node = NOWHERE
+        phase = Phase.GONE if refusal.obstacle else Phase.MISSING if is_stateful else Phase.PENDING
     elif contains(situation.down, node):
         phase = Phase.UNREACHABLE
     exposed = situation.complications.exposed

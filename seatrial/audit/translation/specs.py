@@ -35,7 +35,6 @@ class SpecBuilder:
         self._counted_in: dict[Pod, list[int]] = defaultdict(list)
         self._lowest_counted: list[int] = []
         self.tallies: list[Tally] = []
-        self.budgets: list[Budget] = []
 
     def build(self, optional: set[Pod]) -> list[Spec]:
         """Return a spec for each pod in `Situation.movers`, in order.
@@ -64,9 +63,10 @@ class SpecBuilder:
         }
         # So can one that takes room on a node that a preemptor could use.
         contested = 0
-        for spec in drafts.values() if self._exposed else ():
-            vacating = self._situation.fenced | (self._situation.drained if spec.tolerates_cordon else 0)
-            contested |= spec.candidates & vacating if spec.preempts else 0
+        for spec in drafts.values():
+            if self._exposed and spec.preempts:
+                vacating = self._situation.fenced | (self._situation.drained if spec.tolerates_cordon else 0)
+                contested |= spec.candidates & vacating
         finished = cache(partial(_finished, timed, contested))
         return [
             finished(
@@ -77,6 +77,10 @@ class SpecBuilder:
             )
             for pod, spec in zip(movers, specs, strict=True)
         ]
+
+    def budgets(self) -> tuple[Budget, ...]:
+        """Return the disruption budgets that the specs refer to. Call `build` first."""
+        return tuple(map(self._translated_budget, self._budget_numbers))
 
     def _is_tied(self, pod: Pod) -> bool:
         """Return whether the spec of a pod depends on its present node."""
@@ -162,16 +166,14 @@ class SpecBuilder:
             counted &= index.topology(other.topology).labelled
         honors_cordon = constraint.honors_taints and not tolerates(spec.tolerations, CORDON)
         drain, is_rolling = self._situation.drain, bool(self._situation.batch)
-        too_few_from = len(drain) + 1 if is_rolling else 0
-        while too_few_from <= len(drain):
-            remaining = counted & ~mask_of(drain[:too_few_from] if honors_cordon else ())
+        too_few_from = len(drain) + 1
+        if constraint.min_domains > 1 and not is_rolling:
             domains = index.topology(constraint.topology).members.values()
-            if (
-                constraint.min_domains > 1
-                and sum(bool(nodes & remaining) for nodes in domains) < constraint.min_domains
-            ):
-                break
-            too_few_from += 1
+            for count in range(len(drain) + 1):
+                remaining = counted & ~mask_of(drain[:count] if honors_cordon else ())
+                if sum(bool(nodes & remaining) for nodes in domains) < constraint.min_domains:
+                    too_few_from = count
+                    break
         matching = index.pods.select(frozenset({pod.namespace}), constraint.selector)
         counted_pods = matching if constraint.selector else frozenset()  # an empty selector counts no pod
         tally = self._tally(constraint.topology, counted_pods, counts_terminating=False)
@@ -216,26 +218,22 @@ class SpecBuilder:
 
     def _budget(self, budget: DisruptionBudget) -> int:
         """Return the index of a disruption budget in `budgets`, adding it if necessary."""
-        number = self._budget_numbers.setdefault(budget, len(self.budgets))
-        if number == len(self.budgets) and self._situation.is_lifted(budget):
-            self.budgets.append(Budget(budget.name, desired=0, fixed=0, evicts_unready=True))
-        elif number == len(self.budgets):
-            self.budgets.append(
-                Budget(
-                    budget.name,
-                    desired=budget.desired or 0,
-                    fixed=sum(
-                        self._situation.is_ready(pod) and pod not in self._movers for pod in budget.pods
-                    ),
-                    is_broken=budget.is_broken,
-                    is_uncertain=budget.desired is None
-                    or self._may_shrink(budget)
-                    or budget.name in self._situation.complications.relaxed,
-                    evicts_unready=budget.evicts_unready,
-                    deters_preemption=bool(budget.selector) or not self._exposed,
-                )
-            )
-        return number
+        return self._budget_numbers.setdefault(budget, len(self._budget_numbers))
+
+    def _translated_budget(self, budget: DisruptionBudget) -> Budget:
+        situation = self._situation
+        if situation.is_lifted(budget):
+            return Budget(budget.name, desired=0, fixed=0, evicts_unready=True)
+        is_relaxed = budget.name in situation.complications.relaxed
+        return Budget(
+            budget.name,
+            desired=budget.desired or 0,
+            fixed=sum(situation.is_ready(pod) and pod not in self._movers for pod in budget.pods),
+            is_broken=budget.is_broken,
+            is_uncertain=budget.desired is None or self._may_shrink(budget) or is_relaxed,
+            evicts_unready=budget.evicts_unready,
+            deters_preemption=bool(budget.selector) or not self._exposed,
+        )
 
     def _may_shrink(self, budget: DisruptionBudget) -> bool:
         """Return whether the number of pods that a budget expects may drop for a moment.
@@ -249,7 +247,7 @@ class SpecBuilder:
         return budget.is_relative and not budget.is_broken and len(owners) > 1 and may_vanish
 
 
-def _finished(  # what is known once all specs are drafted
+def _finished(
     timed: Collection[int],
     contested: Mask,
     spec: Spec,

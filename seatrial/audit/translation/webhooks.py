@@ -64,8 +64,10 @@ class WebhookOutages:
     def drain_doubts(self) -> Iterator[Doubt]:
         """Yield a doubt for each webhook that may make the drain fail, or wait for ever."""
         situation = self._situation
+        if not situation.drain:
+            return
         has_several_steps = len(situation.drain) > 1 or bool(situation.batch)
-        for webhook in self._doubted if situation.drain else ():
+        for webhook in self._doubted:
             of_nodes = [Need.JOIN] if situation.surge else []
             if has_several_steps or not any(map(situation.is_ready, webhook.backends)):
                 of_nodes.append(Need.CORDON)  # the first cordon comes before any eviction
