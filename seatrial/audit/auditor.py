@@ -51,7 +51,9 @@ class Auditor:
     def __init__(
         self, cluster: Cluster, control_plane: ControlPlane, ignored: Collection[Workload], fail_on: Impact
     ) -> None:
-        self._index, self._control_plane, self._fail_on = ClusterIndex(cluster), control_plane, fail_on
+        self._index = ClusterIndex(cluster)
+        self._control_plane = control_plane
+        self._fail_on = fail_on
         self._unaffected = {}
         for workload in cluster.workloads:
             ready = self._index.ready[workload]
@@ -88,7 +90,8 @@ class Auditor:
             if failure.has_surge
             else self._index
         )
-        situation, run = Situation(index, failure, Complications()), None
+        situation = Situation(index, failure, Complications())
+        run = None
         causes: tuple[Cause, ...] = ()
         if outage is None or isinstance(outage, Doubt):
             situation, translation, solution = self._solve(situation, failure, max_states)
@@ -183,7 +186,8 @@ class Auditor:
         This covers the workloads that have ready pods to lose or evict on the failed nodes, and those in
         `more`.
         """
-        displaced, lost = Counter[Workload | None](), Counter[Workload | None]()
+        displaced = Counter[Workload | None]()
+        lost = Counter[Workload | None]()
         for node in nodes_in(situation.lost | situation.drained):
             is_lost = contains(situation.lost, node)
             for pod in self._index.pods_on[node]:

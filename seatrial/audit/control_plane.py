@@ -137,7 +137,8 @@ class ControlPlane:
         """
         if self._is_undecidable(lost, is_zone=is_zone):
             return Doubt("some nodes of the control plane are not in the dump", "dump all nodes")
-        writes, spread = self.writes(lost, is_zone=is_zone), "run it on three nodes in three zones"
+        writes = self.writes(lost, is_zone=is_zone)
+        spread = "run it on three nodes in three zones"
         remaining = len(self.remaining_voters(lost))
         if self.voters and not is_quorum(remaining, len(self.voters)):
             gone = len(self.voters) - remaining

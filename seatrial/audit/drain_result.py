@@ -84,7 +84,8 @@ def _doubts_outside_the_model(situation: Situation) -> Iterator[Doubt]:
 def _doubts_about_budgets(
     situation: Situation, translation: Translation, solution: Solution
 ) -> Iterator[Doubt]:
-    problem, remedy = translation.problem, "see how the operator handles a cordoned node"
+    problem = translation.problem
+    remedy = "see how the operator handles a cordoned node"
     for managed in situation.cluster.budgets:
         if managed.name in situation.complications.relaxed and not situation.is_lifted(managed):
             condition = say("blocks the drain unless {} steps in", as_typed(managed.operator))

@@ -113,7 +113,8 @@ def why_not_ready(rules: Rules, workload: str) -> Cause:
     Only one replica is explained. Pending replicas are preferred, and then those that are never replaced.
     Within a phase, preempted replicas come first.
     """
-    problem, places = rules.problem, rules.state.places
+    problem = rules.problem
+    places = rules.state.places
     replicas = [
         index
         for index, replica in enumerate(problem.replicas)
@@ -145,8 +146,10 @@ def _was_preempted(rules: Rules, index: int) -> bool:
 
 
 def _why_in_phase(rules: Rules, index: int) -> Cause | None:
-    problem, place = rules.problem, rules.state.places[index]
-    replica, spec = problem.replicas[index], problem.spec_of(index)
+    problem = rules.problem
+    place = rules.state.places[index]
+    replica = problem.replicas[index]
+    spec = problem.spec_of(index)
     if place.phase is Phase.PENDING:
         return _why_pending(rules, spec)
     if place.phase is Phase.GONE:
@@ -237,7 +240,8 @@ def _is_repelled_by_lost_pod(rules: Rules, spec: Spec, nodes: Mask) -> bool:
 
 def why_blocked(rules: Rules) -> Iterator[Cause]:
     """Yield a cause for each down node and each pod that blocks the drain in the current state of `rules`."""
-    problem, names = rules.problem, rules.problem.nodes.names
+    problem = rules.problem
+    names = rules.problem.nodes.names
     for node in nodes_in(problem.stuck & rules.stage.draining):
         reason = "{} is down, so its pods never finish terminating"
         yield Cause(say(reason, Identifier(names[node])), MARK_OUT_OF_SERVICE, say(reason, "a drained node"))
@@ -258,7 +262,8 @@ def why_blocked(rules: Rules) -> Iterator[Cause]:
 
 
 def _why_refused(rules: Rules, index: int) -> Cause:
-    problem, places = rules.problem, rules.state.places
+    problem = rules.problem
+    places = rules.state.places
     numbers = problem.spec_of(index).budgets
     if len(numbers) > 1:
         names = joined(" and ", (Identifier(problem.budgets[number].name) for number in numbers))

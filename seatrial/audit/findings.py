@@ -88,7 +88,8 @@ class Findings:
             yield say("--ignore matches no workload: {}.", all_of(self.unmatched))
 
     def as_json(self) -> Json:
-        plane, order = self.control_plane, self.main_order()
+        plane = self.control_plane
+        order = self.main_order()
         trace = order.trace() if order else None
         return {
             "format_version": FORMAT_VERSION,

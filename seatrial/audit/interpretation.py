@@ -44,7 +44,9 @@ class Interpretation:
     def __init__(
         self, situation: Situation, translation: Translation, solution: Solution, doubt: Doubt | None
     ) -> None:
-        self._situation, self._translation, self._doubt = situation, translation, doubt
+        self._situation = situation
+        self._translation = translation
+        self._doubt = doubt
         self._solution = solution
         problem = translation.problem
         self._targets = {target.name: target for target in problem.workloads}
@@ -54,7 +56,8 @@ class Interpretation:
         self._ending = cache(_ending)
         self._returning: dict[str, list[int]] = {}
         for number, replica in enumerate(() if problem.batch else problem.replicas):
-            spec, pod = problem.specs[replica.spec], situation.movers[number]
+            spec = problem.specs[replica.spec]
+            pod = situation.movers[number]
             may_return = spec.tolerates_cordon and spec.candidates & situation.drained & ~problem.down
             if (
                 may_return
@@ -84,7 +87,8 @@ class Interpretation:
         return self._with_returns(answer) if workload.name in self._returning else answer
 
     def _answer(self, workload: Workload, unmoved: Answer) -> Answer:
-        name, target = workload.name, self._targets.get(workload.name)
+        name = workload.name
+        target = self._targets.get(workload.name)
         needed = target.needed if target else unmoved.needed
         deviation = (
             self._doubt or self._translation.endangered.get(name) or (workload.doubt if target else None)

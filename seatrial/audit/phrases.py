@@ -95,7 +95,8 @@ def control_plane(findings: Findings) -> str:
         sentences = [say("dqlite, whose voters are not visible.")]
     if plane.voters:
         sentences = [say("{} {}, {}, quorum {}.", plane.topology, plane.store, _members(plane), plane.quorum)]
-    nodes, zones = plane.fatal_nodes(), plane.fatal_zones(findings.cluster.zones)
+    nodes = plane.fatal_nodes()
+    zones = plane.fatal_zones(findings.cluster.zones)
     fatal = {"{} node" if plane.topology == "stacked" else "{} host": nodes, "{} zone": zones}
     if nodes == ():
         sentences.append(say("Writes have already stopped."))

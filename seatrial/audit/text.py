@@ -47,7 +47,8 @@ class _Report:
     is_terminal: bool
 
     def sections(self) -> Iterator[Iterable[str]]:
-        findings, cases = self.findings, self.findings.cases
+        findings = self.findings
+        cases = self.findings.cases
         yield self._verdict()
         if len(cases) > 1:
             yield self._table(summary.tally(findings))

@@ -75,7 +75,8 @@ def _coarse(situation: Situation, ceiling: int | None) -> Complications:
 
     If `ceiling` is not None, only the pods below that priority are exposed.
     """
-    index, movers = situation.index, set(situation.movers)
+    index = situation.index
+    movers = set(situation.movers)
     top = max(pod.replacement.priority for pod in movers if pod.replacement.may_preempt)
     lower = [pod for pod in index.cluster.pods if pod.workload and pod.spec.priority < top]
     exposed = frozenset(
@@ -109,7 +110,8 @@ class _VictimFinder:
         self._index = situation.index
         self._problem = analysis.problem
         self._room = analysis.room
-        self.movers, self._capacities = set(situation.movers), cache(self._capacities_above)
+        self.movers = set(situation.movers)
+        self._capacities = cache(self._capacities_above)
         self.ceilings: dict[int, int] = {}
         for replicas, options in analysis.waits():
             by_priority: dict[int, int] = {}
@@ -131,7 +133,8 @@ class _VictimFinder:
         )
 
     def _nodes_of(self, replica: int) -> Mask:
-        problem, spec = self._problem, self._problem.spec_of(replica)
+        problem = self._problem
+        spec = self._problem.spec_of(replica)
         stays_closed = problem.drain and not (problem.batch or spec.tolerates_cordon)
         return spec.candidates & ~problem.down & ~(1 << problem.drain[0] if stays_closed else 0)
 
@@ -170,7 +173,8 @@ class _VictimFinder:
         return all(capacity.may_fill(requests, choices) for capacity in self._capacities(level))
 
     def _capacities_above(self, level: int) -> list[Capacity]:
-        index, movers = self._index, self._situation.movers
+        index = self._index
+        movers = self._situation.movers
         rivals = [number for number, pod in enumerate(movers) if not index.is_unprotected(pod, level)]
         return self._room.capacities(index.without_unprotected(level), rivals)
 
@@ -194,9 +198,11 @@ class _VictimFinder:
 
     def in_conflict(self) -> Iterator[Pod]:
         """Yield the preemptible pods that a preemptor's affinity, anti-affinity or spread refers to."""
-        index, related = self._index, set[frozenset[Pod]]()
+        index = self._index
+        related = set[frozenset[Pod]]()
         for pod in (self._situation.movers[replica] for replica in self.ceilings):
-            spec, own = pod.replacement, frozenset({pod.namespace})
+            spec = pod.replacement
+            own = frozenset({pod.namespace})
             related.update(pods for _, pods in index.avoided.get(pod, ()))
             related.update(index.pods.select(term.namespaces, term.selector) for term in spec.affinity)
             related.update(index.pods.select(own, constraint.selector) for constraint in spec.spread)
@@ -216,14 +222,17 @@ class _VictimFinder:
         The scheduler removes all pods of lower priority from a node, and puts them back in order of
         importance. A pod is safe if it still fits after all new pods that could come before it have arrived.
         """
-        index, problem, arriving = self._index, self._problem, self._arriving()
+        index = self._index
+        problem = self._problem
+        arriving = self._arriving()
         wanted = {resource for replica in self.ceilings for resource, _ in problem.spec_of(replica).requests}
         for node in nodes_in(index.all_nodes):
             at_risk = sorted(filter(self._is_at_risk_in_place, index.pods_on[node]), key=_importance)
             free = Counter(dict(enumerate(problem.nodes.free[node])))
             taken = cache(partial(_arriving_requests, arriving, node))
             for (priority, minus_started), equals in groupby(at_risk, key=_importance):
-                pods, others = list(equals), taken(priority, is_new=-minus_started == JUST_STARTED)
+                pods = list(equals)
+                others = taken(priority, is_new=-minus_started == JUST_STARTED)
                 short = {resource for resource in wanted if others[resource] > free[resource]}
                 for pod in pods:
                     requests = dict(index.requests(pod.spec.requests))
@@ -250,12 +259,14 @@ class _VictimFinder:
 
     def hindered(self, exposed: set[Pod]) -> Iterator[Pod]:
         """Yield the preemptors that may choose a victim that never ends."""
-        index, situation = self._index, self._situation
+        index = self._index
+        situation = self._situation
         pods = [pod for pod in exposed if pod.may_never_end and pod.node]
         pods += [pod for node in nodes_in(situation.cut_off) for pod in index.pods_on[node]]
         endless = {(index.node_of(pod), pod.spec.priority) for pod in pods}
         for replica in self.ceilings:
-            pod, nodes = situation.movers[replica], self._problem.spec_of(replica).candidates
+            pod = situation.movers[replica]
+            nodes = self._problem.spec_of(replica).candidates
             if any(contains(nodes, node) and lowest < pod.replacement.priority for node, lowest in endless):
                 yield pod
 

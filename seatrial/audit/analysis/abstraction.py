@@ -117,7 +117,8 @@ class Abstraction:
 
     def _reduced(self) -> Problem:
         """Return the smaller problem, without names or anything else that does not affect its endings."""
-        problem, size = self._problem, len(self._representatives)
+        problem = self._problem
+        size = len(self._representatives)
         specs = (
             evolve(
                 spec,
@@ -161,7 +162,8 @@ class Abstraction:
         )
 
     def _tally(self, tally: Tally) -> Tally:
-        fixed, is_per_node = Counter[int](), tally.topology.is_per_node
+        fixed = Counter[int]()
+        is_per_node = tally.topology.is_per_node
         for node, count in tally.fixed:
             if node in self._numbers or not is_per_node:
                 fixed[self._node(node)] += count
@@ -178,7 +180,8 @@ class Abstraction:
 def _search(problem: Problem, node_classes: tuple[int, ...]) -> Endings | None:
     """Return the endings of a reduced problem, or None if the search exceeds `MAX_STATES`."""
     endings: dict[Ending, None] = {}
-    bound, preemptors = Counter[int](), set[Waiting]()
+    bound = Counter[int]()
+    preemptors = set[Waiting]()
 
     def record(visit: Visit) -> None:
         nonlocal bound

@@ -68,7 +68,9 @@ class Capacity:
     """
 
     def __init__(self, nodes: Nodes, unusable: Mask, demand: Demand, victims: Victims = _NO_VICTIMS) -> None:
-        self._nodes, self._unusable, self._demand = nodes, unusable, demand
+        self._nodes = nodes
+        self._unusable = unusable
+        self._demand = demand
         self._free = _as_array(nodes)
         kinds = dict.fromkeys(requests for part in (demand, *victims.by_node) for requests, _ in part)
         self._kinds = {requests: row for row, requests in enumerate(kinds)}

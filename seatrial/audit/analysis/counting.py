@@ -50,7 +50,8 @@ class Counting:
     """Computes bounds on the outcomes of a problem, which may have one group of replicas or several."""
 
     def __init__(self, problem: Problem, room: Room) -> None:
-        self._problem, self._room = problem, room
+        self._problem = problem
+        self._room = room
         self._counted = Counter(
             tally for replica in problem.replicas for tally in problem.specs[replica.spec].counted_in
         )
@@ -62,7 +63,8 @@ class Counting:
         `enters_cordons` says whether any pod can preempt on a cordoned node. That could remove a pod that
         would otherwise block the drain.
         """
-        problem, outcomes = self._problem, Outcomes()
+        problem = self._problem
+        outcomes = Outcomes()
         for number in range(min(problem.last_stage, 1), problem.last_stage + 1):
             stage = problem.schedule[number]
             ready = self._ready(stage)
@@ -81,7 +83,9 @@ class Counting:
         `replicas` must hold all replicas of those workloads. Each must be ready, and not be displaced by the
         failure itself.
         """
-        problem, low, high = self._problem, Counter[int](), Counter[int]()
+        problem = self._problem
+        low = Counter[int]()
+        high = Counter[int]()
         stage = problem.schedule[-1]
 
         @cache
@@ -131,7 +135,9 @@ class Counting:
 
     def _ready(self, stage: DrainStage) -> list[Range]:
         """Return the range of ready replicas of each workload in a settled state at this stage."""
-        problem, low, high = self._problem, Counter[int](), Counter[int]()
+        problem = self._problem
+        low = Counter[int]()
+        high = Counter[int]()
         sure = self._surely_ready(stage)
         for index, replica in enumerate(problem.replicas):
             spec = problem.specs[replica.spec]
@@ -155,7 +161,8 @@ class Counting:
 
     def _is_ready_if_bound(self, replica: Replica) -> bool:
         """Return whether a replica ends up ready, unless it finds no node or waits for a predecessor."""
-        problem, spec = self._problem, self._problem.specs[replica.spec]
+        problem = self._problem
+        spec = self._problem.specs[replica.spec]
         is_evicted = replica.is_evictable and not contains(sum(problem.racing), replica.node)
         return (
             (replica.phase in {Phase.READY, Phase.PENDING, Phase.MISSING} or is_evicted)
@@ -168,7 +175,9 @@ class Counting:
 
         If `listed` is a replica, consider only the states in which it is still on a draining node.
         """
-        replicas, sure, key = self._problem.replicas, set[int](), stage._replace(batch=(), upcoming=0)
+        replicas = self._problem.replicas
+        sure = set[int]()
+        key = stage._replace(batch=(), upcoming=0)
         listed_spec = NOWHERE if listed == NOWHERE else replicas[listed].spec
         # This order decides the predecessors of a StatefulSet's pod before the pod itself.
         for index in sorted(range(len(replicas)), key=lambda index: len(replicas[index].after)):
@@ -192,7 +201,8 @@ class Counting:
         replicas that repel each other on three nodes with room, none is certain to be placed, but three
         always are.
         """
-        problem, counts = self._problem, Counter[int]()
+        problem = self._problem
+        counts = Counter[int]()
         undecided = {replica.workload for index, replica in enumerate(problem.replicas) if index not in sure}
         alike = Counter(
             (replica.workload, replica.spec)
@@ -218,7 +228,8 @@ class Counting:
         `also_pending` other pods with the same spec are assumed to be pending, and so to rule out no node.
         Unless `listed_spec` is `NOWHERE`, a pod with that spec is assumed to be on a draining node.
         """
-        problem, spec = self._problem, self._problem.specs[number]
+        problem = self._problem
+        spec = self._problem.specs[number]
         listed = () if listed_spec == NOWHERE else problem.specs[listed_spec].counted_in
         nodes = self._open_nodes(spec, stage)
 
@@ -242,7 +253,9 @@ class Counting:
 
         `rivals` takes the index of a tally, and returns how many other moving pods it may count.
         """
-        problem, nodes, blocked = self._problem, self._open_nodes(spec, stage), 0
+        problem = self._problem
+        nodes = self._open_nodes(spec, stage)
+        blocked = 0
         by_domain: list[tuple[list[Mask], int]] = []  # domains, and how many of them may be ruled out
         avoided = list(spec.avoids)
         for spread in spec.spreads:
@@ -285,7 +298,8 @@ class Counting:
 
         It does if a ready pod on a draining node has several budgets, or one that never allows an eviction.
         """
-        problem, draining = self._problem, self._problem.schedule[number].draining
+        problem = self._problem
+        draining = self._problem.schedule[number].draining
         for replica in problem.replicas:
             spec = problem.specs[replica.spec]
             may_be_preempted = spec.is_exposed and (number > 1 or enters_cordons)
@@ -302,7 +316,9 @@ class Counting:
 
     def _may_block(self, number: int) -> bool:
         """Return whether a budget may block the drain at the stage `number`. False proves that none does."""
-        problem, stage, tried = self._problem, self._problem.schedule[number], set[object]()
+        problem = self._problem
+        stage = self._problem.schedule[number]
+        tried = set[object]()
         for index, replica in enumerate(problem.replicas) if stage.draining else ():
             spec = problem.specs[replica.spec]
             has_arrived = number > 1 and spec.candidates & stage.draining and not self._stays(replica, stage)
@@ -312,7 +328,8 @@ class Counting:
                 and (contains(stage.draining, replica.node) or has_arrived)
             ):
                 continue
-            budget, is_ready = problem.budgets[spec.budgets[0]], self._is_ready_if_bound(replica)
+            budget = problem.budgets[spec.budgets[0]]
+            is_ready = self._is_ready_if_bound(replica)
             if len(spec.budgets) > 1 or budget.is_broken or budget.is_uncertain:
                 return True
             # A pod that nothing replaces is ready for as long as it is there.

@@ -59,7 +59,8 @@ class Outcomes:
         """
         ranges = self.ranges.setdefault(stage, {})
         for target, (low, high) in zip(problem.workloads, ready, strict=True):
-            new, old = Range(target.fixed + low, target.fixed + high), ranges.get(target.name)
+            new = Range(target.fixed + low, target.fixed + high)
+            old = ranges.get(target.name)
             ranges[target.name] = new.including(old or new)
             if run and (old is None or new.low < old.low):
                 self.worst[stage, target.name] = run
@@ -117,7 +118,8 @@ def combine(parts: Sequence[Outcomes], last_stage: int) -> Summary:
     """
     summary = Summary()
     for number in range(min(last_stage, 1), last_stage + 1):
-        blocked, passed = Stage(number, is_blocked=True), Stage(number, is_blocked=False)
+        blocked = Stage(number, is_blocked=True)
+        passed = Stage(number, is_blocked=False)
         if not all(blocked in part.ranges or passed in part.ranges for part in parts):
             break
         blockers = [part for part in parts if blocked in part.ranges]

@@ -69,7 +69,8 @@ class Room:
 
         The pod has the spec ``group.specs[number]``. False is a proof that it finds room.
         """
-        spec, elsewhere = group.specs[number], 1
+        spec = group.specs[number]
+        elsewhere = 1
         if not self.plain and any(
             tally in spec.counted_in and group.tallies[tally].topology.is_total for tally in spec.avoids
         ):
@@ -185,7 +186,8 @@ class Room:
 
     def _if_all_stay(self, rivals: Sequence[int], *, is_settled: bool) -> Demand:
         """Return the demand of the replacements of `rivals`, without that of their first pods."""
-        problem, demand = self._problem, Demand()
+        problem = self._problem
+        demand = Demand()
         for number, count in Counter(problem.replicas[index].spec for index in rivals).items():
             spec = problem.specs[number]
             pods = 2 if spec.is_exposed and not is_settled else 1  # a victim lingers beside its replacement
@@ -198,9 +200,11 @@ class Room:
         An old pod is counted in addition to its replacement only if it has different requests, or is on a
         node that the replacement cannot use.
         """
-        problem, demand = self._problem, self._if_all_stay(rivals, is_settled=is_settled)
+        problem = self._problem
+        demand = self._if_all_stay(rivals, is_settled=is_settled)
         for replica in map(problem.replicas.__getitem__, rivals):
-            spec, node = problem.specs[replica.spec], replica.node
+            spec = problem.specs[replica.spec]
+            node = replica.node
             if node != NOWHERE and (replica.first_requests is not None or not spec.candidates >> node & 1):
                 demand[replica.first_requests or spec.requests, 1 << node] += 1
         return demand

@@ -94,7 +94,9 @@ class Sampler:
     """Performs one run of a problem according to a plan."""
 
     def __init__(self, problem: Problem, plan: Plan, random: Random) -> None:
-        self._rules, self._plan, self._random = Rules(problem), plan, random
+        self._rules = Rules(problem)
+        self._plan = plan
+        self._random = random
         self._steps: list[Step] = []
         self._preemptors: set[int] = set()
         self._ties = random.sample(range(len(problem.replicas)), len(problem.replicas))
@@ -171,7 +173,8 @@ class Sampler:
 
     def _choose(self, index: int, feasible: Mask) -> int:
         """Return a feasible node for a replica: one that crowds out `Plan.victim`, or else a random one."""
-        rules, plan = self._rules, self._plan
+        rules = self._rules
+        plan = self._plan
         if plan.victim is not None and index not in plan.first:
             wanted = rules.scheduler.feasible(rules.problem.spec_of(plan.victim), rules.state.stage)
             if feasible & wanted:
@@ -183,7 +186,8 @@ class Sampler:
         """Return the node where a replica's requests best match the amount that shuts out `Plan.victim`."""
         rules = self._rules
         assert self._plan.victim is not None
-        taken, victim = dict(rules.problem.spec_of(index).requests), rules.problem.spec_of(self._plan.victim)
+        taken = dict(rules.problem.spec_of(index).requests)
+        victim = rules.problem.spec_of(self._plan.victim)
 
         def gain(node: int) -> float:
             shares = [

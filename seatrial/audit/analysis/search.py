@@ -53,7 +53,9 @@ class Visit:
     is_busy: bool
 
     def __init__(self, symmetry: "Symmetry", state: State, parent: "Visit | None", step: Step | None) -> None:
-        self.state, self.parent, self.step = state, parent, step
+        self.state = state
+        self.parent = parent
+        self.step = step
         self.key, self.contents = symmetry.canonical(state)
         self._hash = hash(self.key)
 
@@ -64,7 +66,8 @@ class Visit:
         return isinstance(other, Visit) and self.key == other.key
 
     def path(self) -> list[Step]:
-        steps, visit = [], self
+        steps = []
+        visit = self
         while visit.parent is not None and visit.step is not None:
             steps.append(visit.step)
             visit = visit.parent
@@ -78,7 +81,8 @@ class Symmetry:
     """
 
     def __init__(self, problem: Problem, node_classes: Sequence[int]) -> None:
-        self.node_classes, self._has_preemption = node_classes, problem.has_preemption
+        self.node_classes = node_classes
+        self._has_preemption = problem.has_preemption
         ordered = {earlier for replica in problem.replicas for earlier in replica.after}
         classes: dict[Hashable, int] = {}
         self.replica_classes = [
@@ -129,7 +133,9 @@ def explore(
     many orders of preemption victims to try.
     """
     symmetry = Symmetry(problem, node_classes)
-    independent, is_complete, orders = _independent_evictions(problem), True, 0
+    independent = _independent_evictions(problem)
+    is_complete = True
+    orders = 0
 
     def react(_: ProcessId, visit: Visit, step: Step | None) -> Outcome | None:
         nonlocal is_complete, orders
@@ -180,7 +186,8 @@ def _expand(problem: Problem, visit: Visit, symmetry: Symmetry) -> list[Step]:
         seen.add(description)
         steps += rules.pod_steps(index)
         if place.phase is Phase.PENDING:
-            feasible, spec = rules.feasible(index), problem.replicas[index].spec
+            feasible = rules.feasible(index)
+            spec = problem.replicas[index].spec
             visit.waiting[spec] = visit.waiting.get(spec, 0) | feasible
             if rules.preemption and not feasible and rules.may_preempt(index):
                 steps += rules.preemption.all_steps(visit.state, index)
@@ -214,7 +221,8 @@ def interchangeable_nodes(problem: Problem) -> list[int]:
     for replica in problem.replicas:
         for resource, amount in problem.specs[replica.spec].requests:
             demand[resource] += amount
-    origins, usable = {replica.node for replica in problem.replicas}, 0
+    origins = {replica.node for replica in problem.replicas}
+    usable = 0
     for spec in problem.specs:
         usable |= spec.candidates
     masks = distinguishing_masks(problem)

@@ -246,7 +246,8 @@ def _competitors(problem: Problem, groups: Sequence[Group], bounds: Sequence[Bou
     }
     if not undecided:
         return [[number] for number in range(len(groups))]
-    vacated, links = problem.fenced | mask_of(problem.drain), []
+    vacated = problem.fenced | mask_of(problem.drain)
+    links = []
     for group in groups:
         nodes = vacated & mask_of(
             replica.node for replica in group.problem.replicas if replica.node != NOWHERE
@@ -266,7 +267,9 @@ class _Refinement:
     """Narrows the bounds of an independent part of a problem, and finds runs that attain them."""
 
     def __init__(self, problem: Problem, possible: list[Outcomes], effort: Effort) -> None:
-        self._problem, self._possible, self._effort = problem, possible, effort
+        self._problem = problem
+        self._possible = possible
+        self._effort = effort
         self._seen, self._random, self._runs = Outcomes(), Random(0), 0  # noqa: S311  # reproducible
         self._bounds = combine(possible, problem.last_stage)
 
@@ -303,7 +306,9 @@ class _Refinement:
     @property
     def _is_harmless(self) -> bool:
         """Whether the bounds alone give an exact answer in which all workloads recover and nothing blocks."""
-        problem, (first, *others), ranges = self._problem, self._possible, self._bounds.ranges
+        problem = self._problem
+        (first, *others) = self._possible
+        ranges = self._bounds.ranges
         if not problem.reuses_room:
             return not others and first.is_single and first.is_harmless(problem)
         return not self._bounds.can_block and all(
@@ -335,7 +340,8 @@ class _Refinement:
 
         The search of such a problem is expensive, and its runs would prove nothing about those workloads.
         """
-        problem, ranges = self._problem, self._bounds.ranges
+        problem = self._problem
+        ranges = self._bounds.ranges
         doubted = {
             replica.workload for replica in problem.replicas if problem.specs[replica.spec].is_optional
         }
@@ -351,12 +357,15 @@ class _Refinement:
 
     def _sample(self, runs: int) -> None:
         """Sample until all recoveries and the drain are decided, up to a total of `runs` steered runs."""
-        problem, bounds = self._problem, self._bounds
+        problem = self._problem
+        bounds = self._bounds
         while self._runs < runs and not self._is_exact:
             seen = combine([self._seen], problem.last_stage)
-            up, down = [], []
+            up = []
+            down = []
             for number, target in enumerate(problem.workloads):
-                bound, found = bounds.ranges[target.name], seen.ranges.get(target.name)
+                bound = bounds.ranges[target.name]
+                found = seen.ranges.get(target.name)
                 if bound.high >= target.needed and not (found and found.high >= target.needed):
                     up.append(number)
                 floor = (
@@ -373,7 +382,8 @@ class _Refinement:
 
     def _search(self) -> bool:
         """Search all orders, unless there are clearly too many. Return whether the result is exact."""
-        problem, found = self._problem, Outcomes()
+        problem = self._problem
+        found = Outcomes()
         classes = interchangeable_nodes(problem)
         limit = self._effort.max_states
         if _seems_larger(problem, classes, _ESTIMATE_SLACK * limit):
@@ -410,7 +420,8 @@ def _seems_larger(problem: Problem, classes: Sequence[int], limit: int) -> bool:
         if not (replica.obstacle or stays_unless_preempted(problem, replica))
     )
     counts = Counter((replica.workload, replica.spec) for replica in moving)
-    ways, total = 1, counts.total()
+    ways = 1
+    total = counts.total()
     for (_, spec), count in counts.items():
         sizes = Counter(classes[node] for node in nodes_in(problem.specs[spec].candidates))
         ways *= comb(count + sum(min(size, total) for size in sizes.values()), count)

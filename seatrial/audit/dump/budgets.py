@@ -21,7 +21,8 @@ _PERCENTAGE = re.compile(r"(\d{1,10})%", re.ASCII)
 def read_budgets(
     objects: Objects, pods: Sequence[Pod], finished: Finished, strays: Sequence[Pod]
 ) -> Iterator[DisruptionBudget]:
-    index, unplaced = PodIndex(pods), PodIndex(strays)
+    index = PodIndex(pods)
+    unplaced = PodIndex(strays)
     for (namespace, name), budget in sorted(objects["PodDisruptionBudget"].items()):
         spec = budget["spec"]
         selector = read_selector(spec, "selector")

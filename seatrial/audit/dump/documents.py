@@ -88,7 +88,8 @@ def without_logs(text: str) -> tuple[str, bool]:
 
     Return the remaining text, and whether the output ends inside a log, which means that it was cut short.
     """
-    parts, position = [], 0
+    parts = []
+    position = 0
     while _LOG_BANNER in text and (start := _LOG_START.search(text, position)):
         parts.append(text[position : start.start()])
         banner = f"==== END logs for {start[1]} ===="  # it follows the last line, which may be unfinished

@@ -21,7 +21,8 @@ class Fields:
     __slots__ = ("content", "path")
 
     def __init__(self, content: Mapping[str, Any], path: str) -> None:
-        self.content, self.path = content, path
+        self.content = content
+        self.path = path
 
     def __bool__(self) -> bool:
         return bool(self.content)

@@ -43,13 +43,15 @@ def _from_json(text: str, file: str) -> Iterable[Member]:
         # Unlike the member list, `endpoint status` omits the members that did not answer.
         raise WrongUsage(f"{file} is not a member list, which alone gives the size of the quorum; {_REMEDY}")
     for entry in Fields(listing, f"{file}: ").objects("members"):
-        number, urls = entry.text("ID"), " ".join(entry.texts("peerURLs") + entry.texts("clientURLs"))
+        number = entry.text("ID")
+        urls = " ".join(entry.texts("peerURLs") + entry.texts("clientURLs"))
         identity = f"{int(number):x}" if number.isdecimal() and len(number) <= 20 else number
         yield _member(identity, entry.text("name"), urls, is_learner=entry.flag("isLearner"))
 
 
 def _from_text(text: str, file: str) -> Iterable[Member]:
-    lines, identities = text.splitlines(), set[str]()
+    lines = text.splitlines()
+    identities = set[str]()
     if text.startswith("+") and (len(lines) < 5 or lines[-1].strip() != lines[0].strip()):
         raise WrongUsage(f"{file} is a table that was cut short; {_REMEDY}")
     for number, line in enumerate(map(str.strip, lines), start=1):

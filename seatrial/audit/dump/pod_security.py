@@ -117,7 +117,8 @@ def _restricted(spec: Fields, minor: int) -> Iterator[tuple[str, bool]]:
                 minor >= 23 and any(item.integer("runAsUser", 1) == 0 for item in (shared, context)),
             )
         if is_linux:
-            name, capabilities = "allowPrivilegeEscalation", context["capabilities"]
+            name = "allowPrivilegeEscalation"
+            capabilities = context["capabilities"]
             yield name, minor >= 8 and (name not in context or context.flag(name))
             yield (
                 "seccompProfile",

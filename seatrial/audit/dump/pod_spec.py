@@ -33,7 +33,8 @@ class SpecReader:
     """Reads pod specs, resolving their claims and namespace selectors in a dump."""
 
     def __init__(self, objects: Objects) -> None:
-        self._objects, self._volumes = objects, VolumeReader(objects)
+        self._objects = objects
+        self._volumes = VolumeReader(objects)
         self._namespaces = {namespace for named in objects.values() for namespace, _ in named} - {""}
         self.select_namespaces = cache(self._namespaces_matching)
         self._interned: dict[PodSpec, PodSpec] = {}
@@ -72,7 +73,8 @@ class SpecReader:
         return self._interned.setdefault(result, result)
 
     def _term(self, term: Fields, namespace: str, labels: Mapping[str, str]) -> PodTerm:
-        namespaces, uncertain = frozenset(term.texts("namespaces")), frozenset[str]()
+        namespaces = frozenset(term.texts("namespaces"))
+        uncertain = frozenset[str]()
         if "namespaceSelector" in term:
             selected, uncertain = self.select_namespaces(read_selector(term, "namespaceSelector"))
             namespaces |= selected

@@ -43,13 +43,17 @@ class PodReader:
     """Reads the pods of a dump. `sources` collects the raw spec of each pod, by namespace and name."""
 
     def __init__(self, objects: Objects, nodes: Mapping[str, Node]) -> None:
-        self.specs, self.sources = SpecReader(objects), dict[tuple[str, str], Fields]()
-        self._objects, self._nodes = objects, nodes
+        self.specs = SpecReader(objects)
+        self.sources = dict[tuple[str, str], Fields]()
+        self._objects = objects
+        self._nodes = nodes
 
     def read(self, pod: Fields, workload: Workload | None, controller: Fields | None) -> Pod:
         """Read a pod. `controller` is the object whose template its replacement follows."""
-        name, namespace = pod["metadata"].text("name"), pod["metadata"].text("namespace", "default")
-        labels, node = pod["metadata"].text_map("labels"), self._nodes.get(pod["spec"].text("nodeName"))
+        name = pod["metadata"].text("name")
+        namespace = pod["metadata"].text("namespace", "default")
+        labels = pod["metadata"].text_map("labels")
+        node = self._nodes.get(pod["spec"].text("nodeName"))
         spec = replacement = self.specs.read(pod["spec"], namespace, labels)
         self.sources[namespace, name] = pod["spec"]
         template_labels = labels

@@ -27,7 +27,8 @@ def read_quotas(
     for pod in new:
         by_namespace[pod.namespace].append(pod)
     for (namespace, name), quota in sorted(objects["ResourceQuota"].items()):
-        hard, reported = _amounts(quota["spec"], "hard"), _amounts(quota["status"], "used")
+        hard = _amounts(quota["spec"], "hard")
+        reported = _amounts(quota["status"], "used")
         held = {
             pod: _held(pod, spec)
             for pod in by_namespace[namespace]

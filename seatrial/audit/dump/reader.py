@@ -89,7 +89,8 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
 
 
 def _node(name: str, node: Fields, drivers: frozenset[str] | None) -> Node:
-    spec, status = node["spec"], node["status"]
+    spec = node["spec"]
+    status = node["status"]
     taints = [
         Taint(taint.text("key"), taint.text("effect"), taint.text("value"))
         for taint in spec.objects("taints")

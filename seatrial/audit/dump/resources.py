@@ -97,7 +97,8 @@ def _host_ports(container: Fields, *, uses_host_network: bool) -> Iterator[tuple
     for port in container.objects("ports"):
         number = port.integer("hostPort") or (port.integer("containerPort") if uses_host_network else 0)
         if number:
-            name, address = f"{PORT_PREFIX}{number}/{port.text('protocol', 'TCP')}", port.text("hostIP")
+            name = f"{PORT_PREFIX}{number}/{port.text('protocol', 'TCP')}"
+            address = port.text("hostIP")
             if address not in {"", "0.0.0.0"}:  # noqa: S104  # read, not bound
                 yield name, 1
                 name = f"{name} on {address}"

@@ -62,7 +62,8 @@ class VolumeReader:
 
     def read(self, namespace: str, spec: Fields, more_claims: Iterable[str]) -> Volumes:
         """Return the constraints of a pod's claims, and of `more_claims`, which a StatefulSet adds."""
-        volumes, claims = Volumes(), list(more_claims)
+        volumes = Volumes()
+        claims = list(more_claims)
         claims += (
             volume["persistentVolumeClaim"].text("claimName")
             for volume in spec.objects("volumes")
@@ -96,7 +97,8 @@ class VolumeReader:
         key = f"{driver}^{spec['csi'].text('volumeHandle')}"
         for kind, (field, successor) in DISKS.items():
             if kind in spec:
-                driver, key = successor, disk_name(spec[kind].text(field))
+                driver = successor
+                key = disk_name(spec[kind].text(field))
                 volumes.drivers.update({successor} & self._installed)
         is_single_pod = "ReadWriteOncePod" in claimed_modes
         modes = spec.texts("accessModes")

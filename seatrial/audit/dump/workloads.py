@@ -51,7 +51,8 @@ class WorkloadReader:
 
     def __init__(self, objects: Objects, nodes: Mapping[str, Node], accepted: Collection[str]) -> None:
         self._accepted = accepted
-        self._objects, self.pod_reader = objects, PodReader(objects, nodes)
+        self._objects = objects
+        self.pod_reader = PodReader(objects, nodes)
         self.workloads: dict[str, Workload] = {}
         self.pods: list[Pod] = []
         self.strays: dict[str, list[Pod]] = defaultdict(list)
@@ -90,13 +91,15 @@ class WorkloadReader:
             if replica_set and _controller_of(replica_set)[0] == Kind.DEPLOYMENT:
                 kind, name = _controller_of(replica_set)
             elif not replica_set and name.endswith(suffix):
-                kind, name = Kind.DEPLOYMENT, name.removesuffix(suffix)
+                kind = Kind.DEPLOYMENT
+                name = name.removesuffix(suffix)
         return (kind, namespace, name) if kind else (Kind.POD, namespace, pod["metadata"].text("name"))
 
     def _add_workload(self, owner: _Owner, dumped: list[Fields]) -> Workload:
         kind, namespace, name = owner
         controller = None if kind == Kind.POD else self._objects[kind].get((namespace, name))
-        workload, pods = self._workload(owner, controller, dumped), []
+        workload = self._workload(owner, controller, dumped)
+        pods = []
         follows_template = workload.has_scale or kind == Kind.JOB
         for pod in dumped:
             replica_set = self._objects[Kind.REPLICA_SET].get((namespace, _controller_of(pod)[1]))
@@ -118,11 +121,10 @@ class WorkloadReader:
 
     def _workload(self, owner: _Owner, controller: Fields | None, dumped: list[Fields]) -> Workload:
         kind, namespace, name = owner
-        active, strays = (
-            [pod for pod in dumped if not is_terminating(pod)],
-            self._on_missing_nodes.get(owner, []),
-        )
-        fields, has_scale = controller or EMPTY, controller is not None and kind in _SCALED
+        active = [pod for pod in dumped if not is_terminating(pod)]
+        strays = self._on_missing_nodes.get(owner, [])
+        fields = controller or EMPTY
+        has_scale = controller is not None and kind in _SCALED
         wanted = len(dumped if kind == Kind.STATEFUL_SET else active)
         if has_scale:
             wanted = max(fields["spec"].integer("replicas", 1), 0)
@@ -170,10 +172,12 @@ class WorkloadReader:
 
     def _missing(self, controller: Fields, namespace: str, workload: Workload, pods: list[Pod]) -> list[Pod]:
         """Return the replicas that a controller has yet to create."""
-        base, template = controller["metadata"].text("name"), controller["spec"]["template"]
+        base = controller["metadata"].text("name")
+        template = controller["spec"]["template"]
         labels = template["metadata"].text_map("labels")
         if workload.kind == Kind.STATEFUL_SET:
-            start, existing = controller["spec"]["ordinals"].integer("start"), {pod.ordinal for pod in pods}
+            start = controller["spec"]["ordinals"].integer("start")
+            existing = {pod.ordinal for pod in pods}
             modelled = range(start, start + min(workload.wanted, len(pods) + MAX_MISSING))
             names = {ordinal: f"{base}-{ordinal}" for ordinal in modelled if ordinal not in existing}
         else:

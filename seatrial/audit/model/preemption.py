@@ -81,7 +81,9 @@ class Preemption:
     """
 
     def __init__(self, problem: Problem, state: State, scheduler: Scheduler, healthy: Sequence[int]) -> None:
-        self._problem, self._scheduler, self._healthy = problem, scheduler, healthy
+        self._problem = problem
+        self._scheduler = scheduler
+        self._healthy = healthy
         self._specs = [problem.specs[replica.spec] for replica in problem.replicas]
         self._occupants: defaultdict[int, set[_Occupant]] = defaultdict(set)
         self._nominees: defaultdict[int, set[int]] = defaultdict(set)
@@ -146,8 +148,10 @@ class Preemption:
         `ties` gives each replica a number that orders equally important pods. It must be the same in every
         call, because the choices are cached without it.
         """
-        spec, allowances = self._specs[index], self._allowances(self._healthy)
-        admitting, key = self._scheduler.admitting(spec, state.stage), (spec.requests, spec.priority)
+        spec = self._specs[index]
+        allowances = self._allowances(self._healthy)
+        admitting = self._scheduler.admitting(spec, state.stage)
+        key = (spec.requests, spec.priority)
         related = self._related_nodes(state, index)
         choices: dict[int, _Choice] = {}
         for node in nodes_in(self._reachable(state, index) & (admitting | related)):
@@ -217,7 +221,8 @@ class Preemption:
 
     def _pods(self, index: int, place: Place) -> Iterator[tuple[int, _Occupant]]:
         """Yield ``(node, occupant)`` for the current and the terminating pod of a preemptible replica."""
-        spec, problem = self._specs[index], self._problem
+        spec = self._specs[index]
+        problem = self._problem
         for node, generation in ((place.node, 0), (place.terminating, 1)):
             if spec.is_exposed and node != NOWHERE:
                 is_first = place.generation == generation
@@ -232,7 +237,8 @@ class Preemption:
 
     def _reachable(self, state: State, index: int) -> Mask:
         """Return the nodes that a pod could use if other pods left."""
-        spec, stage = self._specs[index], self._problem.schedule[state.stage]
+        spec = self._specs[index]
+        stage = self._problem.schedule[state.stage]
         closed = stage.absent | self._problem.down | (0 if spec.tolerates_cordon else stage.cordoned)
         return spec.candidates & ~closed & self._scheduler.attracting(spec)
 
@@ -326,7 +332,8 @@ class Preemption:
         if min(slack.values()) < 0 or not (is_plain or self._admits(state, index, node, lower)):
             return None
         protected = self._protected(lower, allowances)
-        victims, removed = list[_Occupant](), set(lower)
+        victims = list[_Occupant]()
+        removed = set(lower)
         for pod in sorted(lower, key=lambda pod: pod not in protected) if protected else lower:
             if all(slack.get(resource, amount) >= amount for resource, amount in pod.requests) and (
                 is_plain or self._admits(state, index, node, removed - {pod})
@@ -358,7 +365,8 @@ class Preemption:
 
     def _protected(self, pods: Iterable[_Occupant], allowances: _Allowances) -> set[_Occupant]:
         """Return the pods whose deletion would exceed a budget, if all were deleted in this order."""
-        used, protected = defaultdict[int, int](int), set[_Occupant]()
+        used = defaultdict[int, int](int)
+        protected = set[_Occupant]()
         for pod in pods:
             for budget in self._specs[pod.replica].budgets:
                 used[budget] += 1

@@ -365,8 +365,10 @@ class Problem:
 
         A problem that is read from a trace file needs this check, because the file may hold anything.
         """
-        size, resources = len(self.nodes.names), len(self.nodes.resources)
-        specs, replicas = self.specs, self.replicas
+        size = len(self.nodes.names)
+        resources = len(self.nodes.resources)
+        specs = self.specs
+        replicas = self.replicas
         masks = [self.down, self.fenced, self.stuck, *self.racing, *(spec.eligible for spec in specs)]
         indexes = (
             (size, [*self.drain, *self.surge, *(node for tally in self.tallies for node, _ in tally.fixed)]),

@@ -21,7 +21,8 @@ class Rules:
     """
 
     def __init__(self, problem: Problem, state: State | None = None) -> None:
-        self.problem, self.scheduler = problem, Scheduler(problem)
+        self.problem = problem
+        self.scheduler = Scheduler(problem)
         self.state = start = initial_state(problem)
         self._healthy = [budget.fixed for budget in problem.budgets]
         for replica in problem.replicas:
@@ -46,7 +47,8 @@ class Rules:
 
     def take(self, step: Step) -> None:
         """Apply an enabled step to the current state, and update the indexes."""
-        before, self.state = self.state, successor(self.problem, self.state, step)
+        before = self.state
+        self.state = successor(self.problem, self.state, step)
         if step.verb is Verb.PREEMPT:
             self._move_all(before)
         elif step.replica != NOWHERE:
@@ -72,7 +74,8 @@ class Rules:
         In a zone where evictions stop, up to `RACE_LIMIT` lost nodes may still be tainted. The drain moves to
         its next stage only when it is no longer waiting for pods to leave.
         """
-        state, problem = self.state, self.problem
+        state = self.state
+        problem = self.problem
         for zone in problem.racing if self._has_begun else ():
             if (zone & state.tainted).bit_count() < RACE_LIMIT:
                 yield from (Step(Verb.TAINT, node=node) for node in nodes_in(zone & ~state.tainted))
@@ -82,7 +85,8 @@ class Rules:
 
     def pod_steps(self, index: int) -> Iterator[Step]:
         """Yield the enabled steps of a replica, except for the scheduler's: bind, preempt and withdraw."""
-        places, replica = self.state.places, self.problem.replicas[index]
+        places = self.state.places
+        replica = self.problem.replicas[index]
         place = places[index]
         if not self._has_begun:
             return
@@ -119,13 +123,15 @@ class Rules:
 
     def refuses_eviction(self, index: int) -> bool:
         """Return whether the eviction API refuses to evict a pod now."""
-        phase, budgets = self.state.places[index].phase, self.problem.spec_of(index).budgets
+        phase = self.state.places[index].phase
+        budgets = self.problem.spec_of(index).budgets
         # To Kubernetes, a pod that has not started is Pending, and budgets do not protect such a pod.
         if not budgets or phase in {Phase.STARTING, Phase.STUCK}:
             return False
         if len(budgets) > 1:
             return True
-        budget, healthy = self.problem.budgets[budgets[0]], self._healthy[budgets[0]]
+        budget = self.problem.budgets[budgets[0]]
+        healthy = self._healthy[budgets[0]]
         if budget.is_uncertain or (phase is not Phase.READY and budget.evicts_unready):
             return False
         # Evicting an unready pod costs no disruption, provided that the budget is currently met.

@@ -31,7 +31,9 @@ def schedule_of(drain: tuple[int, ...], batch: int, surge: tuple[int, ...]) -> t
     batch has two stages: its cordon and its uncordon. `surge` is empty, or holds the new node that replaces
     each drained node.
     """
-    upcoming, absent, cordoned = mask_of(drain), mask_of(surge), 0
+    upcoming = mask_of(drain)
+    absent = mask_of(surge)
+    cordoned = 0
     stages = [DrainStage((), 0, 0, absent, upcoming)]
     for start in range(0, len(drain), batch or 1):
         positions = slice(start, start + (batch or 1))

@@ -29,7 +29,8 @@ def has_too_few_domains(problem: Problem, spread: Spread, stage: DrainStage) -> 
     """Return whether there are fewer domains than ``minDomains``, so that the minimum count is zero."""
     if spread.min_domains == 1:
         return stage.cordoned.bit_count() >= spread.too_few_from
-    counted, domains = counted_nodes(spread, stage), problem.tallies[spread.tally].topology.members.values()
+    counted = counted_nodes(spread, stage)
+    domains = problem.tallies[spread.tally].topology.members.values()
     return sum(bool(nodes & counted) for nodes in domains) < spread.min_domains
 
 
@@ -94,7 +95,8 @@ class Scheduler:
 
     def attracting(self, spec: Spec) -> Mask:
         """Return the nodes that satisfy a pod's required pod affinity, or -1 (all nodes) if it has none."""
-        occupied, nodes = [self._occupied(tally) for tally in spec.needs], -1
+        occupied = [self._occupied(tally) for tally in spec.needs]
+        nodes = -1
         is_first = spec.may_be_first and not any(occupied)
         for tally, with_partner in zip(spec.needs, occupied, strict=True):
             nodes &= self._problem.tallies[tally].topology.labelled if is_first else with_partner
@@ -131,7 +133,8 @@ class Scheduler:
 
     def _occupied(self, tally: int) -> Mask:
         """Return the nodes whose domain has a counted pod."""
-        topology, nodes = self._problem.tallies[tally].topology, 0
+        topology = self._problem.tallies[tally].topology
+        nodes = 0
         for node, count in self._counts[tally].items():
             if count:
                 nodes |= topology.members.get(topology.domains[node], 0)
@@ -139,7 +142,8 @@ class Scheduler:
 
     def _within_skew(self, spread: Spread, stage: DrainStage) -> Mask:
         """Return the nodes on which one more pod would not violate a topology spread constraint."""
-        topology, counted = self._problem.tallies[spread.tally].topology, counted_nodes(spread, stage)
+        topology = self._problem.tallies[spread.tally].topology
+        counted = counted_nodes(spread, stage)
         totals: dict[int, int] = {}
         for node, count in self._counts[spread.tally].items():
             if count and counted >> node & 1:
@@ -158,7 +162,8 @@ class Scheduler:
         """Return the nodes with enough free resources, rechecking only those that changed since last time."""
         nodes, checked = self._room.get(requests) or (self._problem.nodes.with_room(requests), 0)
         for node in set(self._changes[checked:]):
-            free, taken = self._problem.nodes.free[node], self._taken[node]
+            free = self._problem.nodes.free[node]
+            taken = self._taken[node]
             nodes |= 1 << node
             for resource, amount in requests:
                 if free[resource] - taken[resource] < amount:

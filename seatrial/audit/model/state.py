@@ -100,7 +100,8 @@ def successor(problem: Problem, state: State, step: Step) -> State:
 
 
 def _next_place(problem: Problem, state: State, step: Step) -> Place:
-    place, spec = state.places[step.replica], problem.spec_of(step.replica)
+    place = state.places[step.replica]
+    spec = problem.spec_of(step.replica)
     match step.verb:
         case Verb.EVICT:
             # On an unreachable node, the pod terminates for ever, and the tallies count it as fixed.

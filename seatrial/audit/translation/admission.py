@@ -122,7 +122,8 @@ def _by_quota(
                 ),
             )
         for resource, hard in quota.hard.items():
-            amount, (least, most) = quota.charged[pod].get(resource, 0), quota.used[resource]
+            amount = quota.charged[pod].get(resource, 0)
+            (least, most) = quota.used[resource]
             name = f"{quota.name} ({resource})"
             # The refusal is certain if this pod alone exceeds the quota in the best case. It is possible if
             # all new pods together exceed the quota in the worst case.
@@ -142,7 +143,8 @@ def _by_quota(
 
 def _freed(situation: Situation, quota: Quota, replaced: set[Pod]) -> tuple[Counter[str], Counter[str]]:
     """Return how much of a quota the old pods certainly give back, and how much they may."""
-    surely, maybe = Counter[str](), Counter[str]()
+    surely = Counter[str]()
+    maybe = Counter[str]()
     for pod in filter(quota.held.__contains__, situation.movers):
         freed = dict(quota.held[pod])
         if situation.is_cut_off(pod):

@@ -12,7 +12,9 @@ from seatrial.support.text import Identifier, say
 
 def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     """Yield the reasons why a moving pod may stay pending or unready although the model finds it a node."""
-    spec, index, workload = pod.replacement, situation.index, pod.workload
+    spec = pod.replacement
+    index = situation.index
+    workload = pod.workload
     assert workload is not None
     if workload.doubt:
         yield workload.doubt
@@ -53,7 +55,8 @@ def doubts_about(pod: Pod, situation: Situation) -> Iterator[Doubt]:
 
 def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     """Yield the doubts that arise from the nodes to which a pod's replacement may be bound."""
-    spec, index = pod.replacement, situation.index
+    spec = pod.replacement
+    index = situation.index
     if not (spec.tolerations or spec.drivers or spec.system or index.doubted):
         return
     admitting = index.matching(spec.node_selectors) & ~situation.untolerated(spec.tolerations)

@@ -40,7 +40,8 @@ class ClusterIndex:
     """
 
     def __init__(self, cluster: Cluster) -> None:
-        self.cluster, self.pods = cluster, PodIndex(cluster.pods)
+        self.cluster = cluster
+        self.pods = PodIndex(cluster.pods)
         self.number = {node.name: number for number, node in enumerate(cluster.nodes)}
         self.all_nodes: Mask = (1 << len(cluster.nodes)) - 1
         self.tainted: dict[Taint, Mask] = defaultdict(int)
@@ -88,11 +89,13 @@ class ClusterIndex:
         resources = sorted({name for spec in specs for name, _ in spec.requests})
         self._resource = {name: number for number, name in enumerate(resources)}
         self.nodes = Nodes(tuple(self.number), tuple(resources), self._free(lambda _: False))
-        self.topology, self.matching = cache(self._topology), cache(self._matching)
+        self.topology = cache(self._topology)
+        self.matching = cache(self._matching)
         self.after_preemption = cache(self._after_preemption)
         self.without_unprotected = cache(self._without_unprotected)
         self.priorities = sorted({spec.priority for spec in specs})
-        self.requests, self.lacking = cache(self._requests), cache(self._lacking)
+        self.requests = cache(self._requests)
+        self.lacking = cache(self._lacking)
 
     def node_of(self, pod: Pod) -> int:
         return NOWHERE if pod.node is None else self.number[pod.node]
@@ -110,7 +113,8 @@ class ClusterIndex:
             for term in pod.spec.anti_affinity | pod.replacement.anti_affinity:
                 having[term].add(pod)
         for term in sorted(having, key=_term_order):
-            holders, matched = frozenset(having[term]), self.pods.select(term.namespaces, term.selector)
+            holders = frozenset(having[term])
+            matched = self.pods.select(term.namespaces, term.selector)
             for pod in holders:
                 if term in pod.replacement.anti_affinity:
                     self.avoided[pod].append((term.topology, matched))

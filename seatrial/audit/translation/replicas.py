@@ -53,7 +53,8 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
     The replicas are in the order of `Situation.movers`. `unexplained` holds the workloads of which the real
     scheduler has refused a pod that the model would place. Their pods may stay pending.
     """
-    movers, index = situation.movers, situation.index
+    movers = situation.movers
+    index = situation.index
     doubts: dict[str, Doubt] = {}
     doubt: Doubt | None
     optional = set[Pod]()
@@ -91,7 +92,8 @@ def translate(situation: Situation, unexplained: Collection[Workload | None] = (
             obstacle = _obstacle(situation, pod, unmoved, refused.get(pod))
             after = tuple(pods[other] for other in earlier if other in pods)
             replicas[number] = _replica(situation, pod, len(targets), spec, obstacle, after)
-        fixed, needed = sum(map(situation.is_ready, staying)), min(workload.wanted, index.ready[workload])
+        fixed = sum(map(situation.is_ready, staying))
+        needed = min(workload.wanted, index.ready[workload])
         if workload.is_per_node:
             needed = fixed + sum(situation.is_ready(pod) and not situation.is_displaced(pod) for pod in pods)
         targets.append(Target(workload.name, needed, fixed))
@@ -169,7 +171,9 @@ def _replica(  # noqa: PLR0917  # the pod, its two indexes and its two kinds of 
     situation: Situation, pod: Pod, workload: int, spec: int, refusal: Refusal, after: tuple[int, ...]
 ) -> Replica:
     assert pod.workload is not None
-    node, phase, is_stateful = situation.index.node_of(pod), pod.phase, pod.workload.waits_for_old_pod
+    node = situation.index.node_of(pod)
+    phase = pod.phase
+    is_stateful = pod.workload.waits_for_old_pod
     if phase in {Phase.TERMINATING, Phase.MISSING}:
         node = NOWHERE
         phase = Phase.GONE if refusal.obstacle else Phase.MISSING if is_stateful else Phase.PENDING

@@ -68,7 +68,9 @@ class Situation:
         self.lost = mask_of(index.number[name] for name in failure.lost if name in index.number)
         self.down = self.lost | mask_of(number for number, node in enumerate(nodes) if not node.is_ready)
         self.drain = tuple(index.number[name] for name in failure.drained)
-        self.drained, self.batch, self.has_zone = mask_of(self.drain), failure.batch, failure.has_zone
+        self.drained = mask_of(self.drain)
+        self.batch = failure.batch
+        self.has_zone = failure.has_zone
         self.surge = tuple(index.number[surge_name(name)] for name in failure.drained if failure.has_surge)
 
         self._tainted = defaultdict(int, index.tainted)

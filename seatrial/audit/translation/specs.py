@@ -19,7 +19,8 @@ class SpecBuilder:
     """Builds a `Spec` for each moving pod, and collects the `tallies` and `budgets` that they refer to."""
 
     def __init__(self, situation: Situation) -> None:
-        self._situation, self._index = situation, situation.index
+        self._situation = situation
+        self._index = situation.index
         self._movers = set(situation.movers)
         self._lowest_priority = min((pod.replacement.priority for pod in self._movers), default=0)
         on_down_nodes = (pod for node in nodes_in(situation.down) for pod in self._index.pods_on[node])
@@ -41,7 +42,8 @@ class SpecBuilder:
 
         The pods in `optional` are marked as having unmodelled constraints that may keep them pending.
         """
-        movers, index = self._situation.movers, self._index
+        movers = self._situation.movers
+        index = self._index
         drafts: dict[Hashable, Spec] = {}
         specs = []
         for pod in movers:  # a failure can move thousands of pods, most of them like others
@@ -88,7 +90,8 @@ class SpecBuilder:
 
     def _spec(self, pod: Pod) -> Spec:
         """Return a draft of a pod's spec. `_finished` adds the fields that depend on the other specs."""
-        spec, index = pod.replacement, self._index
+        spec = pod.replacement
+        index = self._index
         exclusions = tuple((reason, nodes) for reason, nodes in self._exclusions(pod) if nodes)
         eligible = index.all_nodes
         for _, nodes in exclusions:
@@ -101,7 +104,8 @@ class SpecBuilder:
         has_lower, emptied = index.after_preemption(spec.priority)
         preempts = spec.may_preempt and bool(has_lower & eligible or self._lowest_priority < spec.priority)
         conflicts = (*avoids, *(spread.tally for spread in spreads))
-        requests, tolerates_cordon = index.requests(spec.requests), tolerates(spec.tolerations, CORDON)
+        requests = index.requests(spec.requests)
+        tolerates_cordon = tolerates(spec.tolerations, CORDON)
         room = (
             (emptied if preempts else index.nodes).with_room(requests)
             | self._situation.fenced
@@ -130,7 +134,9 @@ class SpecBuilder:
 
     def _exclusions(self, pod: Pod) -> Iterator[tuple[str, Mask]]:
         """Yield the name of each filter that no step changes, and the nodes that it rules out for a pod."""
-        spec, index, situation = pod.replacement, self._index, self._situation
+        spec = pod.replacement
+        index = self._index
+        situation = self._situation
         barred = situation.untolerated(spec.tolerations)
         yield DOWN, barred & situation.down
         yield CORDONED_BEFORE, 0 if tolerates(spec.tolerations, CORDON) else index.tainted.get(CORDON, 0)
@@ -149,7 +155,8 @@ class SpecBuilder:
 
         There is one tally for each topology key. Each counts the pods that match all of the affinity's terms.
         """
-        terms, select = pod.replacement.affinity, self._index.pods.select
+        terms = pod.replacement.affinity
+        select = self._index.pods.select
         # If the matching pods are uncertain, the affinity is left out, and `doubts_about` reports a doubt.
         if not terms or any(select(term.uncertain, term.selector) for term in terms):
             return (), False
@@ -158,14 +165,16 @@ class SpecBuilder:
         return tuple(self._tally(key, partners) for key in keys), pod in partners
 
     def _spread(self, pod: Pod, constraint: SpreadConstraint) -> Spread:
-        spec, index = pod.replacement, self._index
+        spec = pod.replacement
+        index = self._index
         counted = index.matching(spec.node_selectors) if constraint.honors_affinity else index.all_nodes
         if constraint.honors_taints:
             counted &= ~self._situation.untolerated(spec.tolerations)
         for other in spec.spread:
             counted &= index.topology(other.topology).labelled
         honors_cordon = constraint.honors_taints and not tolerates(spec.tolerations, CORDON)
-        drain, is_rolling = self._situation.drain, bool(self._situation.batch)
+        drain = self._situation.drain
+        is_rolling = bool(self._situation.batch)
         too_few_from = len(drain) + 1
         if constraint.min_domains > 1 and not is_rolling:
             domains = index.topology(constraint.topology).members.values()

@@ -161,7 +161,8 @@ def _request(webhook: Webhook, pod: Pod, *needs: Need) -> str:
 
 def may_lose_all_backends(situation: Situation, webhook: Webhook) -> bool:
     """Return whether a webhook can be without a ready pod at some moment."""
-    exposed, backends = situation.complications.exposed, set(webhook.backends)
+    exposed = situation.complications.exposed
+    backends = set(webhook.backends)
 
     def keeps_one(budget: DisruptionBudget) -> bool:
         """Return whether a budget guarantees that a drain leaves one of the webhook's pods ready."""
