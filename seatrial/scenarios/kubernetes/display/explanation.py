@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
-from typing import Any
+from typing import Any, TypeVar
 
 from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -13,10 +13,13 @@ from seatrial.model.kubernetes.spec import host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.network import Network
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.traffic import stale_backend
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.scenarios.kubernetes.display.links import describe_cuts
 from seatrial.support.text import joined, say
+
+T = TypeVar("T")
 
 Locals = tuple[Any, ...]
 
@@ -30,9 +33,14 @@ def view_of(states: Locals) -> KubernetesView:
     return KubernetesView.of((), list(map(project, states)))
 
 
+def state_of(cls: type[T], states: Sequence[object]) -> T:
+    """Return the local state of the only process of a class, such as the `Network`."""
+    return next(local for local in states if isinstance(local, cls))
+
+
 def store_in(states: Locals) -> Store:
     """Return the local state of etcd."""
-    return next(local for local in states if isinstance(local, Store))
+    return state_of(Store, states)
 
 
 def is_whole(states: Locals) -> bool:
@@ -48,13 +56,13 @@ def spare_hosts(states: Locals) -> set[str]:
     store = store_in(states)
     if not (is_whole(states) and isinstance(store, ReplicatedStore)):
         return set()
-    faults = next(local for local in states if isinstance(local, Faults))
+    faults = state_of(Faults, states)
     return {host for host in faults.dead - store.founders if store.is_vacant(host)}
 
 
 def faults_in(states: Locals) -> Iterator[str]:
     """Describe the hosts that are down, and the clients and etcd members that are cut off."""
-    faults = next(local for local in states if isinstance(local, Faults))
+    faults = state_of(Faults, states)
     if dead := sorted(faults.dead - spare_hosts(states), key=lambda name: (name[0], len(name), name)):
         yield say("{} is down" if len(dead) == 1 else "{} are down", dead)
     if cut := sorted(faults.cut):
@@ -189,7 +197,7 @@ def _explain_unreachability(node: str, until_removal: Sequence[Locals], last: Lo
 
 
 def _sandboxes(states: Locals) -> Iterator[tuple[str, Sandbox]]:
-    for kubelet in (local for local in states if isinstance(local, Kubelet)):
+    for kubelet in instances(Kubelet, states):
         yield from ((kubelet.node, sandbox) for sandbox in in_order(kubelet.sandboxes))
 
 

@@ -15,6 +15,7 @@ from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.layout import OPERATOR
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in, view_of
@@ -123,7 +124,7 @@ def _requests(before: Locals, after: Locals, action: Action) -> list[Request]:
     messages = [] if action.message is None else [action.message]
     if isinstance(old, ReplicatedStore) and isinstance(new, ReplicatedStore):
         applied = max(new.applied)
-        server = [local for local in after if isinstance(local, Server)][new.applied.index(applied)]
+        server = instances(Server, after)[new.applied.index(applied)]
         entries = server.durable.log[max(old.applied) : applied]
         messages = [message for entry in entries for message in new.requests_in(entry)]
     return [message.payload.request for message in messages if isinstance(message.payload, Ask)]

@@ -19,6 +19,7 @@ from seatrial.model.kubernetes.spec import BALANCER, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.layout import INTRUDERS
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.view import committed
 from seatrial.properties.kubernetes.view_parts import (
     ComponentView,
@@ -28,7 +29,7 @@ from seatrial.properties.kubernetes.view_parts import (
     PodView,
     SandboxView,
 )
-from seatrial.scenarios.kubernetes.display.explanation import view_of
+from seatrial.scenarios.kubernetes.display.explanation import state_of, view_of
 from seatrial.scenarios.kubernetes.display.routes import CLIENT
 from seatrial.support.text import Identifier, clauses, joined, say
 
@@ -57,8 +58,8 @@ class ClusterPicture:
 
     def __init__(self, local_states: Sequence[Any]) -> None:
         self.view = view_of(tuple(local_states))
-        self.store = next(local for local in local_states if isinstance(local, Store))
-        self.users = [local for local in local_states if isinstance(local, User)]
+        self.store = state_of(Store, local_states)
+        self.users = instances(User, local_states)
         self.processes = {
             str(local.id): local for local in local_states if isinstance(local, Apiserver | Kubelet)
         }

@@ -21,6 +21,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import apiserver_on, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import ETCD
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.view import committed
 from seatrial.scenarios.kubernetes.scripting.etcd_routine import EtcdRoutine
 
@@ -74,7 +75,7 @@ class Routine(EtcdRoutine):
 
         It consists of the view, and of the changes that each scheduler or controller is waiting to observe.
         """
-        components = (local for local in self.script.state.locals if isinstance(local, Component))
+        components = instances(Component, self.script.state.locals)
         memories = (local.memory for local in components if local.role is not Role.NODE_LIFECYCLE)
         return self._view, tuple([memory and memory.remembered for memory in memories])
 

@@ -14,7 +14,7 @@ from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
+from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
 from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
@@ -167,7 +167,7 @@ class ClusterFailures(StagedVerbs):
             return {}
         if health_of(states, view).is_full and any(pod.node is None for pod in view.pods):
             return {}  # the story is about a full cluster
-        store = next(local for local in states if isinstance(local, ReplicatedStore))
+        store = state_of(ReplicatedStore, states)
         wanted = sum(scale.replicas for scale in store.latest.values(Scale))
         wanted += sum(pod.is_bare for pod in view.pods)
         return {"capacity": wanted + 1} if wanted >= values["capacity"] else {}
@@ -272,8 +272,8 @@ class ClusterFailures(StagedVerbs):
 
     @staticmethod
     def incident_texts(states: tuple[Any, ...]) -> Sequence[str]:
-        network = next(local for local in states if isinstance(local, Network))
-        store = next(local for local in states if isinstance(local, ReplicatedStore))
+        network = state_of(Network, states)
+        store = state_of(ReplicatedStore, states)
         situation = Situation(view_of(states), network, store)
         return [incident.text for incident in incidents_in(situation, lambda _: True)]
 

@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
-from seatrial.scenarios.kubernetes.display.explanation import Locals, view_of
+from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.whole.health import (
     count_serving,
     health_of,
@@ -98,8 +98,8 @@ def missing_replicas(
     connected.
     """
     replicas = restored_replicas(view_of(states))
-    network = next(local for local in states if isinstance(local, Network))
-    store = next(local for local in states if isinstance(local, ReplicatedStore))
+    network = state_of(Network, states)
+    store = state_of(ReplicatedStore, states)
     for scale in store.latest.values(Scale):
         count = sum(replica.workload == scale.name for replica in replicas)
         has_majority = count_serving(scale, [replicas], network) >= needed_replicas(scale)

@@ -14,7 +14,7 @@ from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.model.raft.quorum import majority
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
-from seatrial.scenarios.kubernetes.display.explanation import Locals
+from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of
 from seatrial.support.text import Identifier, say
 
 
@@ -93,8 +93,8 @@ class Health:
 
 def health_of(states: Locals, view: KubernetesView) -> Health:
     """Count the working parts of a cluster. Its pending elections and health checks must have finished."""
-    network = next(local for local in states if isinstance(local, Network))
-    store = next(local for local in states if isinstance(local, ReplicatedStore))
+    network = state_of(Network, states)
+    store = state_of(ReplicatedStore, states)
     clients = connected_clients(view, network)
     cases = [
         [_serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)

@@ -38,7 +38,9 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.model.raft.state import Server, term_at
+from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.display.explanation import state_of
 from seatrial.scenarios.kubernetes.whole.health import connected_clients, main_sides
 
 COARSE_FIELDS = {
@@ -71,11 +73,10 @@ def has_coarse_key(states: Sequence[Any]) -> bool:
     It does not if the story has left a difference between hosts that the key omits: a cut link, a pinned
     worker, the effects of a restore or a forced deletion, or a running member whose log differs.
     """
-    network = next(local for local in states if isinstance(local, Network))
-    store = next(local for local in states if isinstance(local, ReplicatedStore))
-    logs = {local.durable.log for local in states if isinstance(local, Server) and local.volatile}
-    nodes = {local.node for local in states if isinstance(local, Kubelet)}
-    is_pinned = any(network.choice_of(node) for node in nodes)
+    network = state_of(Network, states)
+    store = state_of(ReplicatedStore, states)
+    logs = {server.durable.log for server in instances(Server, states) if server.volatile}
+    is_pinned = any(network.choice_of(kubelet.node) for kubelet in instances(Kubelet, states))
     return not (network.links or network.cut or is_pinned or store.former or store.disowned or len(logs) > 1)
 
 
@@ -88,7 +89,7 @@ def coarse_key(store: ReplicatedStore, network: Network, states: Sequence[Any]) 
     unbound = facts.pop("")
     zone_of = dict(network.zones)
     if len({zone_of.get(host) for host in store.hosts}) > 2:  # a cut between two zones can leave a bridge
-        servers = [local for local in states if isinstance(local, Server)]
+        servers = instances(Server, states)
         is_bridged = has_bridge(store.hosts, network.links)
         for host, server, rank in zip(store.hosts, servers, _log_ranks(servers), strict=True):
             facts[host] += (f"log {rank}", f"leads {is_bridged and server.leads()}")
@@ -149,8 +150,8 @@ def _missing_routes(states: Sequence[Any]) -> Iterator[tuple[str, str]]:
 
     Only routes that another kube-proxy has are counted. A kube-proxy without any routes is ignored.
     """
-    proxies = [local for local in states if isinstance(local, Proxy) and local.backends]
-    for kubelet in (local for local in states if isinstance(local, Kubelet)):
+    proxies = [proxy for proxy in instances(Proxy, states) if proxy.backends]
+    for kubelet in instances(Kubelet, states):
         for sandbox in kubelet.sandboxes:
             stale = [proxy for proxy in proxies if sandbox.address not in proxy.backends]
             if len(stale) < len(proxies):
@@ -170,7 +171,7 @@ def detailed_key(store: ReplicatedStore, network: Network, states: Sequence[Any]
 
     It also has the faults, the routes, and the relative order of the etcd members' logs and terms.
     """
-    servers = [local for local in states if isinstance(local, Server)]
+    servers = instances(Server, states)
     return (
         frozenset(_facts(store, network, states).items()),
         network.links,
@@ -207,12 +208,13 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
         facts[host].append("learner")
     for host, fact in _faults(network):
         facts[host].append(fact)
-    routes = {address for local in states if isinstance(local, Proxy) for address in local.backends}
+    proxies = instances(Proxy, states)
+    routes = {address for proxy in proxies for address in proxy.backends}
     for local in states:
         for process, fact in _process_facts(local, pods, routes):
             facts[host_of(process)].append(fact)
-    live = {sandbox.address for local in states if isinstance(local, Kubelet) for sandbox in local.sandboxes}
-    for proxy in (local for local in states if isinstance(local, Proxy)):
+    live = {sandbox.address for kubelet in instances(Kubelet, states) for sandbox in kubelet.sandboxes}
+    for proxy in proxies:
         facts[host_of(proxy.id)].append(f"routes {len(live & proxy.backends)}")
     if network.endpoint is Endpoint.BALANCER:
         facts[BALANCER].append("load balancer")

@@ -17,7 +17,7 @@ from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
-from seatrial.scenarios.kubernetes.display.explanation import store_in
+from seatrial.scenarios.kubernetes.display.explanation import state_of, store_in
 from seatrial.scenarios.kubernetes.display.headlines import etcd_events, host_events, worker_events
 from seatrial.scenarios.kubernetes.display.links import host_names
 from seatrial.scenarios.kubernetes.display.routes import CLIENT
@@ -47,7 +47,7 @@ class WholeClusterConsole(Console):
     @property
     def _network(self) -> Network:
         """The state of the `Network` process, with the clients' choices of an API server cleared."""
-        network = next(local for local in self.locals if isinstance(local, Network))
+        network = state_of(Network, self.locals)
         return evolve(network, choices=frozenset())
 
     def picture(self) -> Picture:
@@ -95,7 +95,7 @@ class WholeClusterConsole(Console):
                 yield Control(text, (call,), group=say("Stop or start a program"))
 
     def _fault_controls(self) -> Iterator[Control]:
-        store = next(local for local in self.locals if isinstance(local, ReplicatedStore))
+        store = state_of(ReplicatedStore, self.locals)
         situation = Situation(self.view, self._network, store)
         for fault, verb, arguments in possible_verbs(situation):
             if verb.button is None:

@@ -8,7 +8,7 @@ from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view import KubernetesView, committed
 from seatrial.scenarios.kubernetes.display import headlines as basic
-from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts, store_in, view_of
+from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts, state_of, store_in, view_of
 from seatrial.scenarios.kubernetes.display.headlines import key, minor
 from seatrial.scenarios.kubernetes.display.links import describe_cuts
 from seatrial.support.text import say
@@ -30,7 +30,7 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
     """
     old = view_of(before)
     new = view_of(after)
-    network = next(local for local in after if isinstance(local, Network))
+    network = state_of(Network, after)
     if old.cut_links != new.cut_links:
         yield _links(old, new, action)
     elif action.kind in SELF_EXPLANATORY:

@@ -10,7 +10,7 @@ from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.properties.kubernetes.view_parts import ComponentView, HostView
-from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts
+from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts, state_of
 from seatrial.scenarios.kubernetes.display.links import cut_from, describe_cuts, host_names, separated
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.support.text import Identifier, clauses, joined, say
@@ -32,7 +32,7 @@ class WholeClusterPicture(ClusterPicture):
         self.voters = {member.name for member in self.view.etcd.voters}
         self.spares = spare_hosts(local_states)
         self.annotated = {host for side, _ in separated(self.links) for host in side}
-        network = next(local for local in local_states if isinstance(local, Network))
+        network = state_of(Network, local_states)
         self.endpoint = network.endpoint
         self.zone_of = dict(network.zones)
 

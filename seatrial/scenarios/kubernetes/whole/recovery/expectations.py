@@ -26,7 +26,7 @@ from seatrial.model.kubernetes.whole.servers import Group, status_of
 from seatrial.model.kubernetes.whole.survey import Survey
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.model.raft.quorum import majority
-from seatrial.scenarios.kubernetes.display.explanation import Locals
+from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of
 
 POD_CLASSES = {DEPLOYMENT: Pod, STATEFUL_SET: StatefulPod}
 
@@ -38,7 +38,7 @@ class Expectations:
     """
 
     def __init__(self, states: Locals) -> None:
-        self.network = next(local for local in states if isinstance(local, Network))
+        self.network = state_of(Network, states)
         self.locals: dict[str, Any] = {local.id: local for local in states if local is not self.network}
         self.store: ReplicatedStore = self.locals[ETCD]
         self.pods: tuple[Pod, ...] = self.store.latest.values(Pod)

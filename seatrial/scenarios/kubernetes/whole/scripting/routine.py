@@ -19,6 +19,7 @@ from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of, kube
 from seatrial.model.kubernetes.whole.network import Choose, Endpoint
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.properties.kubernetes.store import instances
 from seatrial.scenarios.kubernetes.whole.scripting.etcd_routine import RaftRoutine
 
 CLIENTS = (Component, Kubelet, Proxy)
@@ -84,7 +85,7 @@ class WholeRoutine(RaftRoutine):
         super()._require_api(what)
 
     def _round(self) -> None:
-        for kubelet in [local for local in self.script.locals if isinstance(local, Kubelet)]:
+        for kubelet in instances(Kubelet, self.script.locals):
             if self._store.latest.find(("node", kubelet.node)) is None:
                 self._renew(kubelet.node, self._serving_apiservers())
                 self._commit()
