@@ -30,7 +30,7 @@ from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_ext
 from seatrial.scenarios.kubernetes.whole import _exposures
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
-from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, with_first_nodes
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
 from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import (
@@ -189,7 +189,7 @@ def _adopt(protocol: type[Kubernetes]) -> type[WholeCluster]:
 def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
     def layout(values: Mapping[str, Any]) -> Layout:
         values = scenario.with_defaults(values)
-        return with_first_nodes(layout_of(values), values)
+        return layout_of(values, chosen_nodes(values))
 
     def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
         return whole_cluster(layout(values), _adopt(protocol or WholeCluster))

@@ -4,19 +4,16 @@ Whether a workload survives a failure depends on where its pods are, so `other_p
 alternatives to the default placement for a search to try.
 """
 
-from collections import Counter
 from collections.abc import Collection, Hashable, Iterator, Sequence
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from seatrial.core.lists import read_words
 from seatrial.core.parameter import OptionalParameter, Values
-from seatrial.core.process import replace
-from seatrial.model.kubernetes.api.objects import Endpoints, NodeName, Pod
+from seatrial.model.kubernetes.api.objects import NodeName, Pod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
-from seatrial.scenarios.kubernetes.clusters import address
 from seatrial.scenarios.kubernetes.whole.layout import next_nodes
 
 BASE = 16
@@ -85,27 +82,10 @@ def _initial_pods(layout: Layout) -> list[Pod]:
     return [value for value in layout.spec.stored if isinstance(value, Pod)]
 
 
-def with_first_nodes(layout: Layout, values: Values) -> Layout:
-    """Return `layout` with its replicas on the nodes in ``--first-nodes``, or unchanged if that is unset."""
-    if not values[FIRST_NODES.name]:
-        return layout
-    load = Counter[str]()
-    pods = []
-    nodes = _decode(values[FIRST_NODES.name], _pod_hosts(values))
-    for pod, node in zip(_initial_pods(layout), map(NodeName, nodes), strict=False):  # spare hosts add room
-        load[node] += 1
-        pods.append(replace(pod, node=node, address=address(node, load[node])))
-    addresses = frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)
-    others = [
-        replace(value, addresses=addresses) if isinstance(value, Endpoints) else value
-        for value in layout.spec.stored
-        if not isinstance(value, Pod)
-    ]
-    workers = tuple(
-        evolve(worker, runs=tuple((pod.name, pod.uid) for pod in pods if pod.node == worker.name))
-        for worker in layout.spec.workers
-    )
-    return evolve(layout, spec=evolve(layout.spec, stored=(*pods, *others), workers=workers))
+def chosen_nodes(values: Values) -> list[str]:
+    """Return the nodes that ``--first-nodes`` lists, or an empty list if it is unset."""
+    placement = values[FIRST_NODES.name]
+    return _decode(placement, _pod_hosts(values)) if placement else []
 
 
 def other_placements(

@@ -1,6 +1,8 @@
 """Turn the parameters of a whole cluster into its hosts, zones and initial objects."""
 
+from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import cycle
 
 from seatrial.core.parameter import Values
 from seatrial.core.process import replace
@@ -44,10 +46,11 @@ LIMITS = (
 )
 
 
-def layout_of(values: Values) -> Layout:
+def layout_of(values: Values, first_nodes: Sequence[str] = ()) -> Layout:
     """Return the hosts, zones, initial objects and limits of the whole cluster with these parameters.
 
-    Initially, the workloads' pods are already running, and a user has objects to create and read.
+    Initially, the workloads' pods are already running, and a user has objects to create and read. The pods
+    are spread evenly, unless `first_nodes` lists the node of each.
     """
     topology = _topology(values, values["spare-hosts"])
     spares = frozenset(topology.hosts) - {*_topology(values, 0).hosts}
@@ -66,6 +69,8 @@ def layout_of(values: Values) -> Layout:
         for name, capacity in capacities.items()
     }
     pods = list(_pods(values, [host for host in pod_hosts if host not in spares], zones))
+    if first_nodes:
+        pods = list(_moved_to(first_nodes, pods))
     stored: list[Value] = [
         *pods,
         Endpoints(SERVICE, frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)),
@@ -141,11 +146,11 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
     zones: dict[str, str] = {}
     for parameter, hosts in groups.items():
         order = zones_in(values[parameter]) or zones_in_turn(values)
-        zones |= {host: order[index % len(order)] for index, host in enumerate(hosts)}
+        zones.update(zip(hosts, cycle(order)))
     if order := zones_in(values["spare-zones"]):
         founders = _topology(values, 0).member_hosts
         spares = [host for host in topology.member_hosts if host not in founders]
-        zones |= {host: order[index % len(order)] for index, host in enumerate(spares)}
+        zones.update(zip(spares, cycle(order)))
     return zones
 
 
@@ -159,6 +164,14 @@ def _pods(values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str]) -
             node = min(candidates, key=nodes.count)
             nodes.append(node)
             yield replace(pod, uid=uid, node=node, address=address(node, nodes.count(node)))
+
+
+def _moved_to(nodes: Sequence[str], pods: Sequence[Pod]) -> Iterator[Pod]:
+    """Yield each pod on the node at its position in `nodes`, with the next address of that node."""
+    load = Counter[str]()
+    for pod, node in zip(pods, map(NodeName, nodes), strict=False):  # spare hosts add room
+        load[node] += 1
+        yield replace(pod, node=node, address=address(node, load[node]))
 
 
 def next_nodes(
