@@ -1,5 +1,6 @@
 """The steps with which a healthy etcd elects a leader and commits requests, for scripted runs."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from seatrial.core.system import Action
@@ -25,6 +26,10 @@ class EtcdRoutine(Verbs):
 
     def _deliveries(self) -> list[Action]:
         return self.script.candidates("deliver", "admit", "turn-away")
+
+    def _try_first(self, actions: Iterable[Action]) -> bool:
+        """Take the first enabled action, and return whether there was one."""
+        return any(map(self.script.try_take, actions))
 
     def _take_all(self, *kinds: str) -> bool:
         """Try each action of these kinds once, in order. Return whether at least one was taken."""

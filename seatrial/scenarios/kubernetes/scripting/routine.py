@@ -126,9 +126,9 @@ class Routine(EtcdRoutine):
     def _list(self, client: str) -> bool:
         """Let a client list the current objects, and deliver the response. Return whether that worked."""
         lists = [action for action in self.script.candidates("list") if action.parts[0][0] == client]
-        if not any(map(self.script.try_take, lists)):
+        if not self._try_first(lists):
             self._commit(everywhere=True)  # its API server's member may be behind
-            if not any(map(self.script.try_take, lists)):
+            if not self._try_first(lists):
                 return False
         self._drain(lambda message: message.destination == client)
         return True

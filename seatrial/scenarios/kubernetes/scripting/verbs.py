@@ -225,7 +225,7 @@ class KubernetesVerbs(Routine):
             super().deliver(source, to, kind)  # its error lists the messages in flight
         for message in messages:
             actions = [action for action in self._deliveries() if action.message == message]
-            if any(map(self.script.try_take, actions)):
+            if self._try_first(actions):
                 continue
             ends = (self._host_of(message.destination), self._host_of(message.source))
             if reason := next(filter(None, map(self._why_unreachable, ends)), None):

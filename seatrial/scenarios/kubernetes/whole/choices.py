@@ -213,4 +213,4 @@ class StagedVerbs(WholeClusterVerbs):
         actions = (
             action for action in self.script.with_event(Preferred(node)) if scheduler in dict(action.parts)
         )
-        return any(map(self.script.try_take, actions))
+        return self._try_first(actions)

@@ -341,14 +341,9 @@ class ClusterFailures(StagedVerbs):
 
     def _try_writes(self) -> str | None:
         """Write through each API server and etcd member. Return why a write fails, or None."""
-        start = self.script.length
         if not self._pool:
             self._write(None, None)
-        for host, member in self._routes(self._pool):
-            self.script.rewind(start)
-            self._route(None, host, member)
-            if self._write(None, host) != "acknowledged":
-                break
+        self._all_writes_succeed(self._routes(self._pool))
         return writes_succeed(self.script.locals)
 
     def _try_new_pod(self, *, on_every_node: bool) -> str | None:

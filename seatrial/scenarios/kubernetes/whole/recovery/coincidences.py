@@ -82,7 +82,7 @@ class Coincidences(Races):
         The scheduler prefers `worker`, whose kubelet then learns of the pods but does not start them yet.
         Yield the goal `pods_fit` after the bindings, unless a node was already overbooked.
         """
-        did_fit = convergence.pods_fit(self.script.locals) is None
+        did_fit = self._holds(convergence.pods_fit)
         self._recovery.begin(say("a user creates pods in a burst"))
         self._prepare_request()
         for _ in range(NEW_PODS):

@@ -169,8 +169,8 @@ class _Recovery(Coincidences):
         """
         self._recovery.begin(SETTLES)
         self._prepare()
-        did_fit = convergence.pods_fit(self.script.locals) is None
-        had_routes = convergence.routes_survive(self.script.locals) is None
+        did_fit = self._holds(convergence.pods_fit)
+        had_routes = self._holds(convergence.routes_survive)
         self.settle()
         expected = Expectations(self.script.locals)
         settled = self.script.length
@@ -202,7 +202,7 @@ class _Recovery(Coincidences):
             if not self._take_all("halt"):  # its weight is 0
                 return
             self._take_all("reset")
-            any(map(self.script.try_take, self.script.candidates("restore")))
+            self._try_first(self.script.candidates("restore"))
             yield convergence.backup_restores
             self.script.rewind(settled)
 

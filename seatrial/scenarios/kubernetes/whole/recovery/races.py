@@ -99,7 +99,7 @@ class Races(Settling):
         """
         replicas = expected.replicas[DEPLOYMENT]
         count = min(MAX_BURST, sum(map(expected.room_on, expected.feasible)) + 1)
-        did_fit = convergence.pods_fit(self.script.locals) is None
+        did_fit = self._holds(convergence.pods_fit)
         self._recovery.begin(say("the operator scales up in a burst"))
         if not self._resize(replicas + count):
             return
@@ -114,7 +114,7 @@ class Races(Settling):
         self._recovery.begin(say("the operator scales down again"))
         self._resize(replicas)
         started = {bool(pod.address) for pod in Expectations(self.script.locals).pods_of(DEPLOYMENT)}
-        if started == {False, True} and convergence.pending_pods_go_first(self.script.locals) is None:
+        if started == {False, True} and self._holds(convergence.pending_pods_go_first):
             for controller in self._components(expected, Role.REPLICA_SET, leads=True):
                 self._reconcile(controller)
             yield convergence.pending_pods_go_first
@@ -170,7 +170,7 @@ class Races(Settling):
     def _request(self, user: str) -> None:
         """Send and commit the next request of a user."""
         self._try(Choose(USER, None))
-        any(map(self.script.try_take, self._at(user, "submit")))
+        self._try_first(self._at(user, "submit"))
         self._commit()
 
     def _resize(self, replicas: int) -> bool:

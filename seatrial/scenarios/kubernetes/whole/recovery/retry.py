@@ -61,20 +61,14 @@ class Retry(Races):
 
     def _meets_at_rest(self, goal: Property) -> bool:
         self.settle()
-        return not self._failed_to_settle and goal(self.script.locals) is None
+        return not self._failed_to_settle and self._holds(goal)
 
     def _writes_succeed(self, *, only_owed: bool) -> bool:
         self._settle_before_request(USER)
         routes = self._routes(self._pool)
         if only_owed:
             routes = [(host, self._endpoint(host)) for host in Expectations(self.script.locals).backends]
-        settled = self.script.length
-        for host, member in routes:
-            self.script.rewind(settled)
-            self._route(None, host, member)
-            if self._write(None, host) != "acknowledged":
-                return False
-        return bool(routes) and not self._failed_to_settle
+        return bool(routes) and self._all_writes_succeed(routes) and not self._failed_to_settle
 
     def _settle_before_request(self, user: str) -> None:
         """Rewind to before the user's latest request, unless a fault or repair followed it. Then settle."""

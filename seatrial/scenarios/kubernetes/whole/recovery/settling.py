@@ -3,6 +3,7 @@
 from collections.abc import Collection
 
 from seatrial.core.process import Message
+from seatrial.core.property import Property
 from seatrial.core.recovery import Attempt
 from seatrial.core.system import Action
 from seatrial.scenarios.kubernetes.whole.choices import StagedVerbs
@@ -50,6 +51,9 @@ class Settling(StagedVerbs):
             super().settle()
         except _OutOfRoundsError:  # a goal may say what is wrong
             self._failed_to_settle = True
+
+    def _holds(self, goal: Property) -> bool:
+        return goal(self.script.locals) is None
 
     def _comes_to_rest(self, start: int) -> bool:
         """Run rounds until one changes nothing, even through cycles, and return True.

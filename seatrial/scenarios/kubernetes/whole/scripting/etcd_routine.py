@@ -64,7 +64,7 @@ class RaftRoutine(KubernetesVerbs):
 
     def _try(self, event: Event) -> bool:
         """Take an enabled action that has this event, and return whether there was one."""
-        return any(map(self.script.try_take, self.script.with_event(event)))
+        return self._try_first(self.script.with_event(event))
 
     def _allow(self, parameter: str, what: str, minimum: int = 1) -> None:
         """Raise a parameter to `minimum` if it is lower, so that the model has the actions that it enables.

@@ -274,7 +274,7 @@ class FaultVerbs(WholeRoutine):
         if not hosts:
             raise self.script.impossible(f"crash the zone {zone}", "it is already down")
         together = (action for action in self.script.candidates("die") if action.unit == zone)
-        any(map(self.script.try_take, together))
+        self._try_first(together)
         for host in hosts:
             if host not in self._network.dead:
                 self.crash(host)

@@ -98,6 +98,16 @@ class RequestVerbs(WholeRoutine):
             self.script.rewind(start)
         return results
 
+    def _all_writes_succeed(self, routes: list[tuple[str, str | None]]) -> bool:
+        """Write over each route from the current state, until one write fails. The last write is kept."""
+        start = self.script.length
+        for host, member in routes:
+            self.script.rewind(start)
+            self._route(None, host, member)
+            if self._write(None, host) != "acknowledged":
+                return False
+        return True
+
     def _routes(self, hosts: list[str]) -> list[tuple[str, str | None]]:
         """Return every pair of an API server in `hosts` and an etcd member that it can use, by host name.
 
@@ -171,13 +181,13 @@ class RequestVerbs(WholeRoutine):
             ServeCached(USER, Role.USER, None) if cached else Query(Show(USER, Role.USER, None, apiserver))
         )
         reads = (action for action in self.script.with_event(event) if apiserver in dict(action.parts))
-        if any(map(self.script.try_take, reads)):
+        if self._try_first(reads):
             listing = self.script.in_flight[-1].payload
             assert isinstance(listing, Listing)
             result = ReadResult.of(listing)
             self._drain()
         else:
-            any(map(self.script.try_take, self._at(apiserver, "failed-read")))
+            self._try_first(self._at(apiserver, "failed-read"))
             failure = "refused" if cached and not self._is_booting(host) else "timeout"
             is_reached = not self._is_unreachable(host) and (not cached or self._network.carries(USER, host))
             result = ReadResult(failure if is_reached else "unreachable")
