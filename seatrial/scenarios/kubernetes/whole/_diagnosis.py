@@ -23,6 +23,8 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     MAX_HOSTS,
     MAX_WORKERS,
     ZONES,
+    probes_readyz,
+    total_replicas,
     uses_readyz,
     zones_in,
 )
@@ -181,7 +183,7 @@ def _workload_remedy(
     if not ready:
         return _more_workers(values, len(outage) + 1)
     if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
-        capacity = _remedy(f"--capacity {values['replicas'] + values['stateful-replicas'] + 1}")
+        capacity = _remedy(f"--capacity {total_replicas(values) + 1}")
         return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
     if any(pod.phase == "Terminating" for pod in view.pods):
         remedy = say(
@@ -227,7 +229,7 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
         yield assumed(say("API clients reach the load balancer while it is up"))
     if endpoint is Endpoint.PER_NODE:
         yield assumed(say("users try every API server, as the nodes do"))
-    if endpoint is not Endpoint.FIXED and uses_readyz(values):
+    if probes_readyz(values):
         yield assumed(
             say("health checks use /readyz"), say("{} does not", suggest_options("--health-check tcp"))
         )

@@ -31,7 +31,7 @@ from seatrial.model.kubernetes.spec import BALANCER, component_on, host_of
 from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
-from seatrial.scenarios.kubernetes.whole.parameters import uses_readyz
+from seatrial.scenarios.kubernetes.whole.parameters import probes_readyz, uses_readyz
 from seatrial.scenarios.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 
@@ -166,8 +166,7 @@ class StagedVerbs(WholeClusterVerbs):
         if self._network.endpoint is Endpoint.VIP and (holders := self._holders()):
             return holders
         self._prepare()
-        is_checked = uses_readyz(self.script.parameters) and self._network.endpoint is not Endpoint.FIXED
-        if is_checked and self._view.degraded:
+        if probes_readyz(self.script.parameters) and self._view.degraded:
             return [("readyz", True), ("readyz", False)]
         return self._after_health_checks()
 

@@ -32,7 +32,7 @@ from seatrial.scenarios.kubernetes.whole.goals import (
 )
 from seatrial.scenarios.kubernetes.whole.health import Health, health_of
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS
+from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, total_replicas
 from seatrial.scenarios.kubernetes.whole.settled_key import (
     COARSE_FIELDS,
     DETAILED_FIELDS,
@@ -117,8 +117,7 @@ class ClusterFailures(StagedVerbs):
             "pods": values["pods"] + events * most_replicas,
             "placements": 1,
         }
-        replicas = values["replicas"] + values["stateful-replicas"]
-        if is_new and "capacity" not in given and values["capacity"] == replicas:
+        if is_new and "capacity" not in given and values["capacity"] == total_replicas(values):
             changed["capacity"] = values["capacity"] + 1  # one worker has room for the new pod too
         return changed
 
@@ -162,8 +161,7 @@ class ClusterFailures(StagedVerbs):
     @staticmethod
     def room_after(values: Mapping[str, Any], given: Collection[str], states: Locals) -> dict[str, Any]:
         view = view_of(states)
-        replicas = values["replicas"] + values["stateful-replicas"]
-        if "capacity" in given or values["capacity"] != max(2, replicas):
+        if "capacity" in given or values["capacity"] != max(2, total_replicas(values)):
             return {}
         if health_of(states, view).is_full and any(pod.node is None for pod in view.pods):
             return {}  # the story is about a full cluster

@@ -9,19 +9,20 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 from attrs import frozen
 
 from seatrial.core.lists import read_words
-from seatrial.core.parameter import OptionalParameter, Values
+from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.api.objects import NodeName, Pod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.whole.layout import next_nodes
+from seatrial.scenarios.kubernetes.whole.parameters import UnorderedParameter, total_replicas
 
 BASE = 16
 """The base in which a placement is encoded, with one digit for each replica. It exceeds any host's number."""
 
 
 @frozen
-class FirstNodes(OptionalParameter):
+class FirstNodes(UnorderedParameter):
     """A parameter that lists the initial node of each replica, such as ``w1,w3``.
 
     The value is stored as an integer with one hexadecimal digit for each replica, such as ``0x13``. The value
@@ -47,7 +48,7 @@ class FirstNodes(OptionalParameter):
             nodes = value
         elif type(value) is int:
             nodes = _decode(value, hosts)
-        count = min(before["replicas"] + before["stateful-replicas"], before["capacity"] * len(hosts))
+        count = min(total_replicas(before), before["capacity"] * len(hosts))
         fit = all(node in hosts and nodes.count(node) <= before["capacity"] for node in nodes)
         if len(nodes) != count or not fit:
             expected = f"one of {', '.join(hosts)} per replica, {count} in all, within the capacity of each"
@@ -56,9 +57,6 @@ class FirstNodes(OptionalParameter):
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return ",".join(_decode(value, _pod_hosts(before))) if value else "none"
-
-    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
-        return False
 
 
 FIRST_NODES = FirstNodes("first-nodes", "the node on which each replica starts; those of web come first", 0)

@@ -65,7 +65,15 @@ FIRST_REVISION_PARAMETERS = frozenset(
 
 
 @frozen
-class HealthCheck(OptionalParameter):
+class UnorderedParameter(OptionalParameter):
+    """A parameter whose stored integer encodes names, so that no report suggests raising it."""
+
+    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
+        return False
+
+
+@frozen
+class HealthCheck(UnorderedParameter):
     """A parameter for the kind of health check. Its value is one of `names`, and is stored as the index."""
 
     names: ClassVar[tuple[str, ...]] = HEALTH_CHECKS
@@ -87,9 +95,6 @@ class HealthCheck(OptionalParameter):
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return self.names[value or 0]
-
-    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
-        return False
 
 
 @frozen
@@ -126,7 +131,7 @@ class ZoneCount(OptionalParameter):
 
 
 @frozen
-class Placement(OptionalParameter):
+class Placement(UnorderedParameter):
     """A parameter that lists the zone of each host of one kind, such as ``a,a,b``.
 
     The value is stored as the integer that `placement_of` returns. With 0, the hosts fill the zones in turn.
@@ -222,9 +227,6 @@ class Placement(OptionalParameter):
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
         return write_zones(zones_in(value)) if value else "none"
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # overrides
-        return False
-
 
 def _expected_name(name: str) -> str | None:
     """Return None for a valid zone name, or else a phrase for the error that says what was expected."""
@@ -264,6 +266,16 @@ def uses_readyz(values: Mapping[str, Any]) -> bool:
     """Return whether the health check asks ``/readyz``, instead of only opening the port."""
     index: int = values["health-check"]
     return HEALTH_CHECKS[index] == "readyz"
+
+
+def probes_readyz(values: Values) -> bool:
+    """Return whether the API endpoint asks ``/readyz``. A fixed endpoint has no health check at all."""
+    return ENDPOINTS[values["api-endpoint"]] is not Endpoint.FIXED and uses_readyz(values)
+
+
+def total_replicas(values: Values) -> int:
+    """Return the initial number of replicas of the Deployment and the StatefulSet together."""
+    return int(values["replicas"] + values["stateful-replicas"])
 
 
 def zones_in_turn(values: Values) -> Sequence[str]:
@@ -377,7 +389,7 @@ def _usual_health_check(values: Values) -> int:
 
 
 def _room_for_all(values: Values) -> int:
-    return int(max(2, values["replicas"] + values["stateful-replicas"]))
+    return max(2, total_replicas(values))
 
 
 def _enough_names(values: Values) -> int:
@@ -386,7 +398,7 @@ def _enough_names(values: Values) -> int:
 
 def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
     """Return an error message if the parameter values are inconsistent."""
-    if problem := _validate_workloads(values) or _validate_learners(values):
+    if problem := _validate_prerequisites(values):
         return problem
     if ENDPOINTS[values["api-endpoint"]] is Endpoint.FIXED and values["health-check"]:
         return "--health-check has no effect with --api-endpoint fixed, which checks nothing; remove it"
@@ -402,17 +414,14 @@ def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str 
     return None
 
 
-def _validate_workloads(values: Mapping[str, Any]) -> str | None:
+def _validate_prerequisites(values: Values) -> str | None:
+    """Return an error message if a parameter needs a larger value of another."""
     if values["pods"] < values["replicas"]:
         return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
     if values["stateful-quorum"] and not values["stateful-replicas"]:
         return "--stateful-quorum has no effect without a StatefulSet; add --stateful-replicas 3"
     if values["spread-zones"] and values["zones"] == 1 and not _named_zones(values):
         return "--spread-zones has no effect in one zone; add --zones 3"
-    return None
-
-
-def _validate_learners(values: Mapping[str, Any]) -> str | None:
     if values["learners"] and not values["member-changes"]:
         return "--learners has no effect without changes of members; add --member-changes 2"
     return None

@@ -11,10 +11,10 @@ from seatrial.model.kubernetes.events import ServeCached, Show
 from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on
 from seatrial.model.kubernetes.whole.conditions import EXPIRY
 from seatrial.model.kubernetes.whole.layout import INTRUDERS
-from seatrial.model.kubernetes.whole.network import Choose, Endpoint
+from seatrial.model.kubernetes.whole.network import Choose
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.whole.writes import endpoints_of
-from seatrial.scenarios.kubernetes.whole.parameters import uses_readyz
+from seatrial.scenarios.kubernetes.whole.parameters import probes_readyz
 from seatrial.scenarios.kubernetes.whole.scripting.results import ReadResult, WriteResult, outcomes_of
 from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
 
@@ -73,8 +73,7 @@ class RequestVerbs(WholeRoutine):
         results = self._results(requests[request], via, self._pool if via is None else [])
         hosts = self._entrances(via)
         results |= self._results(requests[request], via, hosts)
-        is_checked = self._network.endpoint is not Endpoint.FIXED
-        checks_readyz = is_checked and uses_readyz(self.script.parameters)
+        checks_readyz = probes_readyz(self.script.parameters)
         if has_lost_leader and request != "cached-read" and results - {"unreachable", "timeout"}:
             results.add("refused" if request == "readyz" else "timeout")  # it may arrive before the election
         if (
