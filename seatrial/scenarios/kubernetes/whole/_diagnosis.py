@@ -17,6 +17,7 @@ from seatrial.model.raft.quorum import tolerated
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
+from seatrial.scenarios.kubernetes.whole.health import free_room
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import (
     ENDPOINTS,
@@ -179,10 +180,10 @@ def _workload_remedy(
 ) -> str:
     if goal == keeps_serving.name:
         return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
-    ready = [node for node in view.nodes if node.is_ready and node.capacity]
-    if not ready:
+    room = free_room(view)
+    if not room:
         return _more_workers(values, len(outage) + 1)
-    if all(sum(pod.node == node.name for pod in view.pods) >= node.capacity for node in ready):
+    if max(room) <= 0:
         capacity = _remedy(f"--capacity {total_replicas(values) + 1}")
         return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
     if any(pod.phase == "Terminating" for pod in view.pods):

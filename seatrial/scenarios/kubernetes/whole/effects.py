@@ -30,7 +30,8 @@ def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[st
     The keys are ``writes``, ``new_pods`` and the name of each workload. `toleration` is the number of seconds
     for which pods stay on an unreachable node.
     """
-    writes = _longest([_write_failover(course, endpoint) for course in courses])
+    failovers = [_write_failover(course, endpoint) for course in courses]
+    writes = max(failovers, key=lambda duration: duration.high)
     loses_leader = any(course.during.candidates < course.before.candidates for course in courses)
     control = writes + timers.LEADER_FAILOVER if writes.high or loses_leader else timers.NO_WAIT
     lost_nodes = max(course.before.nodes - course.during.nodes for course in courses)
@@ -54,10 +55,6 @@ def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
     if during.apiservers < before.apiservers or during.backends < before.backends:
         wait += timers.ENDPOINT_FAILOVER[endpoint]
     return wait
-
-
-def _longest(durations: Sequence[Duration]) -> Duration:
-    return max(durations, key=lambda duration: duration.high)
 
 
 def _writes(courses: Courses, wait: Duration) -> Effect:
@@ -114,8 +111,8 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     )
     finally_serving = min(course.after.workloads[index].serving for course in courses)
     serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
+    is_restored = all(course.after.workloads[index].is_restored for course in courses)
     if serving >= replicas:
-        is_restored = all(course.after.workloads[index].is_restored for course in courses)
         is_stale = not is_restored or any(course.after.stopped_proxies for course in courses)
         text = say("serves, on stale routes") if is_stale else say("serves")
         return Effect(heading, "ok", text, serving=replicas)
@@ -126,7 +123,7 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     if finally_serving == serving:
         if serving >= min(course.before.workloads[index].serving for course in courses):
             text = say("{}, as before", share)
-        elif all(course.after.workloads[index].is_restored for course in courses):
+        elif is_restored:
             text = say("{} until repair (running, but not reached)", share)
         else:
             text = say("{} until repair", share)

@@ -42,7 +42,7 @@ class Workload:
     replicas: int
     serving: int
     is_restored: bool
-    needed: int = 1
+    needed: int
 
 
 @frozen
@@ -73,11 +73,11 @@ class Health:
     nodes: int
     is_full: bool
     workloads: tuple[Workload, ...]
-    has_api: bool = True
-    is_over_quota: bool = False
-    is_degraded: bool = False
-    candidates: int = 0
-    stopped_proxies: int = 0
+    has_api: bool
+    is_over_quota: bool
+    is_degraded: bool
+    candidates: int
+    stopped_proxies: int
 
     @property
     def interruption(self) -> str | None:
@@ -100,11 +100,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
         [_serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)
     ]
     restored = [replica.workload for replica in restored_replicas(view)]
-    room = [
-        node.capacity - sum(pod.node == node.name for pod in view.pods)
-        for node in view.nodes
-        if node.is_ready and node.capacity
-    ]
+    room = free_room(view)
     return Health(
         members=len(view.etcd.connected),
         endpoints=min((len(endpoints_of(store, network, host)) for host in view.serving), default=0),
@@ -133,6 +129,15 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
         ),
         stopped_proxies=len(without_proxy(view)),
     )
+
+
+def free_room(view: KubernetesView) -> list[int]:
+    """Return how many more pods fit on each Ready node that takes pods."""
+    return [
+        node.capacity - sum(pod.node == node.name for pod in view.pods)
+        for node in view.nodes
+        if node.is_ready and node.capacity
+    ]
 
 
 def without_proxy(view: KubernetesView) -> list[HostView]:
