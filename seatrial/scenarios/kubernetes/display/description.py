@@ -29,7 +29,7 @@ from seatrial.scenarios.kubernetes.display.explanation import (
     explain_stall,
     faults_in,
 )
-from seatrial.scenarios.kubernetes.display.figures import hosted
+from seatrial.scenarios.kubernetes.display.figures import apiserver_status, hosted
 from seatrial.scenarios.kubernetes.display.headlines import headlines
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.scenarios.kubernetes.display.picture_cache import cached_picture
@@ -92,7 +92,11 @@ class KubernetesDescription(Description):
             ]
         if isinstance(local, Apiserver):
             cache = "none" if local.cache is None else _data(local.cache)
-            return [("status", _status(local)), ("cache", cache), ("events in flight", local.watches)]
+            return [
+                ("status", apiserver_status(local)),
+                ("cache", cache),
+                ("events in flight", local.watches),
+            ]
         if isinstance(local, Component):
             return _component_fields(local)
         if isinstance(local, Proxy):
@@ -255,15 +259,9 @@ def _with_tail(member: Member, data: str, *details: str | None) -> str:
     return say("{}; {}", text, member.tail) if member.tail else text
 
 
-def _status(apiserver: Apiserver) -> str:
-    if not apiserver.is_up:
-        return "down"
-    return "hung" if apiserver.is_hung else "up"
-
-
 def _apiserver(apiserver: Apiserver) -> str:
     cache = apiserver.cache
-    return clauses(_status(apiserver), cache and say("cache at revision {}", cache.revision))
+    return clauses(apiserver_status(apiserver), cache and say("cache at revision {}", cache.revision))
 
 
 def _component(component: Component) -> str:

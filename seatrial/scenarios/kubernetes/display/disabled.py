@@ -89,19 +89,10 @@ def _explain_request(apiserver: Apiserver, message: Message, *, admits: bool) ->
     assert isinstance(payload, Ask)
     if not apiserver.answers:
         return say("{} is unresponsive", apiserver.id)
+    operation = describe_request(payload.request)
     if admits:
-        return say(
-            "{} rejects the request because {} may not {}",
-            apiserver.id,
-            payload.client,
-            describe_request(payload.request),
-        )
-    return say(
-        "{} authorizes the request because {} may {}",
-        apiserver.id,
-        payload.client,
-        describe_request(payload.request),
-    )
+        return say("{} rejects the request because {} may not {}", apiserver.id, payload.client, operation)
+    return say("{} authorizes the request because {} may {}", apiserver.id, payload.client, operation)
 
 
 def _explain_election(store: Store, name: str) -> str | None:
@@ -132,15 +123,9 @@ def _explain_quorum_read(store: Store, name: str | None) -> str | None:
     if leader is None:
         return "etcd has no leader"
     if leader.tail is not None:
-        return say(
-            "the leader on {} has an uncommitted write: {}", leader.id, _describe_pending_write(leader)
-        )
+        write = str(leader.tail.value or describe_deletion(leader.tail.key))
+        return say("the leader on {} has an uncommitted write: {}", leader.id, write)
     return None
-
-
-def _describe_pending_write(leader: Member) -> str:
-    assert leader.tail is not None, "the leader must have an uncommitted write"
-    return str(leader.tail.value or describe_deletion(leader.tail.key))
 
 
 def _explain_unreachable(member: Member) -> str:

@@ -24,10 +24,9 @@ def hosted(identity: str, local: Any) -> Iterator[Hosted]:
                 figure = _member(member, leads=member.id == local.leader)
                 yield Hosted(member.id, "etcd", figure, not member.is_up)
         case Apiserver(cache=cache):
-            role = "down" if not local.is_up else "hung" if local.is_hung else "up"
             revision = 0 if cache is None else cache.revision
             caption = say("cache at revision {}", revision) if cache is not None else ""
-            yield Hosted(host, name, Figure(role, caption, revision), not local.is_up)
+            yield Hosted(host, name, Figure(apiserver_status(local), caption, revision), not local.is_up)
         case Component(memory=memory):
             role = "down" if memory is None else "waits for a list" if memory.lists else "up"
             leads = local.elects and local.leads
@@ -38,6 +37,13 @@ def hosted(identity: str, local: Any) -> Iterator[Hosted]:
         case Proxy():
             boxes = tuple(Box(str(address), is_final=True) for address in sorted(local.backends))
             yield Hosted(host, name, Figure("up" if local.is_up else "down", boxes=boxes), not local.is_up)
+
+
+def apiserver_status(apiserver: Apiserver) -> str:
+    """Return whether an API server is ``up``, ``hung`` or ``down``."""
+    if not apiserver.is_up:
+        return "down"
+    return "hung" if apiserver.is_hung else "up"
 
 
 def _member(member: Member, *, leads: bool) -> Figure:

@@ -5,6 +5,7 @@ from functools import partial
 
 from seatrial.core.headline import Headline, Importance
 from seatrial.core.system import Action
+from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import Endpoints, Key, Lease, Node, Pod, Scale, Value
 from seatrial.model.kubernetes.api.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -97,8 +98,7 @@ def write_events(before: Locals, after: Locals, action: Action) -> Iterator[Head
     old, new = map(committed, stores)
     for was, member in zip(*(store.members for store in stores), strict=True):
         if member.tail is not None and member.tail != was.tail:
-            current = member.data.find(member.tail.key)
-            write = _write(member.tail.key, current.value if current else None, member.tail.value, ())
+            write = _write(member.data, member.tail.key, member.tail.value, ())
             if write is not None:
                 yield minor(
                     write.text, say("etcd on {} logs, but has not committed", member.id), is_provisional=True
@@ -109,8 +109,7 @@ def write_events(before: Locals, after: Locals, action: Action) -> Iterator[Head
         return
     requests = _requests(before, after, action)
     for item in sorted(new.items - old.items, key=lambda item: item.revision):
-        current = old.find(item.key)
-        write = _write(item.key, current.value if current else None, item.value, requests)
+        write = _write(old, item.key, item.value, requests)
         if write is not None:
             yield Headline(write.text, say("etcd commits"), write.importance)
 
@@ -131,9 +130,11 @@ def _requests(before: Locals, after: Locals, action: Action) -> list[Request]:
 
 
 def _write(  # noqa: PLR0911  # one return per case
-    item_key: Key, old: Value | None, new: Value | None, requests: Sequence[Request]
+    data: Data, item_key: Key, new: Value | None, requests: Sequence[Request]
 ) -> Headline | None:
-    """Describe the change of an object, or return None for the renewal of a lease."""
+    """Describe the change of an object in `data` to `new`, or return None for the renewal of a lease."""
+    current = data.find(item_key)
+    old = current.value if current else None
     kind, name = item_key
     match old, new:
         case Pod(), None:
@@ -161,9 +162,8 @@ def _write(  # noqa: PLR0911  # one return per case
 
 
 def _removal(pod: Pod, requests: Sequence[Request]) -> str:
-    for request in requests:
-        is_deletion = isinstance(request, Delete) and request.key == pod.key and request.uid in {0, pod.uid}
-        if is_deletion and isinstance(request, Delete) and request.force:
+    for request in instances(Delete, requests):
+        if request.force and request.key == pod.key and request.uid in {0, pod.uid}:
             return say("evict {} by force" if request.evict else "delete {} by force", pod.name)
     return say("remove {}", pod.name)
 

@@ -22,6 +22,7 @@ from seatrial.model.kubernetes.whole.layout import INTRUDERS
 from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.view import committed
 from seatrial.properties.kubernetes.view_parts import (
+    CONTROLLERS,
     ComponentView,
     EtcdView,
     HostView,
@@ -33,8 +34,6 @@ from seatrial.scenarios.kubernetes.display.explanation import state_of, view_of
 from seatrial.scenarios.kubernetes.display.routes import CLIENT
 from seatrial.support.text import Identifier, clauses, joined, say
 
-CONTROLLERS = frozenset({"replicaset", "statefulset", "nodelifecycle", "endpoints"})
-
 KINDS: dict[str, Literal["agent", "gateway", "controller", "store"]] = {
     "apiserver": "gateway",
     "etcd": "store",
@@ -43,11 +42,6 @@ KINDS: dict[str, Literal["agent", "gateway", "controller", "store"]] = {
     "runtime": "agent",
     **dict.fromkeys(("scheduler", *CONTROLLERS), "controller"),
 }
-
-
-def picture_of(local_states: Sequence[Any]) -> Picture:
-    """Return the picture of a state."""
-    return ClusterPicture(local_states).picture()
 
 
 class ClusterPicture:
@@ -299,7 +293,7 @@ class ClusterPicture:
         ]
         if pods or nodes:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))), name="pending")
-        if any(True for _ in committed(self.store).values(Endpoints)):
+        if committed(self.store).values(Endpoints):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
         if not self._is_whole and not self.workers:
             for lease in committed(self.store).values(Lease):

@@ -148,8 +148,7 @@ class WholeClusterConsole(Console):
 
     def _reached_apiservers(self) -> list[str]:
         """Return the hosts of the running API servers at which a user's request can arrive."""
-        hosts = [host.name for host in self.view.control_planes]
-        reached = reachable_hosts(self._network, USER, hosts, self.view.balancer or ())
+        reached = reachable_hosts(self._network, USER, (), self.view.balancer or ())
         return [host for host in reached if self.view[host].runs("apiserver")]
 
     def events(self, old: KubernetesView) -> Iterator[str]:
