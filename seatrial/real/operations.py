@@ -4,6 +4,7 @@ This module also converts membership changes to and from the notation of etcd's 
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import permutations, starmap
 
 from attrs import evolve, frozen
 
@@ -171,7 +172,7 @@ def operation_kinds(
 ) -> Iterator[ActionKind]:
     """Yield the action kinds of the operations that have a nonzero budget."""
     if parameters.get("transfers"):
-        pairs = tuple(_transfer(leader, to) for leader in servers for to in servers if leader != to)
+        pairs = tuple(starmap(_transfer, permutations(servers, 2)))
         yield ActionKind("transfer", "an administrator requests a leadership transfer", pairs)
         if not check_quorum:  # otherwise the quorum check also aborts transfers
             timeouts = tuple(map(_transfer_timeout, servers))
@@ -181,7 +182,7 @@ def operation_kinds(
             "compact", "a server compacts its log into a snapshot", tuple(map(_compact, servers))
         )
         if parameters["losses"]:
-            pairs = tuple(_snapshot_lost(leader, to) for leader in servers for to in servers if leader != to)
+            pairs = tuple(starmap(_snapshot_lost, permutations(servers, 2)))
             yield ActionKind("snapshot-lost", "a leader hears that its snapshot did not arrive", pairs)
     if parameters.get("reads"):
         yield ActionKind(

@@ -8,7 +8,7 @@ from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
 from seatrial.model.kubernetes.store.raft_store import RaftApiserver, cluster_on_raft
-from seatrial.model.raft.group import RaftBounds
+from seatrial.model.raft.group import make_bounds
 from seatrial.model.raft.mutants.disks import AckBeforeFsync
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.rules import Raft
@@ -71,8 +71,7 @@ def object_committed_before_ack(states: tuple[Any, ...]) -> PropertyResult:
 
 def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
     """Build the system with `protocol`, which defaults to correct Raft."""
-    bounds = {name.replace("-", "_"): value for name, value in values.items()}
-    return cluster_on_raft(RaftBounds(**bounds), protocol or Raft)
+    return cluster_on_raft(make_bounds(values), protocol or Raft)
 
 
 ON_RAFT = Scenario(

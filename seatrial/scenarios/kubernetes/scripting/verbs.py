@@ -194,13 +194,13 @@ class KubernetesVerbs(Routine):
         if joined := [side for side in others if len(side) > 1 and {*side} - workers]:
             reason = "the model cuts off workers and single etcd members; use isolate()"
             raise self.script.impossible(f"separate {listed(joined[0])} from {listed(main)}", reason)
-        wanted = {name for side in others for name in side}
+        wanted = [name for side in others for name in side]
         keeps_etcd_cut = all(item.name in wanted for item in self._view.etcd.members if item.is_cut_off)
         for action, event in self._events("heal"):
             client = getattr(event, "client", None)
             if not (keeps_etcd_cut if client is None else host_of(client) in wanted):
                 self.script.try_take(action)
-        for name in (name for side in others for name in side):
+        for name in wanted:
             if self._view[name].is_cut_off:  # perhaps only one of its processes is
                 for action in self._cuts().get(name, ()):
                     self.script.try_take(action)
