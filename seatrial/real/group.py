@@ -73,7 +73,7 @@ def real_group(
     model = _build_model(bounds, protocol)
     extensions = () if isinstance(rules, Membership) else tuple(_extensions(rules, operations, read_rules))
 
-    def send(server: Server, state: str, request: Mapping[str, Any]) -> Mapping[str, Any]:
+    def send(server: Server, state: str, request: Response) -> Response:
         return driver.request(
             {"state": state, "id": number_of(server.id), "peers": len(servers), **settings, **request}
         )
@@ -193,7 +193,7 @@ def _decode_sends(response: Response, sender: Server, *, forwarding: bool) -> tu
     return tuple(map(with_heartbeat_type, sends, response.get("contexts", ())) if forwarding else sends)
 
 
-def _initial_server(server: Server, response: Mapping[str, Any]) -> RealServer:
+def _initial_server(server: Server, response: Response) -> RealServer:
     if "view" not in response:
         text = truncate(json.dumps(response))
         raise WrongUsage(f"the driver returned {text} for a new node, but must return 'state' and 'view'")
@@ -220,7 +220,7 @@ def _settings(rules: Raft, bounds: RaftBounds, operations: Mapping[str, int]) ->
     return settings | {name: True for parameter, name in names.items() if operations.get(parameter)}
 
 
-def _request(rules: Raft, server: RealServer, event: Event) -> Mapping[str, Any] | None:
+def _request(rules: Raft, server: RealServer, event: Event) -> Response | None:
     """Encode an event for the driver, or return None if an application must not request it.
 
     For example, etcd's library panics if its last voter is removed.

@@ -3,12 +3,11 @@
 from collections.abc import Callable, Mapping, Sequence
 from copy import copy
 from functools import cache
-from typing import Any
 
 from attrs import evolve, field, frozen
 
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, Values
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Description, Scenario
@@ -98,7 +97,7 @@ class RealScenario(Scenario):
 
     driver: Callable[[], DriverClient] = field(kw_only=True, eq=False)
 
-    def at(self, values: Mapping[str, Any]) -> Scenario:
+    def at(self, values: Values) -> Scenario:
         """Return this scenario with the view of real nodes, whose initial voters come from ``members``."""
         description = copy(self.description)
         description.cluster_view = real_view(values.get("members"))
@@ -111,7 +110,7 @@ class RealScenario(Scenario):
             evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
         )
 
-    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def remarks(self, parameters: Values) -> Sequence[str]:
         """Return report notes on coverage gaps, the implementation and the number of driver requests."""
         capacity = parameters["in-flight"]
         over_capacity = [] if capacity is None else [f"more than {capacity} messages at once"]
@@ -245,7 +244,7 @@ def _alternative(name: str) -> str:
 def _as_variant(scenario: Scenario, model: Scenario, variant: Variant) -> Scenario:
     """Enable the variant's operation and require its witnesses, so that a search cannot skip them."""
 
-    def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+    def build(parameters: Values, protocol: type | None = None) -> System:
         system = scenario.build(parameters, protocol)
         return with_first_leader(system) if variant.starts_with_leader else system
 
@@ -278,7 +277,7 @@ def _with_driver(
 ) -> Scenario:
     """Return `scenario` running on a driver. A mutant alters the reference model, not the real code."""
 
-    def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
+    def build(parameters: Values, protocol: type | None = None) -> System:
         operation_values = {parameter.name: parameters[parameter.name] for parameter in operations}
         bounds = (make_membership_bounds if has_membership else make_bounds)(
             {name: value for name, value in parameters.items() if name not in operation_values}

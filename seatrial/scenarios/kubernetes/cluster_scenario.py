@@ -1,10 +1,10 @@
 """The class of the scenarios that are built from a `Spec`."""
 
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any
 
 from attrs import field, frozen
 
+from seatrial.core.parameter import Values
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind, Topology
@@ -17,7 +17,7 @@ from seatrial.support.text import Identifier, say
 class ClusterScenario(Scenario):
     """A Kubernetes scenario. Its `spec` maps parameter values to the specification of the cluster."""
 
-    spec: Callable[[Mapping[str, Any]], Spec] = field(eq=False, kw_only=True)
+    spec: Callable[[Values], Spec] = field(eq=False, kw_only=True)
     further_searches: Callable[[Scenario], tuple[FurtherSearch, ...]] = field(
         default=further_searches, eq=False, kw_only=True
     )
@@ -36,7 +36,7 @@ class ClusterScenario(Scenario):
             Identifier(_events_command(topology)),
         )
 
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Values) -> Sequence[str]:
         spec = self.spec(self.with_defaults(parameters))
         command = (
             _events_command(spec.topology, max(1, spec.budgets.deaths)) if self.name == "kubernetes" else None

@@ -1,12 +1,11 @@
 """The scenario ``kubernetes-failover``: the leading host dies at any step, and a new pod must still run."""
 
-from collections.abc import Mapping, Sequence
-from typing import Any
+from collections.abc import Sequence
 
 from attrs import frozen
 
 from seatrial.core.liveness import Fairness, GoalResult, eventually
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, Values
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.system import System
 from seatrial.model.kubernetes.api.grants import LEASE_OF
@@ -57,7 +56,7 @@ def leader_dies_before_binding(before: Store, after: Store) -> PropertyResult:
     return say("{} dies while {} is pending", leader.id, pending[0]) if pending else None
 
 
-def _spec(values: Mapping[str, Any]) -> Spec:
+def _spec(values: Values) -> Spec:
     """Specify three stacked hosts. `LEADER` runs the active scheduler, and `STANDBY` the other one.
 
     `LEADER` may die. With ``deaths=2``, so may cp3. That costs etcd its quorum, but spares the standby.
@@ -78,7 +77,7 @@ def _spec(values: Mapping[str, Any]) -> Spec:
     )
 
 
-def _build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+def _build(values: Values, protocol: type | None = None) -> System:
     spec = _spec(values)
     return with_accurate_timeouts(cluster(spec, protocol or Kubernetes), spec, LEADER)
 
@@ -87,7 +86,7 @@ def _build(values: Mapping[str, Any], protocol: type | None = None) -> System:
 class FailoverScenario(ClusterScenario):
     """A scenario whose report states the timing assumptions."""
 
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Values) -> Sequence[str]:
         return [
             modelled(self.spec(self.with_defaults(parameters))),
             not_checked(

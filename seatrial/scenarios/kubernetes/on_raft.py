@@ -1,9 +1,8 @@
 """The ``kubernetes-on-raft`` scenario, which checks the abstract etcd model's assumptions against Raft."""
 
-from collections.abc import Mapping
 from typing import Any
 
-from seatrial.core.parameter import MAX_SIZE, Parameter
+from seatrial.core.parameter import MAX_SIZE, Parameter, Values
 from seatrial.core.property import PropertyResult, Shape, always, sometimes
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
@@ -69,7 +68,7 @@ def object_committed_before_ack(states: tuple[Any, ...]) -> PropertyResult:
     return None
 
 
-def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+def build(values: Values, protocol: type | None = None) -> System:
     """Build the system with `protocol`, which defaults to correct Raft."""
     return cluster_on_raft(make_bounds(values), protocol or Raft)
 

@@ -1,10 +1,9 @@
 """The parameters shared by the Kubernetes scenarios, and a helper that defines a scenario."""
 
 from collections.abc import Callable, Mapping
-from typing import Any
 
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.parameter import MAX_SIZE, NameSet, OptionalParameter, Parameter
+from seatrial.core.parameter import MAX_SIZE, NameSet, OptionalParameter, Parameter, Values
 from seatrial.core.property import Property
 from seatrial.core.rule import Mutant, mutants_in
 from seatrial.core.scenario import MutationTest, Scenario
@@ -121,7 +120,7 @@ WIDE = {"revisions": 30, "requests": 4}
 
 FAULTS = frozenset({"deaths", "crashes", "failures", "cuts", "give-ups", "hangs"})
 
-NAMES: Mapping[str, Callable[[Mapping[str, Any]], tuple[str, ...]]] = {
+NAMES: Mapping[str, Callable[[Values], tuple[str, ...]]] = {
     "dead": lambda values: topology_of(values).hosts,
 }
 """The allowed elements of each set-valued parameter."""
@@ -148,7 +147,7 @@ MutationSpec = (
 def scenario(
     name: str,
     summary: str,
-    spec: Callable[[Mapping[str, Any]], Spec],
+    spec: Callable[[Values], Spec],
     defaults: Mapping[str, int],
     properties: tuple[Property, ...],
     *mutation_tests: MutationSpec,
@@ -162,7 +161,7 @@ def scenario(
     optional action weights. `never` names the witnesses, properties and action kinds expected not to occur.
     """
 
-    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+    def build(values: Values, protocol: type | None = None) -> System:
         system = cluster(spec(values), protocol or Kubernetes)
         return with_quorum_checks(system, spec(values)) if values.get(QUORUM_CHECKS.name) else system
 

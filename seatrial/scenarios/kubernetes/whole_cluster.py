@@ -3,13 +3,13 @@
 from collections.abc import Mapping, Sequence
 from functools import cache, partial
 from shlex import quote
-from typing import Any
 
 from attrs import evolve, frozen
 
 from seatrial._compat.kubernetes import step_words
 from seatrial.core._exposure import Exposure
 from seatrial.core.incidents import FailureModel
+from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario, mutation_test
@@ -59,14 +59,14 @@ MUTATION_TESTS = (
 class WholeClusterScenario(ClusterScenario):
     """A whole cluster. The parameter ``revision`` selects its model. Old files lack it, and mean 1."""
 
-    def at(self, values: Mapping[str, Any]) -> Scenario:
+    def at(self, values: Values) -> Scenario:
         if not self.is_outdated(values):
             return self
         from seatrial._compat.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
         return evolve(first_revision(self), recovery_steps=0)
 
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Values) -> Sequence[str]:
         if self.is_outdated(parameters):
             return super().describe_scope(parameters)
         values = self.with_defaults(parameters)
@@ -74,7 +74,7 @@ class WholeClusterScenario(ClusterScenario):
         extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
         return [*scope(layout.spec, self.liveness, extras, self._events_command(values), layout.endpoint)]
 
-    def _events_command(self, values: Mapping[str, Any]) -> str:
+    def _events_command(self, values: Values) -> str:
         """Return the command that searches the failures of the same cluster."""
         shown = self.display_values(values)
         defaults = self.with_defaults(self.complete({}))
@@ -93,7 +93,7 @@ class WholeClusterScenario(ClusterScenario):
                 parameter.warn_if_ambiguous(given)
         return values
 
-    def is_outdated(self, values: Mapping[str, Any]) -> bool:
+    def is_outdated(self, values: Values) -> bool:
         return values.get("revision") == 1
 
     def earlier_model(self) -> Scenario | None:
@@ -107,16 +107,16 @@ class WholeClusterScenario(ClusterScenario):
 
         return with_append_time_members(self)
 
-    def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+    def to_stored(self, values: Values) -> Values:
         if not self.is_outdated(values):
             return super().to_stored(values)
         return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
 
-    def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
+    def from_stored(self, values: Values) -> Values:
         values = {"revision": 1, **values}
         return values if self.is_outdated(values) else super().from_stored(values)
 
-    def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
+    def former_readings(self, stored: Values) -> Mapping[str, int]:
         """Return the parameters that a stored trace omits ambiguously, with their values up to release 0.6.
 
         In those releases, an omitted ``capacity`` was never raised above its default, and an omitted
@@ -156,7 +156,7 @@ class WholeClusterScenario(ClusterScenario):
             return "to let the load balancer fail, use --api-endpoint balancer"
         return {"masters": "use --control-planes", "workers": "use --worker-nodes"}.get(name)
 
-    def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
+    def impossible(self, parameters: Values) -> frozenset[str]:
         values = self.with_defaults(parameters)
         servers = values.get("members", values["control-planes"]) + values["spare-hosts"]
         return frozenset({"log-matching"} if servers == 1 else ())
@@ -173,7 +173,7 @@ class WholeClusterScenario(ClusterScenario):
             ClusterFailures.interim_goal,
         )
 
-    def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
+    def recovery(self, values: Values, system: System) -> Recovery | None:
         return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))
 
     def adopt_mutant(self, protocol: type) -> type | None:
@@ -187,11 +187,11 @@ def _adopt(protocol: type[Kubernetes]) -> type[WholeCluster]:
 
 
 def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
-    def layout(values: Mapping[str, Any]) -> Layout:
+    def layout(values: Values) -> Layout:
         values = scenario.with_defaults(values)
         return layout_of(values, chosen_nodes(values))
 
-    def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
+    def build(values: Values, protocol: type | None = None) -> System:
         return whole_cluster(layout(values), _adopt(protocol or WholeCluster))
 
     declared = (*parameters(is_external=is_external), FIRST_NODES)

@@ -24,6 +24,7 @@ from seatrial.model.kubernetes.user import User
 from seatrial.properties.kubernetes.view import KubernetesView, committed, taints_of
 from seatrial.scenarios.kubernetes.display.disabled import describe_request, disabled_reason
 from seatrial.scenarios.kubernetes.display.explanation import (
+    Locals,
     explain_duplicate,
     explain_orphan,
     explain_stall,
@@ -110,10 +111,10 @@ class KubernetesDescription(Description):
     def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
         return [*hosted(identity, local)]
 
-    def picture(self, local_states: tuple[Any, ...]) -> Picture:
+    def picture(self, local_states: Locals) -> Picture:
         return cached_picture(ClusterPicture, local_states)
 
-    def request_route(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Route | None:
+    def request_route(self, before: Locals, after: Locals, action: Any) -> Route | None:
         return route_of(before, after, action)
 
     def is_down(self, local: Any) -> bool:
@@ -145,23 +146,21 @@ class KubernetesDescription(Description):
         texts = [describe_request(item) if isinstance(item, Update) else str(item) for item in requests]
         return say("{} asks to {}", message.destination, texts)
 
-    def headlines(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Sequence[Headline]:
+    def headlines(self, before: Locals, after: Locals, action: Any) -> Sequence[Headline]:
         return [*headlines(before, after, action)]
 
     def reword(self, text: str) -> str:
         return with_program_names(plain(text))
 
-    def explain_violation(
-        self, prop: str, run: Sequence[tuple[Any, ...]], actions: Sequence[Any]
-    ) -> str | None:
+    def explain_violation(self, prop: str, run: Sequence[Locals], actions: Sequence[Any]) -> str | None:
         if prop == "no-orphaned-pods":
             return explain_orphan(run)
         return explain_duplicate(run) if prop == "at-most-one" else None
 
-    def explain_stall(self, prop: str, local_states: tuple[Any, ...]) -> str | None:
+    def explain_stall(self, prop: str, local_states: Locals) -> str | None:
         return explain_stall(prop, local_states)
 
-    def describe_faults(self, local_states: tuple[Any, ...]) -> Sequence[str]:
+    def describe_faults(self, local_states: Locals) -> Sequence[str]:
         return [*faults_in(local_states)]
 
     def process_aliases(self, identity: str) -> Sequence[str]:
@@ -171,7 +170,7 @@ class KubernetesDescription(Description):
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
         return disabled_reason(process, local, event)
 
-    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
+    def cuts(self, local_states: Locals) -> Sequence[frozenset[str]]:
         return [
             frozenset({client}) for local in local_states if isinstance(local, Faults) for client in local.cut
         ]

@@ -7,6 +7,7 @@ from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Division, Effect, FieldKind, Incident, Merging
+from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
@@ -99,7 +100,7 @@ class ClusterFailures(StagedVerbs):
 
     @staticmethod
     def parameters_for(
-        values: Mapping[str, Any], given: Collection[str], events: int, *, is_new: bool = True
+        values: Values, given: Collection[str], events: int, *, is_new: bool = True
     ) -> dict[str, Any]:
         for name in ClusterFailures.budgets:
             if name == "stops":
@@ -157,12 +158,12 @@ class ClusterFailures(StagedVerbs):
         return Division(events, kept, tuple(uncovered), tuple(exceeded))
 
     @staticmethod
-    def state_budget(values: Mapping[str, Any]) -> int:
+    def state_budget(values: Values) -> int:
         members = values.get("members", values["control-planes"]) + values["spare-hosts"]
         return STATES_WITH_ONE_MEMBER if members == 1 else STATES
 
     @staticmethod
-    def room_after(values: Mapping[str, Any], given: Collection[str], states: Locals) -> dict[str, Any]:
+    def room_after(values: Values, given: Collection[str], states: Locals) -> dict[str, Any]:
         view = view_of(states)
         if "capacity" in given or values["capacity"] != max(2, total_replicas(values)):
             return {}
@@ -184,7 +185,7 @@ class ClusterFailures(StagedVerbs):
         return list(selected)
 
     @staticmethod
-    def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
+    def assumptions(values: Values, *, is_new: bool) -> Sequence[str]:
         assumed = [
             say("{} ({})", item.text, item.remedy) if item.remedy else item.text
             for item in assumptions_of(values, is_new=is_new)
@@ -200,7 +201,7 @@ class ClusterFailures(StagedVerbs):
         return say("assumed: {}", joined("; ", assumed)), omitted
 
     @classmethod
-    def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Caveat]:
+    def caveats(cls, values: Values, *, is_new: bool) -> Sequence[Caveat]:
         omissions = [
             *OMISSIONS,
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
@@ -208,7 +209,7 @@ class ClusterFailures(StagedVerbs):
         return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
 
     @staticmethod
-    def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:
+    def remarks(values: Values, interruption: Sequence[Incident]) -> Sequence[str]:
         remarks = []
         is_spread = values["spread-zones"] or values["stateful-quorum"]
         if [incident.verb for incident in interruption] == [
@@ -223,7 +224,7 @@ class ClusterFailures(StagedVerbs):
         return remarks
 
     @staticmethod
-    def other_starts(values: Mapping[str, Any], events: int, merging: Merging) -> Iterator[dict[str, Any]]:
+    def other_starts(values: Values, events: int, merging: Merging) -> Iterator[dict[str, Any]]:
         if values[FIRST_NODES.name]:
             return
         by_host = merging is not Merging.COARSE
@@ -236,7 +237,7 @@ class ClusterFailures(StagedVerbs):
             yield {FIRST_NODES.name: nodes}
 
     @staticmethod
-    def effects(courses: Sequence[Course[Health]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
+    def effects(courses: Sequence[Course[Health]], values: Values) -> Mapping[str, Effect]:
         return effects_of(courses, ENDPOINTS[values["api-endpoint"]], values["toleration"])
 
     def health(self) -> Health:
@@ -262,7 +263,7 @@ class ClusterFailures(StagedVerbs):
     # Incidents
 
     @staticmethod
-    def incident_texts(states: tuple[Any, ...]) -> Sequence[str]:
+    def incident_texts(states: Locals) -> Sequence[str]:
         network = state_of(Network, states)
         store = state_of(ReplicatedStore, states)
         situation = Situation(view_of(states), network, store)

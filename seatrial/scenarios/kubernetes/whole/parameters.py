@@ -3,7 +3,7 @@
 import json
 from collections.abc import Mapping, Sequence
 from functools import partial
-from typing import Any, ClassVar
+from typing import ClassVar
 from warnings import warn
 
 from attrs import field, frozen
@@ -262,7 +262,7 @@ def zones_in(placement: int) -> list[str]:
     return [names[digit] for digit in digits] if set(digits) <= names.keys() else []
 
 
-def uses_readyz(values: Mapping[str, Any]) -> bool:
+def uses_readyz(values: Values) -> bool:
     """Return whether the health check asks ``/readyz``, instead of only opening the port."""
     index: int = values["health-check"]
     return HEALTH_CHECKS[index] == "readyz"
@@ -396,7 +396,7 @@ def _enough_names(values: Values) -> int:
     return int(2 * values["replicas"] + SPARE_POD_NAMES)
 
 
-def validate(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
+def validate(declared: tuple[Parameter, ...], values: Values) -> str | None:
     """Return an error message if the parameter values are inconsistent."""
     if problem := _validate_prerequisites(values):
         return problem
@@ -427,7 +427,7 @@ def _validate_prerequisites(values: Values) -> str | None:
     return None
 
 
-def _validate_zones(declared: tuple[Parameter, ...], values: Mapping[str, Any]) -> str | None:
+def _validate_zones(declared: tuple[Parameter, ...], values: Values) -> str | None:
     placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
     used = set(_named_zones(values))
     needed = [parameter for parameter in placements if parameter.size and values[parameter.size]]

@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.api.requests import Payload
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
 from seatrial.scenarios.kubernetes.display.description import KUBERNETES_DESCRIPTION, KubernetesDescription
-from seatrial.scenarios.kubernetes.display.explanation import is_whole
+from seatrial.scenarios.kubernetes.display.explanation import Locals, is_whole
 from seatrial.scenarios.kubernetes.display.links import describe_cuts, host_names
 from seatrial.scenarios.kubernetes.display.picture_cache import cached_picture
 from seatrial.scenarios.kubernetes.display.wording import with_host_names
@@ -63,12 +63,12 @@ class FullClusterDescription(KubernetesDescription):
     def fields(self, local: Any) -> Fields | None:
         return _network_fields(local) if isinstance(local, Network) else self._for(local).fields(local)
 
-    def picture(self, local_states: tuple[Any, ...]) -> Picture:
+    def picture(self, local_states: Locals) -> Picture:
         if not is_whole(local_states):
             return super().picture(local_states)
         return cached_picture(WholeClusterPicture, local_states)
 
-    def play_console(self, local_states: tuple[Any, ...]) -> type[Console] | None:
+    def play_console(self, local_states: Locals) -> type[Console] | None:
         return WholeClusterConsole if is_whole(local_states) else None
 
     def hosted(self, identity: str, local: Any) -> Sequence[Hosted]:
@@ -77,7 +77,7 @@ class FullClusterDescription(KubernetesDescription):
             return super().hosted(identity, local)
         return [Hosted(self.process(identity), "raft", figure, self.is_down(local))]
 
-    def headlines(self, before: tuple[Any, ...], after: tuple[Any, ...], action: Any) -> Sequence[Headline]:
+    def headlines(self, before: Locals, after: Locals, action: Any) -> Sequence[Headline]:
         if not is_whole(before):
             return super().headlines(before, after, action)
         return [evolve(item, text=self.reword(item.text)) for item in headlines(before, after, action)]
@@ -92,7 +92,7 @@ class FullClusterDescription(KubernetesDescription):
             else RAFT_DESCRIPTION.message(message)
         )
 
-    def cuts(self, local_states: tuple[Any, ...]) -> Sequence[frozenset[str]]:
+    def cuts(self, local_states: Locals) -> Sequence[frozenset[str]]:
         links = (
             link for local in local_states if isinstance(local, Environment) for link in local.two_way_cuts
         )

@@ -5,10 +5,9 @@ goal must hold. `_Recovery._judge` evaluates the goal on the current state befor
 Test requests and races are undone afterwards, so that they do not affect the rest of the check.
 """
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
-from typing import Any
+from collections.abc import Callable, Iterator, Sequence
 
-from seatrial.core.parameter import MAX_SIZE
+from seatrial.core.parameter import MAX_SIZE, Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import OutOfStepsError, Procedure, Recovery, Stall
 from seatrial.core.system import Action
@@ -62,7 +61,7 @@ INTERVAL = 5
 OPERATIONS = ("submit", "scale", "delete", "force-delete", "pin", "change", "join", "backup", "restore")
 
 
-def recovery_of(values: Mapping[str, Any]) -> Recovery:
+def recovery_of(values: Values) -> Recovery:
     """Return the recovery check of a cluster with these parameters."""
     most_replicas = values["replicas"]
     if values["operations"]:
