@@ -162,8 +162,9 @@ def _write(  # noqa: PLR0911  # one return per case
 
 
 def _removal(pod: Pod, requests: Sequence[Request]) -> str:
-    for request in instances(Delete, requests):
-        if request.force and request.key == pod.key and request.uid in {0, pod.uid}:
+    forced = (request for request in requests if isinstance(request, Delete) and request.force)
+    for request in forced:
+        if request.key == pod.key and request.uid in {0, pod.uid}:
             return say("evict {} by force" if request.evict else "delete {} by force", pod.name)
     return say("remove {}", pod.name)
 

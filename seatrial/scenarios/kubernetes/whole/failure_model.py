@@ -335,7 +335,7 @@ class ClusterFailures(StagedVerbs):
         """Write through each API server and etcd member. Return why a write fails, or None."""
         if not self._pool:
             self._write(None, None)
-        self._all_writes_succeed(self._routes(self._pool))
+        self._all_writes_succeed(self._routes(self._pool))  # the goal judges the last write
         return writes_succeed(self.script.locals)
 
     def _try_new_pod(self, *, on_every_node: bool) -> str | None:

@@ -53,6 +53,7 @@ class Settling(StagedVerbs):
             self._failed_to_settle = True
 
     def _holds(self, goal: Property) -> bool:
+        """Return whether the current state meets a goal."""
         return goal(self.script.locals) is None
 
     def _comes_to_rest(self, start: int) -> bool:
