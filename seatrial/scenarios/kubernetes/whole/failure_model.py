@@ -6,7 +6,7 @@ from typing import Any, ClassVar
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import Course, Division, Effect, FieldKind, Incident, Merging
+from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
@@ -91,9 +91,6 @@ class ClusterFailures(StagedVerbs):
         *("operations", "forced-deletions", "member-changes", "intrusions"),
     )
 
-    is_usual = staticmethod(has_coarse_key)
-    diagnose = staticmethod(diagnose)
-
     def __init__(self, script: Script, memo: set[Hashable]) -> None:
         super().__init__(script)
         self._idle = memo
@@ -175,6 +172,10 @@ class ClusterFailures(StagedVerbs):
         return {"capacity": wanted + 1} if wanted >= values["capacity"] else {}
 
     @staticmethod
+    def is_usual(states: Locals) -> bool:
+        return has_coarse_key(states)
+
+    @staticmethod
     def categories_for(given: Collection[str], selected: Collection[str] | None) -> Sequence[str]:
         if selected is None:
             # A story that has stopped a program has not asked for more stops.
@@ -207,6 +208,10 @@ class ClusterFailures(StagedVerbs):
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
         ]
         return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
+
+    @staticmethod
+    def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:
+        return diagnose(values, view, outage, goal)
 
     @staticmethod
     def remarks(values: Values, interruption: Sequence[Incident]) -> Sequence[str]:
