@@ -2,7 +2,7 @@
 
 import inspect
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from fractions import Fraction
 from types import ModuleType
@@ -18,6 +18,7 @@ from seatrial.core.property import Property, instances_in
 from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.support._context import set_variable
 from seatrial.support.bindings import is_cached_function
 from seatrial.support.former import former_fields
 
@@ -61,14 +62,9 @@ class Lemma:
 _OBSERVER: ContextVar[Callable[[Lemma], None] | None] = ContextVar("lemma_observer", default=None)
 
 
-@contextmanager
-def observe_lemmas(on_lemma: Callable[[Lemma], None] | None) -> Iterator[None]:
+def observe_lemmas(on_lemma: Callable[[Lemma], None] | None) -> AbstractContextManager[None]:
     """Call `on_lemma` with every lemma that `lemma` creates within the block."""
-    token = _OBSERVER.set(on_lemma)
-    try:
-        yield
-    finally:
-        _OBSERVER.reset(token)
+    return set_variable(_OBSERVER, on_lemma)
 
 
 def _format_values(values: Mapping[str, Any]) -> str:

@@ -20,6 +20,7 @@ from weakref import WeakValueDictionary
 import z3
 from z3 import And, ArithRef, BoolRef, Int
 
+from seatrial.support._context import set_variable
 from seatrial.support.bindings import Binding, rebound
 
 DIAGRAM = re.compile(r" in Venn\(.*?\)")
@@ -167,12 +168,8 @@ def free_variables(formula: Any) -> list[Any]:
 @contextmanager
 def strict_truth_values() -> Iterator[None]:
     """Make Z3's own formulas raise TypeError on conversion to bool too, within the block and its thread."""
-    token = _IS_STRICT.set(True)
-    try:
-        with rebound([Binding(BoolRef, "__bool__", _truth_value)]):
-            yield
-    finally:
-        _IS_STRICT.reset(token)
+    with set_variable(_IS_STRICT, value=True), rebound([Binding(BoolRef, "__bool__", _truth_value)]):
+        yield
 
 
 def _truth_value(formula: Any) -> bool:
@@ -204,8 +201,9 @@ def _symbolic_ints_in(term: Any) -> list[SymbolicInt]:
 
 def _wrap_int(expression: Any) -> SymbolicInt:
     result = SymbolicInt(expression.as_ast(), expression.ctx)
-    for variable in _symbolic_ints_in(result) if result.is_real() else ():
-        variable.has_fractions = True
+    if result.is_real():
+        for variable in _symbolic_ints_in(result):
+            variable.has_fractions = True
     replace = ON_RESULT.get()
     return replace(result) if replace else result
 

@@ -8,6 +8,7 @@ from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Result
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
+from seatrial.support._context import set_variable
 from seatrial.support.text import Identifier, say
 
 
@@ -23,11 +24,8 @@ def with_order_budget(system: System, engine: Engine, search: Callable[[], Resul
     from seatrial.objects.runtime._budget import BUDGET, OrderBudget  # noqa: PLC0415  # only for Python models
 
     budget = OrderBudget()
-    token = BUDGET.set(budget)
-    try:
+    with set_variable(BUDGET, budget):
         result = search()
-    finally:
-        BUDGET.reset(token)
     lines = tuple(sorted(budget.sampled_lines))
     if lines and result.violation is None:  # a passing test shows no report
         warn_without_raising(describe_sampled_orders(lines), stacklevel=1)

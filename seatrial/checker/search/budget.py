@@ -7,8 +7,8 @@ model or a property, runs under `Budget.call`, where a watchdog interrupts it sh
 
 import gc
 import sys
-from collections.abc import Callable, Iterator
-from contextlib import AbstractContextManager, contextmanager
+from collections.abc import Callable
+from contextlib import AbstractContextManager
 from contextvars import ContextVar
 from math import inf
 from pathlib import Path
@@ -20,6 +20,7 @@ from seatrial.checker.search._stop import OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, describe_exception
+from seatrial.support._context import set_variable
 from seatrial.support.clock import clock
 from seatrial.support.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
@@ -90,21 +91,12 @@ def _earliest(seconds: float | None) -> _Deadline:
     return min(_deadline.get(), _NEVER if seconds is None else _Deadline(clock.now() + seconds, seconds))
 
 
-@contextmanager
-def _until(deadline: _Deadline) -> Iterator[None]:
-    token = _deadline.set(deadline)
-    try:
-        yield
-    finally:
-        _deadline.reset(token)
-
-
 def time_limit(seconds: float | None) -> AbstractContextManager[None]:
     """Give all budgets created in a block one deadline, counted from this call.
 
     An earlier enclosing deadline still applies.
     """
-    return _until(_earliest(seconds))
+    return set_variable(_deadline, _earliest(seconds))
 
 
 def ending_early(seconds: float) -> AbstractContextManager[None]:
@@ -113,7 +105,7 @@ def ending_early(seconds: float) -> AbstractContextManager[None]:
     A search that reaches the earlier deadline still reports the original time limit.
     """
     deadline = _deadline.get()
-    return _until(deadline._replace(at=deadline.at - seconds))
+    return set_variable(_deadline, deadline._replace(at=deadline.at - seconds))
 
 
 def overtime() -> AbstractContextManager[None]:
@@ -122,7 +114,7 @@ def overtime() -> AbstractContextManager[None]:
     This leaves time to report results that were already found.
     """
     deadline = _deadline.get()
-    return _until(deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
+    return set_variable(_deadline, deadline._replace(at=max(deadline.at, clock.now() + 2 * deadline.grace)))
 
 
 class Budget:
