@@ -56,10 +56,7 @@ def check_liveness(
     which has the worst of their statuses.
     """
     started = monotonic()
-    counterexamples: dict[str, Violation] = {}
-    parts: list[tuple[LivenessResult, Violation | None]] = [(LivenessResult("unchecked"), None)] * len(
-        liveness
-    )
+    parts = [LivenessResult("unchecked")] * len(liveness)
     budget = Budget(limits)
     stop = None
     try:
@@ -68,26 +65,21 @@ def check_liveness(
                 parts[index] = budget.call(partial(_check_property, graph, prop))
     except LimitReached as error:
         stop = error.stop.during_liveness_analysis()
-    outcomes: dict[str, tuple[LivenessResult, Violation | None]] = {}
+    outcomes: dict[str, LivenessResult] = {}
     for prop, part in zip(liveness, parts, strict=True):
-        outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=lambda pair: pair[0].rank)
-    for outcome, violation in outcomes.values():
-        if violation is not None:
-            counterexamples.setdefault(outcome.status, violation)
-    statuses = {name: outcome.status for name, (outcome, _) in outcomes.items()}
+        outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=LivenessResult.rank)
+    statuses = {name: outcome.status for name, outcome in outcomes.items()}
     unchecked = [name for name, status in statuses.items() if status == "unchecked"]
     undecided = Stop(StopReason.UNDECIDED, UNDECIDED_ON_QUOTIENT.format(" and ".join(unchecked)))
-    worst = next(
-        (verdict for verdict in (Verdict.VIOLATED, Verdict.UNDETERMINED) if verdict.value in counterexamples),
-        None,
-    )
+    worst = min(outcomes.values(), key=LivenessResult.rank, default=LivenessResult("holds"))
+    verdict = Verdict.INCOMPLETE if unchecked else result.verdict
     return evolve(
         result,
-        verdict=worst or (Verdict.INCOMPLETE if unchecked else result.verdict),
-        violation=None if worst is None else counterexamples[worst.value],
+        verdict=verdict if worst.violation is None else Verdict(worst.status),
+        violation=worst.violation,
         violated=tuple(sorted(name for name, status in statuses.items() if status == "violated")),
         liveness=statuses,
-        untriggered=tuple(name for name, (outcome, _) in outcomes.items() if not outcome.was_triggered),
+        untriggered=tuple(name for name, outcome in outcomes.items() if not outcome.was_triggered),
         stop=(stop or undecided) if unchecked else result.stop,
         seconds=result.seconds + monotonic() - started,
     )
@@ -98,21 +90,21 @@ class LivenessResult:
     """The status of a liveness property, with a `run` of transition indices as evidence.
 
     The run repeats ``run[loop:]``, or ends at a bound if `loop` is None. A property that was never triggered
-    holds vacuously.
+    holds vacuously. `violation` is the run as a counterexample, once it has been validated.
     """
 
     status: LivenessStatus
     run: tuple[int, ...] = ()
     loop: int | None = None
     was_triggered: bool = True
+    violation: Violation | None = None
 
-    @property
     def rank(self) -> tuple[int, bool]:
-        """A sort key that puts the worst result first, for combining properties that have the same name."""
+        """Return a sort key that puts the worst result first."""
         return ("violated", "undetermined", "unchecked", "holds").index(self.status), not self.was_triggered
 
 
-def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[LivenessResult, Violation | None]:
+def _check_property(graph: Graph, prop: LivenessProperty) -> LivenessResult:
     """Return the status of a property and its validated counterexample, if any.
 
     A quotient loses the identity of messages between loop iterations, so message fairness is approximated:
@@ -134,8 +126,8 @@ def _check_property(graph: Graph, prop: LivenessProperty) -> tuple[LivenessResul
             break
         violation = _validated_counterexample(graph, prop, outcome)
         if violation is not None:
-            return outcome, violation
-    return outcome if outcome.status == "holds" else evolve(outcome, status="unchecked"), None
+            return evolve(outcome, violation=violation)
+    return outcome if outcome.status == "holds" else evolve(outcome, status="unchecked")
 
 
 def _validated_counterexample(
