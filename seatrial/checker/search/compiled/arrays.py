@@ -94,6 +94,22 @@ def resized(array: Array, shape: tuple[int, ...], fill: int = 0) -> Array:
     return larger
 
 
+def mask_of(size: int, indexes: list[int] | Array) -> Array:
+    """Return a Boolean array of length `size` that is true only at `indexes`."""
+    mask = np.zeros(size, bool)
+    mask[indexes] = True
+    return mask
+
+
+def sorted_distinct(keys: Array) -> Array:
+    """Return the sorted distinct keys.
+
+    `np.unique` is ten times slower on large arrays, and imports `numpy.ma`, which is slow too.
+    """
+    keys = np.sort(keys)
+    return keys[np.concatenate([[True], keys[1:] != keys[:-1]])] if len(keys) else keys
+
+
 class KeyMap:
     """A hash map with nonzero 64-bit keys."""
 

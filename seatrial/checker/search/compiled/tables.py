@@ -19,7 +19,7 @@ from typing import Any
 import numpy as np
 
 from seatrial.checker.search.compiled import kernels
-from seatrial.checker.search.compiled.arrays import Array, GrowableArray, KeyMap
+from seatrial.checker.search.compiled.arrays import Array, GrowableArray, KeyMap, sorted_distinct
 from seatrial.checker.search.compiled.fingerprints import ValueHasher
 from seatrial.checker.search.compiled.kernels.program import (
     BLOOM_BITS,
@@ -306,8 +306,7 @@ class Tables:
 
         Return the distinct pairs as sorted keys, ``local << 32 | event``. This replaces `program`.
         """
-        keys: Array = np.sort(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
-        keys = keys[np.diff(keys, prepend=-1) != 0]  # `np.unique` would import `numpy.ma`, which is slow
+        keys = sorted_distinct(missing[:, 0].astype(np.int64) << 32 | missing[:, 1])
         local_states, events = keys >> 32, keys & 0xFFFFFFFF
         outcomes = np.array(self._evaluate(local_states.tolist(), events.tolist()), np.int32)
         self._reactions_digest.update(keys.tobytes() + outcomes.tobytes())

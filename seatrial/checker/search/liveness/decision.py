@@ -24,6 +24,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.compiled.arrays import mask_of
 from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.fairness import (
     NO_UNIT,
@@ -160,13 +161,11 @@ def decide(graph: Graph, prop: LivenessProperty, granularity: Grouping = Groupin
         entry, stem = found
         loop = LoopBuilder(graph, units, component == component[entry], pruned, condition.visit).build(entry)
         return LivenessResult("violated", (*stem, *loop), len(stem))
-    is_at_bound = np.zeros(graph.size, bool)
-    is_at_bound[pruned[:, 0]] = True
-    found = (
-        shortest_path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided) if len(pruned) else None
-    )
-    if found is not None:
-        return LivenessResult("undetermined", tuple(found[1]))
+    if len(pruned):
+        is_at_bound = mask_of(graph.size, pruned[:, 0])
+        found = shortest_path(graph, is_at_bound, np.zeros(1, np.int64), condition.undecided)
+        if found is not None:
+            return LivenessResult("undetermined", tuple(found[1]))
     return LivenessResult("holds", was_triggered=condition.is_triggered)
 
 

@@ -17,6 +17,7 @@ from enum import Enum
 import numpy as np
 from attrs import frozen
 
+from seatrial.checker.search.compiled.arrays import mask_of, sorted_distinct
 from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.components import components
 from seatrial.checker.search.liveness.validation import is_obligation, is_strongly_fair
@@ -143,12 +144,10 @@ def find_fair_components(
         sizes = np.bincount(component[undecided], minlength=graph.size)
         bad = undecided & _unfair(units, component, sizes, enabled, _Pairs(sources[taken], unit[taken]))
         if visit is not None:
-            is_visited = np.zeros(graph.size, bool)
-            is_visited[component[visit & undecided]] = True
+            is_visited = mask_of(graph.size, component[visit & undecided])
             bad |= undecided & ~is_visited[component]
         # An SCC that lost no state is fair. The others are decomposed again.
-        has_shrunk = np.zeros(graph.size, bool)
-        has_shrunk[component[bad]] = True
+        has_shrunk = mask_of(graph.size, component[bad])
         accepted = undecided & ~has_shrunk[component]
         if accepted.any():
             _, indices = np.unique(component[accepted], return_inverse=True)
@@ -182,7 +181,7 @@ def _enabled(units: Units, sources: Array, unit: Array, region: Array, pruned: A
     pairs = _Pairs(np.concatenate([sources[fair], extra[:, 0]]), np.concatenate([unit[fair], extra[:, 1]]))
     if units.are_actions:
         return pairs  # single-action units cannot produce duplicates
-    keys = _distinct(pairs.states.astype(np.int64) * units.size + pairs.units)
+    keys = sorted_distinct(pairs.states.astype(np.int64) * units.size + pairs.units)
     return _Pairs((keys // units.size).astype(np.int32), (keys % units.size).astype(np.int32))
 
 
@@ -195,27 +194,19 @@ def _unfair(units: Units, component: Array, sizes: Array, enabled: _Pairs, taken
         count = np.bincount(enabled.states, minlength=len(component))
         self_loops = np.bincount(taken.states, minlength=len(component))
         bad = is_singleton & (count > self_loops)
-        enabled, taken = (
-            enabled.where(~is_singleton[enabled.states]),
-            taken.where(~is_singleton[taken.states]),
-        )
+        enabled = enabled.where(~is_singleton[enabled.states])
+        taken = taken.where(~is_singleton[taken.states])
     if not len(enabled.states):
         return bad
     key = enabled.keys(component, units)
-    taken_keys = np.append(_distinct(taken.keys(component, units)), -1)
+    taken_keys = np.append(sorted_distinct(taken.keys(component, units)), -1)
     is_starved = taken_keys[np.searchsorted(taken_keys[:-1], key)] != key
     is_strong = units.strong[enabled.units]
     bad[enabled.states[is_starved & is_strong]] = True
     # Weak fairness applies only if the unit is enabled in every state of the SCC.
     weak = np.sort(key[is_starved & ~is_strong])
-    keys = _distinct(weak)
+    keys = sorted_distinct(weak)
     counts = np.searchsorted(weak, keys, side="right") - np.searchsorted(weak, keys)
-    is_bad = np.zeros(len(component), bool)
-    is_bad[keys[counts == sizes[keys // units.size]] // units.size] = True
+    owners = keys // units.size
+    is_bad = mask_of(len(component), owners[counts == sizes[owners]])
     return bad | is_bad[component]
-
-
-def _distinct(keys: Array) -> Array:
-    """Return the sorted distinct keys. `np.unique` is ten times slower on large arrays."""
-    keys = np.sort(keys)
-    return keys[np.concatenate([[True], keys[1:] != keys[:-1]])] if len(keys) else keys

@@ -9,6 +9,7 @@ from collections.abc import Iterable
 
 import numpy as np
 
+from seatrial.checker.search.compiled.arrays import mask_of
 from seatrial.checker.search.compiled.kernels import nearest
 from seatrial.checker.search.graph import Array, Graph
 from seatrial.checker.search.liveness.fairness import NO_UNIT, Units
@@ -27,7 +28,7 @@ def shortest_path(
         return None
     state, steps = found
     first = _source(graph, steps[0]) if steps else state
-    stem = _path_from(graph, _mask(graph, [first]), np.zeros(1, np.int64), np.ones(graph.size, bool))
+    stem = _path_from(graph, mask_of(graph.size, [first]), np.zeros(1, np.int64), np.ones(graph.size, bool))
     assert stem is not None, "every state was found from the initial one"
     return state, [*stem[1], *steps]
 
@@ -58,12 +59,6 @@ def _source(graph: Graph, step: int) -> int:
     return int(np.searchsorted(graph.starts, step, side="right")) - 1
 
 
-def _mask(graph: Graph, states: list[int] | Array) -> Array:
-    mask = np.zeros(graph.size, bool)
-    mask[states] = True
-    return mask
-
-
 class LoopBuilder:
     """Builds fair loops within the state mask `component`. Arguments are as in `find_fair_components`."""
 
@@ -71,12 +66,13 @@ class LoopBuilder:
         self, graph: Graph, units: Units, component: Array, pruned: Array, visit: Array | None
     ) -> None:
         self.graph, self.units, self.component, self.visit = graph, units, component, visit
-        leaving = np.flatnonzero(component[graph.sources()])
+        sources = graph.sources()
+        leaving = np.flatnonzero(component[sources])
         self.steps = leaving[component[graph.targets[leaving]]]
-        self.sources = graph.sources()[self.steps]
+        self.sources = sources[self.steps]
         self.unit_of_step = units.of_action[graph.labels[self.steps]]
         # The (state, unit) pairs enabled in the component, including those pruned by a bound.
-        enabled = np.stack([graph.sources()[leaving], units.of_action[graph.labels[leaving]]], axis=1)
+        enabled = np.stack([sources[leaving], units.of_action[graph.labels[leaving]]], axis=1)
         enabled = np.concatenate([enabled, pruned])
         self.enabled = enabled[np.argsort(enabled[:, 0], kind="stable")]
 
@@ -93,7 +89,7 @@ class LoopBuilder:
                 segment = self._path_to_obligation(current, outstanding, states)
             elif current != entry:
                 found = _path_from(
-                    self.graph, _mask(self.graph, [entry]), np.array([current]), self.component
+                    self.graph, mask_of(self.graph.size, [entry]), np.array([current]), self.component
                 )
                 assert found is not None, "the component is strongly connected"
                 segment = found[1]
@@ -124,10 +120,11 @@ class LoopBuilder:
         one, or reaches a state in `visit` if the loop's `states` include none yet.
         """
         is_required = np.isin(self.unit_of_step, list(outstanding))
-        targets = _mask(self.graph, self.sources[is_required])
+        targets = mask_of(self.graph.size, self.sources[is_required])
         for unit in outstanding:
             if not self.units.strong[unit]:
-                targets |= self.component & ~_mask(self.graph, self.enabled[self.enabled[:, 1] == unit, 0])
+                is_enabled = mask_of(self.graph.size, self.enabled[self.enabled[:, 1] == unit, 0])
+                targets |= self.component & ~is_enabled
         if self.visit is not None and self._needs_visit(states):
             targets |= self.visit & self.component
         found = _path_from(self.graph, targets, np.array([current]), self.component)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 import numpy as np
 
-from seatrial.checker.search.compiled.arrays import Array, GrowableArray, resized
+from seatrial.checker.search.compiled.arrays import Array, GrowableArray, mask_of, resized
 from seatrial.checker.search.compiled.kernels.program import BUCKETS, GOLDEN
 from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
 from seatrial.core.network import Messages, order_of
@@ -137,9 +137,9 @@ class Expander:
         before = self.widened(rows).take(sources, axis=0)
         targets = self._patched(before, patches)
         is_enabled = (actions[:, _NEEDS_EFFECT] == 0) | (facts[:, _SENDS] != 0) | differ(before, targets)
-        has_urgent = _any_by_row(len(rows), sources, is_enabled & (actions[:, _URGENT] != 0))
+        has_urgent = mask_of(len(rows), sources[is_enabled & (actions[:, _URGENT] != 0)])
         is_enabled &= (actions[:, _WAITS] == 0) | ~has_urgent[sources]
-        deadlocked = ~_any_by_row(len(rows), sources, is_enabled & (actions[:, _FAULT] == 0))
+        deadlocked = ~mask_of(len(rows), sources[is_enabled & (actions[:, _FAULT] == 0)])
         settings = self._settings_after(self._offers.array[offers, _SETTING], facts[:, _SENDS])
         settings_of(targets)[:] = settings
         for limits in (facts[:, _EXCEEDED], self._limits_of(settings)):
@@ -310,12 +310,6 @@ class Expander:
 def differ(before: Array, after: Array) -> Array:
     """Return a mask of the rows in which `before` and `after` differ, ignoring their settings."""
     return (before[:, RESERVED:] != after[:, RESERVED:]).any(axis=1)  # type: ignore[no-any-return]
-
-
-def _any_by_row(count: int, sources: Array, flags: Array) -> Array:
-    result = np.zeros(count, np.bool_)
-    result[sources[flags]] = True
-    return result
 
 
 def _ranges(ranges: Array) -> tuple[Array, Array]:
