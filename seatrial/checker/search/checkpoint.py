@@ -184,11 +184,9 @@ class Checkpoint(CheckpointPart):
             return
         header = read_header(self.root)
         self._compare_options(header["of"])
-        self.resume_point, self.progress, self.format = (
-            swap_names(header["mark"]),
-            header["told"],
-            header.get("format", 1),
-        )
+        self.resume_point = swap_names(header["mark"])
+        self.progress = header["told"]
+        self.format = header.get("format", 1)
         self._is_from_other_seatrial = header.get("seatrial") != seatrial_digest()
         self._written_by = str(header["of"].get(VERSION))
         self._select(header.get("generation", 0))
@@ -432,7 +430,8 @@ def _checked_files(directory: Path) -> list[Path]:
             elif name in {HEADER_FILE, f"{HEADER_FILE}.new", LOCK, SOFT_LOCK} or DATA_FILE.fullmatch(name):
                 with suppress(FileNotFoundError):  # deleted by a run that holds the lock
                     _refuse_link(entry)
-                pending += [entry] if entry.is_dir() else []
+                if entry.is_dir():
+                    pending.append(entry)
                 files.append(entry)
     return files
 

@@ -17,7 +17,9 @@ def enumerate_initial_states(system: System, budget: Budget, on_progress: Progre
     """Make a system compute its initial states, if it has several. Raises LimitReached to give up."""
     started = monotonic()
     for kind in system.kinds:
-        for found, _ in enumerate(kind.prepare() if kind.prepare and not budget.reached(1) else (), 1):
+        if kind.prepare is None or budget.reached(1):
+            continue
+        for found, _ in enumerate(kind.prepare(), 1):
             if found % PROGRESS_INTERVAL == 0:
                 on_progress(Progress(found, 0, 0, found, monotonic() - started))
                 if reason := budget.reached(found if found > MIN_BATCH else 0):

@@ -16,9 +16,9 @@ MAX_BOUNDS = 31
 
 def check_width(system: System, messages: int) -> None:
     """Raise WrongUsage if a state with this many messages could have too many candidate actions."""
-    static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
-    candidates = static + messages * sum(for_message is not None for _, for_message in system.action_table)
-    check_candidates(candidates)
+    static = sum(len(kind.static) for kind in system.kinds)
+    message_kinds = sum(kind.for_message is not None for kind in system.kinds)
+    check_candidates(static + messages * message_kinds)
 
 
 def check_candidates(candidates: int) -> None:

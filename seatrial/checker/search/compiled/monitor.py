@@ -100,7 +100,7 @@ class PropertyMonitor:
         """Evaluate the properties on each new argument that the kernels have reported since the last call."""
         self._check_flagged()
         for worker in workers:
-            self._check_pairs([*add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs)])
+            self._check_pairs(add_new_keys(worker.pairs.drain()[0].tolist(), self._known_pairs))
         for worker in workers:
             keys, rows = worker.combinations.drain()
             for view in range(len(self._tables.views)):
@@ -143,12 +143,9 @@ class PropertyMonitor:
     def _check_flagged(self) -> None:
         """Evaluate the properties on the local states, messages and steps that kernels have marked SEEN."""
         tables = self._tables
-        flag_arrays = (tables.program.local_seen, tables.program.message_seen, tables.program.taken)
-        new_locals, new_messages, new_outcomes = (
-            np.flatnonzero(flags == SEEN).tolist() for flags in flag_arrays
-        )
-        for flags, new in zip(flag_arrays, (new_locals, new_messages, new_outcomes), strict=True):
-            flags[new] = CHECKED
+        new_locals = _take_seen(tables.program.local_seen)
+        new_messages = _take_seen(tables.program.message_seen)
+        new_outcomes = _take_seen(tables.program.taken)
         for value_id in new_locals:
             self._check_local(value_id)
         for value_id in new_messages:
@@ -334,6 +331,13 @@ class PropertyMonitor:
                 if any(observation.is_violation for observation in observations):
                     return index
         return None
+
+
+def _take_seen(flags: Array) -> list[int]:
+    """Change the flags that are SEEN to CHECKED, and return their indexes."""
+    indexes: list[int] = np.flatnonzero(flags == SEEN).tolist()
+    flags[indexes] = CHECKED
+    return indexes
 
 
 def _key(first: int, second: int) -> int:

@@ -110,12 +110,10 @@ def _restore(search: Expansion, store: DiskStore, record: Any) -> Position:
     if current["width"] != following["width"] or record["done"] > current["size"]:
         raise store.checkpoint.damaged("its levels do not match")
     if record.get("shared"):  # the nodes have the rows
-        level, next_level = (
-            store.level(len(search.system.processes)),
-            store.level(len(search.system.processes)),
-        )
+        width = len(search.system.processes)
+        level = store.level(width)
         level.size = current["size"]
-        return level, next_level, 0
+        return level, store.level(width), 0
     search.levels = [store.restore_level(stored, search.tables) for stored in earlier]
     level = store.restore_level(current, search.tables, 0 if search.keeps_rows else record["done"])
     return level, store.restore_level(following, search.tables), record["done"]
@@ -190,12 +188,10 @@ class Baseline:
                 reason = OTHER_VALUES
         # Renaming a message can reorder a level. Its first rows are then other states, with other totals.
         if reason and self.done:
-            is_same_order = self._parents.has_same_prefix(self._store.parents, self._complete_states() - 1)
+            complete_states = sum(self._sizes[: self.depth + 1])
+            is_same_order = self._parents.has_same_prefix(self._store.parents, complete_states - 1)
             return reason if is_same_order else None
         return reason
-
-    def _complete_states(self) -> int:
-        return int(sum(self._sizes[: self.depth + 1]))
 
 
 def _has_same_names(search: Expansion, record: Any) -> bool:

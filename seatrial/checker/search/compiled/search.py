@@ -111,7 +111,6 @@ class Exploration(Expansion):
 
     baseline: "Baseline | None" = None
     """The stored search that this one is rebuilding, until it has caught up."""
-    may_use_leaves = False
     _large_sets: "list[Field] | None" = None
     leaves: "LeafSearch | None" = None
     """The leaf search, if it has taken over and produced the result."""
@@ -133,7 +132,7 @@ class Exploration(Expansion):
         """The system of objects, if this is a Python model."""
         is_plain = self._source is not None and batches_of(system.react) is not None
         self.may_use_leaves = is_local and is_plain and not symmetric
-        self.symmetric, self.is_closed_under_renaming = symmetric, False
+        self.symmetric = symmetric
         super().__init__(system, properties, store or StateStore(), workers, symmetric=symmetric)
         self.limits, self.on_progress, self.until = limits, on_progress, until
         # A store on disk manages its own memory: only the machine's capacity stops that search.
@@ -263,8 +262,6 @@ class Exploration(Expansion):
         block, offset, _ = level.span(level.reserve(1), 1)
         block[offset] = self.tables.row_of(first, width)
         self.store.begin(*self.tables.fingerprint_rows(block[offset : offset + 1]))
-        # If the initial state is symmetric, every renaming of a reachable state is reachable.
-        self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(first)
         self.monitor.check_initial(first)
         if self.system.kinds and self.system.kinds[0].prepare and not self.limits.reached(1, 0):
             self._tabulate_starts(block[offset, : len(first.locals)])
@@ -298,10 +295,7 @@ class Exploration(Expansion):
         from seatrial.checker.search.compiled.resume import resume  # noqa: PLC0415  # rarely needed
 
         restored, self.baseline = resume(self, self.digest)
-        if restored is None:
-            return self._begin()
-        self.is_closed_under_renaming = self.symmetric and self.tables.is_symmetric(self.system.initial())
-        return restored
+        return restored or self._begin()
 
     def _compare_with_baseline(self, level: Level, next_level: Level, done: int) -> None:
         """Once a rebuild has caught up with the stored search, compare them and replace the checkpoint."""
@@ -455,6 +449,10 @@ class Exploration(Expansion):
 
     def _result(self, violation: Violation | None) -> Result:
         verdict = verdict_of(violation, self.stop)
+        unreduced_states = None
+        # If the initial state is symmetric, every renaming of a reachable state is reachable.
+        if verdict is Verdict.HOLDS and self.symmetric and self.tables.is_symmetric(self.system.initial()):
+            unreduced_states = self.orbits
         return Result(
             verdict=verdict,
             engine=ENGINE,
@@ -468,9 +466,7 @@ class Exploration(Expansion):
             witnesses=self.monitor.witnesses,
             stop=self.stop,
             workers=self.pool.threads,
-            unreduced_states=self.orbits
-            if self.is_closed_under_renaming and verdict is Verdict.HOLDS
-            else None,
+            unreduced_states=unreduced_states,
             collision_probability=collision_probability(
                 self.states, self.transitions, self.monitor.combinations
             ),
@@ -480,7 +476,7 @@ class Exploration(Expansion):
 
     def _taken_kinds(self) -> Counter[str]:
         """Return how many steps were taken of each kind of action."""
-        kinds = Counter(dict.fromkeys((action.kind for action in self.tables.actions), 0))
-        for action, count in zip(self.tables.actions, self.action_counts().tolist(), strict=False):
+        kinds = Counter[str]()
+        for action, count in zip(self.tables.actions, self.action_counts().tolist(), strict=True):
             kinds[action.kind] += count
         return kinds

@@ -66,7 +66,7 @@ def renamings(system: System, *, symmetric: bool) -> tuple[Renaming, ...]:
             f"but this system has {group_size(system):,}. "
             "Omit it, or use fewer interchangeable ids"
         )
-    choices = [list(permutations(group)) for group in system.symmetries]
+    choices = map(permutations, system.symmetries)
     return tuple(_renaming(system.symmetries, chosen) for chosen in product(*choices))
 
 

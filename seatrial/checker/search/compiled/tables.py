@@ -133,8 +133,8 @@ class Tables:
         self.sorted_message_ids: list[int] = []  # message ids in sort order
         self._ranks: Array = np.zeros(1, np.int32)
 
-        static = sum(len(actions) for actions, for_message in system.action_table if for_message is None)
-        message_kinds = sum(for_message is not None for _, for_message in system.action_table)
+        static = sum(len(kind.static) for kind in system.kinds)
+        message_kinds = sum(kind.for_message is not None for kind in system.kinds)
         words = max(1, -(-static // 64))
         self._arrays = {
             "message_actions": GrowableArray(np.int32, max(1, message_kinds)),

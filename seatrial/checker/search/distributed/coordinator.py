@@ -214,7 +214,7 @@ class Coordinator(SyncedExpansion, Exploration):
 
         `sizes` has the number of rows that each node should have expanded.
         """
-        ledgers = [report.ledger for report in reports if report.ledger]
+        ledgers = [report.ledger for report in reports]
         known = self.states + sum(report.new_states for report in reports)
         for subject, expected, actual in (
             ("expanded", sizes, [ledger.expanded for ledger in ledgers]),
@@ -231,7 +231,8 @@ class Coordinator(SyncedExpansion, Exploration):
         Return the index in the level of each node's first row, followed by the size of the level.
         """
         call, get, nodes = self._transport.call, self._transport.get, self._transport.nodes
-        found, total = self._found_offsets[-1], self._found_offsets[-1][-1]
+        found = self._found_offsets[-1]
+        total = found[-1]
         is_even = (
             max(map(sub, found[1:], found)) <= MAX_IMBALANCE * total / nodes + MIN_DISTRIBUTED_LEVEL // nodes
         )
@@ -241,10 +242,8 @@ class Coordinator(SyncedExpansion, Exploration):
         balanced = [total * node // nodes for node in range(nodes + 1)]
         transfers: list[list[Any]] = [[] for _ in range(nodes)]
         for sender, receiver in product(range(nodes), repeat=2):
-            first, last = (
-                max(found[sender], balanced[receiver]),
-                min(found[sender + 1], balanced[receiver + 1]),
-            )
+            first = max(found[sender], balanced[receiver])
+            last = min(found[sender + 1], balanced[receiver + 1])
             if first < last:
                 transfers[receiver].append(
                     call(sender, "export_rows", first - found[sender], last - found[sender])

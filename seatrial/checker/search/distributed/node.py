@@ -112,7 +112,7 @@ class NodeResult:
     """The (local state, event) pairs that this node evaluated without the shared log."""
     arguments: Sequence[int]
     """The journal of the node's `PropertyMonitor`, for the coordinator's checkpoint."""
-    ledger: Ledger | None = None
+    ledger: Ledger
 
 
 class SyncedExpansion(Expansion):
@@ -224,11 +224,9 @@ class SearchNode(SyncedExpansion):
         self._ledger = Ledger(np.zeros((self._nodes, 2), np.uint64))
         self._newest = self._level(self._expanding.width)
         self.transitions, self.bounds_reached, self.orbits, self.deadlocked_row = 0, 0, 0, None
-        self.taken, self.visits, self._local_queries = (
-            np.zeros(0, np.int64),
-            np.zeros(0, np.int64),
-            [NO_QUERY],
-        )
+        self.taken = np.zeros(0, np.int64)
+        self.visits = np.zeros(0, np.int64)
+        self._local_queries = [NO_QUERY]
 
     def expand(self, begin: int, end: int) -> list[Successors]:
         """Expand this node's rows `begin` to `end`, and return the successors to send to each node.

@@ -132,7 +132,8 @@ class Expander:
         sources, offers = _ranges(self._offers_of(settings_of(rows)))
         roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
         sources, offers, patches = self._runs(rows, sources, offers, roots)
-        actions = self._actions.array[self._offers.array[offers, _ACTION]]
+        action_numbers = self._offers.array[offers, _ACTION]
+        actions = self._actions.array[action_numbers]
         facts = self._patches.array[patches]
         before = self.widened(rows).take(sources, axis=0)
         targets = self._patched(before, patches)
@@ -142,15 +143,16 @@ class Expander:
         deadlocked = ~mask_of(len(rows), sources[is_enabled & (actions[:, _FAULT] == 0)])
         settings = self._settings_after(self._offers.array[offers, _SETTING], facts[:, _SENDS])
         settings_of(targets)[:] = settings
-        for limits in (facts[:, _EXCEEDED], self._limits_of(settings)):
+        setting_limits = self._limits_of(settings)
+        for limits in (facts[:, _EXCEEDED], setting_limits):
             for number in set(limits[is_enabled & (limits != 0)].tolist()):
                 self.bounds_reached.update(map(str, self._exceeded.values_[number]))
-        is_pruned = (facts[:, _EXCEEDED] != 0) | (self._limits_of(settings) != 0)
+        is_pruned = (facts[:, _EXCEEDED] != 0) | (setting_limits != 0)
         kept = np.flatnonzero(is_enabled & ~is_pruned)
         is_branch = (facts[kept, _CHOICES] != 0) | (self._offers.array[offers[kept], _IS_BRANCH] != 0)
         # In each state, `System.candidates` has all other actions before any branch.
         kept = kept[self._order(2 * sources[kept] + is_branch, offers[kept], facts[kept, _CHOICES])]
-        labels = self._offers.array[offers, _ACTION].astype(np.int64) << 32 | facts[:, _CHOICES]
+        labels = action_numbers.astype(np.int64) << 32 | facts[:, _CHOICES]
         pruned = sources[is_enabled & is_pruned], labels[is_enabled & is_pruned]
         return Steps(
             sources[kept], targets.take(kept, axis=0), actions[kept, _KIND], deadlocked, labels[kept], pruned

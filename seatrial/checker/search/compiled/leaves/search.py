@@ -120,7 +120,7 @@ class LeafSearch:
             bounds_reached=tuple(sorted(self._expander.bounds_reached)),
             witnesses=self._witnesses,
             stop=self._stop,
-            collision_probability=collision_probability(self._states, transitions, 0),
+            collision_probability=collision_probability(self._states, transitions),
             taken=self._taken,
             evaluated=frozenset(self._inspector.evaluated | self._checker.evaluated),
         )

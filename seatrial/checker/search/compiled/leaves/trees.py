@@ -19,6 +19,7 @@ up to the end of its scan. So if a run reads more, the node is replaced by a dee
 from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 
 import numpy as np
+from attrs import Factory, define
 
 from seatrial.checker.search.compiled.arrays import Array, resized
 from seatrial.objects.copying._sets import SetRead
@@ -43,16 +44,14 @@ Learn = Callable[[int, Sequence[list[int]]], tuple[Reads, int]]
 """Takes a root and a row for each side. Returns the side and column of each read, and a result."""
 
 
+@define
 class _SetNode:
     """The edges of a node that reads a large set, keyed by which of the members in `mask` the set has."""
 
-    __slots__ = ("children", "large", "mask", "name")
-
-    def __init__(self, large: LargeSet, mask: int, name: Hashable) -> None:
-        self.large = large
-        self.mask = mask
-        self.name = name
-        self.children: dict[int, int] = {}
+    large: LargeSet
+    mask: int
+    name: Hashable
+    children: dict[int, int] = Factory(dict)
 
 
 def _name_of(side_and_read: tuple[int, ColumnRead]) -> Hashable:

@@ -124,7 +124,7 @@ class Log:
 
 
 def _sum(values: Array) -> int:
-    return int(values.sum(dtype=np.int64)) if len(values) else 0
+    return int(values.sum(dtype=np.int64))
 
 
 class DiskStore(StateStore):
@@ -146,15 +146,11 @@ class DiskStore(StateStore):
         )
         self._columns: dict[str, Log] = {}
         # The file names are part of the checkpoint format.
-        self._fingerprints, self._buckets = (
-            self._column("prints", np.uint64),
-            self._column("buckets", np.uint16),
-        )
+        self._fingerprints = self._column("prints", np.uint64)
+        self._buckets = self._column("buckets", np.uint16)
         self._queries = self._column("questions", np.int64)
-        self._hashes, self._arguments = (
-            self._column("numbers", np.uint64),
-            self._column("arguments", np.int32),
-        )
+        self._hashes = self._column("numbers", np.uint64)
+        self._arguments = self._column("arguments", np.int32)
         self._journals: list[tuple[Log, array[int]]] = []
         self.parents = self._column("parents", np.uint32)
         self.predecessors = PredecessorLog(self.parents, self._column("ordinals", np.uint16))
@@ -264,7 +260,8 @@ class DiskStore(StateStore):
         self._queries.append(np.concatenate([[len(keys)], keys]))
 
     def queries(self) -> Iterator[Array]:
-        stored, offset = np.concatenate([np.empty(0, np.int64), *self._queries.chunks(0)]), 0
+        stored = self._queries.read(0, self._queries.size)
+        offset = 0
         while offset < len(stored):
             if not 0 < stored[offset] < len(stored) - offset:
                 raise self.checkpoint.damaged("questions has an invalid length")
