@@ -199,11 +199,12 @@ def _checked_factory(system: System, kind: ActionKind, repeated: set[ProcessId])
             raise WrongUsage(
                 f"the kind {kind.name} failed at {message}: {describe_exception(error)}"
             ) from error
-        if action is not None and not isinstance(action, Action):
+        if action is None:
+            return None
+        if not isinstance(action, Action):
             raise WrongUsage(f"the kind {kind.name} returned {_short_repr(action)}; return an Action or None")
-        if action is not None:
-            check_parts(action, system.processes)
-            repeated.update(_repeated(action))
+        check_parts(action, system.processes)
+        repeated.update(_repeated(action))
         return action
 
     return for_message

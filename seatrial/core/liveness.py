@@ -4,7 +4,7 @@ A liveness property requires that a goal is reached in every fair run. Each prop
 assumption; without one, a run may stop at any point.
 """
 
-from collections.abc import Callable, Hashable
+from collections.abc import Callable
 from enum import Enum
 from types import FunctionType
 from typing import Any, ClassVar
@@ -77,7 +77,7 @@ class LivenessProperty:
     fairness: Fairness
     unmet_goal: Goal = field(eq=False)
     trigger: Goal | None = field(default=None, eq=False)
-    projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
+    projection: Projection = field(default=None, eq=False)
     family: str | None = None
     """The name of the property that this is an instance of, such as ``served`` for ``served-client1``."""
     footprints: tuple[Footprint, ...] = field(default=(), eq=False, kw_only=True)

@@ -18,6 +18,9 @@ from seatrial.support.former import former_fields
 
 PropertyResult = str | None
 
+Projection = Callable[[Any], Hashable] | None
+"""Reduces a local state to the part that a property needs, as a value of the same class."""
+
 T = TypeVar("T")
 
 PROJECTION_CACHE_SIZE = 1 << 12
@@ -85,7 +88,7 @@ class Property:
     shape: Shape
     of: type
     check: Callable[..., PropertyResult] = field(eq=False)
-    projection: Callable[[Any], Hashable] | None = field(default=None, eq=False)
+    projection: Projection = field(default=None, eq=False)
     include_self: bool = False
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
     """For a step or all processes: returns whether to ignore arguments, which then do not exercise it."""
@@ -108,10 +111,6 @@ class Property:
 
 
 Decorator = Callable[[Callable[..., PropertyResult]], Property]
-
-
-Projection = Callable[[Any], Hashable] | None
-"""Reduces a local state to the part that a property needs, as a value of the same class."""
 
 
 def always(

@@ -120,11 +120,10 @@ def overridden(protocol: type, correct: type | None = None) -> tuple[str, ...]:
     return tuple(name for name in _own_names(protocol, correct) if name in rules)
 
 
-def _overridden_non_rules(protocol: type, correct: type | None) -> tuple[str, ...]:
-    """Return the overridden attributes that are neither rules nor special methods."""
+def _overridden_non_rules(protocol: type, correct: type | None, rules: tuple[str, ...]) -> tuple[str, ...]:
+    """Return the overridden attributes that are neither among the overridden `rules` nor special methods."""
     bases = protocol.__bases__ if correct is None else (correct,)
-    rules = {name for base in bases for name in rules_of(base)}
-    known = {name for base in bases for name in _current_names(base)} - rules
+    known = {name for base in bases for name in _current_names(base)}.difference(rules)
     return tuple(
         name
         for name in _own_names(protocol, correct)
@@ -134,8 +133,7 @@ def _overridden_non_rules(protocol: type, correct: type | None) -> tuple[str, ..
 
 def _own_names(protocol: type, correct: type | None) -> tuple[str, ...]:
     """Return the names that a class defines itself, or that differ from a correct ancestor."""
-    ancestors = (protocol,) if correct is None else protocol.__mro__
-    added = (cls for cls in ancestors if correct is None or cls not in correct.__mro__)
+    added = [protocol] if correct is None else [cls for cls in protocol.__mro__ if cls not in correct.__mro__]
     listed = _current_names(protocol)
     return tuple(dict.fromkeys(name for cls in added for name in vars(cls) if name in listed))
 
@@ -182,7 +180,7 @@ def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | Non
         others = [key for key, value in vars(protocol).items() if _is_helper(key, value)]
         actual = f"none (not rules: {', '.join(others)})" if others else "none"
         raise TypeError(f"a mutant must override at least one rule; {protocol.__name__} overrides {actual}")
-    if non_rules := _overridden_non_rules(protocol, correct):
+    if non_rules := _overridden_non_rules(protocol, correct, rules):
         raise TypeError(
             f"a mutant must override only rules; {protocol.__name__} overrides {', '.join(rules)} and also "
             f"{', '.join(non_rules)}; give helpers new names"

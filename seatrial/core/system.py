@@ -65,7 +65,7 @@ class Action:
     """
 
     kind: str
-    parts: tuple[tuple[ProcessId, Event], ...]
+    parts: Parts
     message: Message | None = None
     consumes: bool = True
     description: str = field(default="", eq=False)
@@ -110,6 +110,8 @@ ExceededBounds: TypeAlias = tuple[str, ...]
 Reaction: TypeAlias = tuple[Outcome, ExceededBounds] | None
 
 _Applied: TypeAlias = tuple[GlobalState, ExceededBounds] | Branching
+
+_ActionTable: TypeAlias = tuple[tuple[tuple[Action, ...], MessageAction | None], ...]
 
 
 @frozen
@@ -263,12 +265,7 @@ class System:
     reaction: Callable[[ProcessId, Local, Event], Reaction] = field(init=False, eq=False, repr=False)
     """`react`, memoized, with the bounds that its outcome exceeds."""
     _index: dict[ProcessId, int] = field(init=False, eq=False, repr=False)
-    action_table: tuple[tuple[tuple[Action, ...], MessageAction | None], ...] = field(
-        default=Factory(lambda self: _action_table(self.kinds), takes_self=True),
-        init=False,
-        eq=False,
-        repr=False,
-    )
+    action_table: _ActionTable = field(init=False, eq=False, repr=False)
     """For each kind, its static actions and its memoized `for_message`."""
     _urgent: frozenset[str] = field(init=False, eq=False, repr=False)
     _waiting: frozenset[str] = field(init=False, eq=False, repr=False)
@@ -304,6 +301,10 @@ class System:
     @_index.default
     def _process_indexes(self) -> dict[ProcessId, int]:
         return {process: index for index, process in enumerate(self.processes)}
+
+    @action_table.default
+    def _tabulate_actions(self) -> _ActionTable:
+        return tuple((kind.static, kind.for_message and cache(kind.for_message)) for kind in self.kinds)
 
     @_urgent.default
     def _urgent_kinds(self) -> frozenset[str]:
@@ -462,10 +463,6 @@ class System:
     def is_deadlocked(self, state: GlobalState) -> bool:
         """Return whether nothing but faults is enabled. A step beyond a bound counts as enabled."""
         return all(self.is_fault(action) for action, _, _ in self.actions(state))
-
-
-def _action_table(kinds: Sequence[ActionKind]) -> tuple[tuple[tuple[Action, ...], MessageAction | None], ...]:
-    return tuple((kind.static, kind.for_message and cache(kind.for_message)) for kind in kinds)
 
 
 MAX_PROCESSES = 1024
