@@ -19,7 +19,7 @@ from seatrial.checker.search.budget import memory_limit
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled.graph import explore_graph
 from seatrial.checker.search.compiled.kernels import can_share_cache, is_cached
-from seatrial.checker.search.compiled.search import search
+from seatrial.checker.search.compiled.search import Exploration, search
 from seatrial.checker.search.compiled.store.disk import UNLIMITED_MEMORY, DiskStore
 from seatrial.checker.search.compiled.symmetry import SLOW_RENAMINGS, group_size
 from seatrial.checker.search.distributed.coordinator import Coordinator
@@ -85,7 +85,17 @@ class CompiledBackend:
         """Run `Engine.explore` with the compiled engine. Return the result, and the graph if it is HOLDS."""
         precompile(system, properties)
         store, limits = self._open_store(limits)
-        return explore_graph(system, properties, limits, on_progress, workers=self.workers, store=store)
+        exploration = Exploration(
+            system,
+            properties,
+            limits,
+            on_progress,
+            until=None,
+            symmetric=False,
+            workers=self.workers,
+            store=store,
+        )
+        return explore_graph(exploration)
 
     def _connect(self, address: str, problem: Problem) -> Transport:
         from seatrial.checker.search.distributed.ray_transport import RayTransport  # noqa: PLC0415  # rarely needed

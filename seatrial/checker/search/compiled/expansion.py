@@ -43,10 +43,8 @@ class Expansion:
 
     keeps_rows = False
     """Whether expanded levels stay in `levels`, as the state graph for liveness requires."""
-    can_distribute = False
-    """Whether the search can hand levels to the nodes of a cluster."""
     shares_ids = False
-    """Whether other processes must number local states and events as this one does."""
+    """Whether this is part of a cluster, whose processes must all number local states and events alike."""
 
     def __init__(
         self,

@@ -4,7 +4,7 @@ The search stores states but no edges. Afterwards, the states are indexed by fin
 time to record the edges.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from functools import partial
 
 import numpy as np
@@ -15,28 +15,17 @@ from seatrial.checker.search.compiled.goals import evaluate_goal
 from seatrial.checker.search.compiled.kernels.expand import PRUNED
 from seatrial.checker.search.compiled.kernels.program import ORDINAL_BITS
 from seatrial.checker.search.compiled.search import Exploration
-from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import ROWS, Worker
 from seatrial.checker.search.graph import Graph, with_graph
-from seatrial.checker.search.verdict import Limits, ProgressCallback, Result
-from seatrial.core.property import Property
-from seatrial.core.system import System
+from seatrial.checker.search.verdict import Result
 
 
-def explore_graph(
-    system: System,
-    properties: Sequence[Property],
-    limits: Limits,
-    on_progress: ProgressCallback,
-    *,
-    workers: int = 1,
-    store: StateStore | None = None,
-) -> tuple[Result, Graph | None]:
-    """Run a search. Return its result, and the graph if it completed without a violation."""
-    search = Exploration(system, properties, limits, on_progress, None, False, workers, store)  # noqa: FBT003  # not symmetric
+def explore_graph(search: Exploration) -> tuple[Result, Graph | None]:
+    """Run a search that has no symmetry reduction. Return its result and, for HOLDS, the graph."""
     search.keeps_rows = True
     result = search.run()
-    return with_graph(result, limits, search.leaves.graph if search.leaves else partial(_build_graph, search))
+    build = search.leaves.graph if search.leaves else partial(_build_graph, search)
+    return with_graph(result, search.limits, build)
 
 
 def _build_graph(search: Exploration) -> Graph:

@@ -98,7 +98,7 @@ def _replay(search: Expansion, store: DiskStore, digest: Callable[[], str], expe
 
 
 def _restore(search: Expansion, store: DiskStore, record: Any) -> Position:
-    if record.get("shared") and not search.can_distribute:
+    if record.get("shared") and not search.shares_ids:
         raise WrongUsage(f"{store.checkpoint.path} holds a search on a cluster. Add --cluster to resume it.")
     if len(record["taken"]) != len(search.tables.actions):
         raise store.checkpoint.damaged("the counts of actions do not match the actions")

@@ -55,8 +55,6 @@ MAX_NODE_LOSSES = 3
 class Coordinator(SyncedExpansion, Exploration):
     """A search that delegates large levels to nodes and combines their results."""
 
-    can_distribute = True
-
     def __init__(
         self,
         problem: Problem,
