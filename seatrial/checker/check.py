@@ -28,7 +28,7 @@ from seatrial.checker.search.budget import (
     time_limit,
 )
 from seatrial.checker.search.checkpoint import CheckpointOpener
-from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import (
     Limits,
@@ -140,7 +140,7 @@ def check(
         case,
         result,
         trace,
-        symmetric=engine.symmetric,
+        symmetric=engine.symmetric and result.engine != REFERENCE,
         rule_calls=case.rule_calls(),
         unexercised=unexercised,
         primary_verdict=_qualify(case, primary, unexercised).verdict,

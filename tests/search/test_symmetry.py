@@ -8,9 +8,11 @@ import pytest
 from attrs import evolve
 from engine_oracles import build_from_catalogue
 
+from seatrial.checker.check import check
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.symmetry import Renaming
-from seatrial.core.errors import WrongUsage
+from seatrial.checker.search.engines import Engine
+from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import MutationTest
@@ -144,3 +146,10 @@ def test_a_renamed_named_tuple_keeps_its_class():
     vote = namedtuple("vote", ["voter", "term"])  # noqa: PYI024
     renamed = Renaming({(str, "n1"): "n2"}).of((vote("n1", 3),))
     assert ("n2", 3) == (renamed[0].voter, renamed[0].term)
+
+
+@pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)], ids=["symmetry", "workers"])
+def test_an_option_that_a_quotient_rules_out_gets_a_warning(engine):
+    with pytest.warns(ModelWarning, match="--symmetry and --workers have no effect"):
+        report = check("raft-partial", property="one-vote-per-term", engine=engine)
+    assert not report.as_json()["symmetry"]

@@ -14,7 +14,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
-from seatrial.core.view import NeedsMessages
+from seatrial.core.view import NeedsMessages, warn_without_raising
 from seatrial.support.former import former_fields
 
 if TYPE_CHECKING:
@@ -79,6 +79,9 @@ class Engine:
         until: str | None = None,
     ) -> Result:
         self._reject_compiled_options()
+        if self.symmetric or self.workers != 1:  # released commands pass these, so they are not refused
+            message = "--symmetry and --workers have no effect, because this model needs the reference engine"
+            warn_without_raising(message, 1)
         with fast_paths(enabled=self.name != REFERENCE):
             result = reference.search(system, properties, limits, on_progress, until)
         return _without_placeholder(system, result)
