@@ -8,6 +8,7 @@ every further run.
 
 from collections import defaultdict
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 
 from seatrial.aio.checking.outcome import Result
@@ -27,8 +28,7 @@ class Carryover:
     """
 
     def __init__(self, directory: Path, definition: Definition) -> None:
-        self._directory = directory
-        self._definition = definition
+        self._run_plan = partial(run_plan, directory, definition)
         self._state = module_state(definition)
         self.unrestored: set[str] = set()
 
@@ -44,7 +44,7 @@ class Carryover:
         def is_same() -> bool:
             observer = Observer(list, ())
             with self._state.keeping_results(are_hidden=True):
-                result = run_plan(self._directory, self._definition, plan, monitor=observer)
+                result = self._run_plan(plan, monitor=observer)
             return not result.failure and result.counts == first.counts and observer.schedule == schedule
 
         self._restore_cause(is_same)
@@ -57,7 +57,7 @@ class Carryover:
 
         def passes() -> bool:
             with self._state.keeping_results(are_hidden=False):
-                return not run_plan(self._directory, self._definition, plan).failure
+                return not self._run_plan(plan).failure
 
         return self._restore_cause(passes)
 

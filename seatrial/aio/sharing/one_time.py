@@ -13,6 +13,7 @@ real bug.
 """
 
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
 from seatrial.aio.checking.failure import Failure
@@ -40,8 +41,7 @@ class OneTimeSetup:
     """
 
     def __init__(self, directory: Path, definition: Definition) -> None:
-        self._directory = directory
-        self._definition = definition
+        self._run_plan = partial(run_plan, directory, definition)
         self._state = module_state(definition)
         self.changes: Values = {}
         self._passed: list[Plan] = []
@@ -56,7 +56,7 @@ class OneTimeSetup:
         state = self._state
         self._setup = state.setup
         try:
-            result = run_plan(self._directory, self._definition, plan, monitor=monitor)
+            result = self._run_plan(plan, monitor=monitor)
         except WrongUsage:
             raise
         except Exception:
@@ -68,7 +68,7 @@ class OneTimeSetup:
                 state.setup = Setup(values, [cell for setup in others for cell in setup.objects])
             else:
                 raise
-            result = run_plan(self._directory, self._definition, plan, monitor=monitor)
+            result = self._run_plan(plan, monitor=monitor)
         if not result.failure and state.changes.keys() - self.changes.keys():
             self._passed[1:] = [plan]  # the first and the latest that changed something new
         self.changes = state.changes | self.changes
@@ -140,7 +140,7 @@ class OneTimeSetup:
         is_adopted = False
         try:
             with suppress(Exception), state.keeping_results(are_hidden=True):  # before_run may raise
-                failure = run_plan(self._directory, self._definition, plan).failure
+                failure = self._run_plan(plan).failure
                 is_adopted = ending.is_like(failure) if ending else not failure
         finally:
             if not is_adopted:

@@ -9,6 +9,7 @@ along with the program, and when neither is reset and all plans so far are run i
 """
 
 from contextlib import suppress
+from functools import partial
 from pathlib import Path
 
 from seatrial.aio.checking.outcome import Result
@@ -31,8 +32,7 @@ class StaleResults:
     """Excuses a failure that restoring has caused, as when a counter repeats the ids of an earlier run."""
 
     def __init__(self, directory: Path, definition: Definition) -> None:
-        self._directory = directory
-        self._definition = definition
+        self._run_plan = partial(run_plan, directory, definition)
         self._state = module_state(definition)
         self._pending: list[Plan] = []
         self._has_excused = False
@@ -51,12 +51,12 @@ class StaleResults:
         if is_first or not self._state.has_stale_results():
             return result
         with self._state.keeping_results(are_hidden=True):
-            fresh = self._run(plan)
+            fresh = self._run_plan(plan)
         if fresh.failure:
             self._state.hide_results()  # or shrinking would end at a failure that they cause
             return fresh
         with self._state.keeping_results(are_hidden=False):
-            is_repeatable = result.failure.is_like(self._run(plan).failure)
+            is_repeatable = result.failure.is_like(self._run_plan(plan).failure)
         if not is_repeatable or self._fail_without_restoring():
             return result
         self._has_excused = True
@@ -87,10 +87,7 @@ class StaleResults:
         """
         while self._pending:
             with self._state.continuing():
-                result = self._run(self._pending.pop(0))
+                result = self._run_plan(self._pending.pop(0))
             if result.failure:
                 return result
         return None
-
-    def _run(self, plan: Plan) -> Result:
-        return run_plan(self._directory, self._definition, plan)

@@ -93,8 +93,9 @@ class SharedGlobals:
     """
 
     def __init__(self, directory: Path, definition: Definition, stale: StaleResults) -> None:
-        self._directory = directory
+        self._run_plan = partial(run_plan, directory, definition)
         self._definition = definition
+        self._state = module_state(definition)
         self._stale = stale
         self._runs = 0
         self._plans: list[tuple[Plan, Counter[str]]] = []
@@ -110,7 +111,7 @@ class SharedGlobals:
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
         self._opaque = OpaqueStores(definition, self._records)
-        self._installed = module_state(definition).installed
+        self._installed = self._state.installed
         self._carryover = Carryover(directory, definition)
         self._setup = OneTimeSetup(directory, definition)
         self.failed: tuple[Plan, Result] | None = None
@@ -123,7 +124,7 @@ class SharedGlobals:
         out that restoring too much or too little state has caused the failure.
         """
         self._runs += 1
-        module_state(self._definition).count_next_run()
+        self._state.count_next_run()
         is_observed = self._runs.bit_count() == 1
         observer = Observer(self._start_observing, self._changed, self._opaque.scan) if is_observed else None
         with self._opaque.watching_imports():
@@ -136,7 +137,7 @@ class SharedGlobals:
         if self._first_run is None and observer is not None:
             self._first_run = (plan, result, observer.schedule)
         elif result.failure and result.failure.title != STALLED and self._carryover.explains_failure(plan):
-            result = run_plan(self._directory, self._definition, plan)
+            result = self._run_plan(plan)
         self.failed = (plan, result) if result.failure else None
         if self._first_run and self._runs in COMPARED_AFTER and not result.failure:
             self._carryover.compare(*self._first_run)
@@ -163,12 +164,12 @@ class SharedGlobals:
         if not environment.changed or environment.is_shared:
             return False
         observer = Observer(self._find_cells, self._changed)
-        run_plan(self._directory, self._definition, plan, monitor=observer)
+        self._run_plan(plan, monitor=observer)
         _add_changes(self._changed, observer.changed)
         if not observer.changed or self._run_separately(plan, observer.changed, with_records=True).failure:
             return False
         environment.is_shared = True
-        if failure.is_like(run_plan(self._directory, self._definition, plan).failure):
+        if failure.is_like(self._run_plan(plan).failure):
             environment.is_shared = False
         return environment.is_shared
 
@@ -196,14 +197,14 @@ class SharedGlobals:
         notes = []
         if shared := (self._causes if self.failed else self._written):
             notes.append(f"globals that hosts share (see host.import_private): {_listed(shared)}")
-        unrestored = module_state(self._definition).unrestored().union(self._leftovers)
+        unrestored = self._state.unrestored().union(self._leftovers)
         if unrestored and not (self.failed and self._runs == 1):
             notes.append(f"globals that outlive a run unless before_run resets them: {_listed(unrestored)}")
         lasting = {name for cell in self._installed.changed() for name in cell.changes_since(cell.initial)}
         lasting -= self._written
         if lasting and not self.failed:  # `Carryover` has seen the run fail without their state
             notes.append(f"globals of packages that outlive a run: {_listed(lasting)}")
-        if not self.failed and (copied := module_state(self._definition).registries.copied):
+        if not self.failed and (copied := self._state.registries.copied):
             notes.append(f"registries of which each host has a copy: {_listed(copied)}")
         return "; ".join(notes)
 
@@ -224,7 +225,7 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
-        if guards := self._setup.names(module_state(self._definition).guards):
+        if guards := self._setup.names(self._state.guards):
             warn(
                 f"{self._definition.name}: a run fails if {_listed(guards)} is restored, so it was kept. The "
                 "code that it guards was not fuzzed again, which can hide bugs. Move one-time setup to "
@@ -232,7 +233,7 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
-        unrestored = module_state(self._definition).growing_caches() | self._carryover.unrestored
+        unrestored = self._state.growing_caches() | self._carryover.unrestored
         caches = (cell for cell in self._installed.cells if isinstance(cell, BoundedCache))
         unrestored.update(name for cell in caches if not cell.can_copy for name in cell.unrestored())
         reset = self._records.named_by_before_run
@@ -317,7 +318,7 @@ class SharedGlobals:
         self, plan: Plan, paths: Collection[str], kind: type[Duplicator], start_copying: Callable[[], Copier]
     ) -> Result:
         separator = partial(kind, start_copying=start_copying)
-        with module_state(self._definition).keeping_results(are_hidden=False):
+        with self._state.keeping_results(are_hidden=False):
             return self._run_separately(plan, paths, with_records=False, kind=separator)
 
     def _hidden_paths(self) -> set[str]:
@@ -337,7 +338,7 @@ class SharedGlobals:
             WrongUsage: The cause is an asyncio lock, event or queue that the hosts share.
         """
         observer = PrimitiveObserver(self._find_cells, self._changed)
-        result = run_plan(self._directory, self._definition, plan, monitor=observer)
+        result = self._run_plan(plan, monitor=observer)
         _add_changes(self._changed, observer.changed)
 
         def is_cause(paths: Collection[str], *, with_records: bool = False) -> bool:
@@ -549,7 +550,7 @@ class SharedGlobals:
                 if cell.path in self._changed:
                     cleanup.callback(cell.write, cell.read())
                     cell.write(self._first_content(cell))
-            return run_plan(self._directory, self._definition, plan, monitor=separator)
+            return self._run_plan(plan, monitor=separator)
 
     def _first_content(self, cell: Cell) -> Content:
         """Return the content that a cell must have at the start of a repeated run.
@@ -558,7 +559,7 @@ class SharedGlobals:
         collections that are restored anyway, and variables that only ``before_run`` has changed.
         """
         changed = self._changed[cell.path]
-        if type(cell) is Cell and module_state(self._definition).watches(cell):
+        if type(cell) is Cell and self._state.watches(cell):
             return cell.read()
         if cell.path in changed or not isinstance(cell, Namespace):
             return cell.initial
