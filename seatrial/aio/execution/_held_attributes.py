@@ -10,7 +10,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from seatrial.aio.definition import Definition
-from seatrial.aio.restoring.cells import attributes
+from seatrial.aio.restoring.cells import attributes, is_same
 from seatrial.objects.inspection.origin import is_user_class
 
 PREFIX = "self."
@@ -62,7 +62,7 @@ class HeldAttributes:
         """Yield the short description and the message of each warning."""
         for (name, identity), hosts in self._holders.items():
             initial = self._initial[name, identity]
-            has_changed = [*map(id, _parts(initial[0], DEPTH))] != [*map(id, initial)]
+            has_changed = not is_same(list(_parts(initial[0], DEPTH)), initial)
             if len(hosts) > 1 and has_changed:
                 path = f"{PREFIX}{name}"
                 message = (

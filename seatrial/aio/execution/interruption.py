@@ -23,7 +23,7 @@ from typing import Any, NoReturn
 
 from seatrial.aio.kernel.current import is_own, program_frames
 from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.restoring.cells import Cell, Namespace
+from seatrial.aio.restoring.cells import Cell, Namespace, package_of, reset_cells
 from seatrial.registry.modules import is_installed
 
 MAX_RETRIES = 20
@@ -87,9 +87,7 @@ class Interruption:
         loop = self._loop
         if self._retries > MAX_RETRIES:
             sys.settrace(self._tracer)
-        for cell in self._records:
-            if cell.changes_since(cell.initial):
-                cell.write(cell.initial)
+        reset_cells(self._records)
         loop.machine.on_write = None
         loop.machine.restore_disk()
         loop.world.is_stopped = False
@@ -130,7 +128,7 @@ def _records(test: object) -> Iterator[Cell]:
 
 
 def _is_of_user(cls: type) -> bool:
-    package = cls.__module__.partition(".")[0]
+    package = package_of(cls.__module__)
     if package == "seatrial" or package in sys.stdlib_module_names:
         return False
     return not is_installed(getattr(sys.modules.get(cls.__module__), "__file__", None) or "")

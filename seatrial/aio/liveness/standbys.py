@@ -25,6 +25,7 @@ from uuid import UUID
 
 from seatrial.aio.api import Host
 from seatrial.aio.liveness.source_loops import endless_lines
+from seatrial.aio.restoring.cells import package_of
 from seatrial.aio.restoring.records import statements
 from seatrial.registry.modules import is_installed
 
@@ -181,7 +182,7 @@ def _is_docstring(statement: ast.stmt) -> bool:
 
 def _is_users(function: object) -> bool:
     code = getattr(function, "__code__", None)
-    package = str(getattr(function, "__module__", "")).partition(".")[0]
+    package = package_of(getattr(function, "__module__", ""))
     return code is not None and package not in sys.stdlib_module_names and not is_installed(code.co_filename)
 
 

@@ -133,7 +133,7 @@ class Cell:
             newer = {*_changed_keys(after, now)}
             wanted = {key: value for key, value in pairs(before) if key not in newer}
             wanted |= {key: value for key, value in pairs(now) if key in newer}
-            self.write([*chain.from_iterable(wanted.items())])
+            self.write(content_of(wanted))
         elif isinstance(self.owner, set):
             added = {*after} - {*before}
             self.write([item for item in now if item not in added])
@@ -271,6 +271,11 @@ def write_changed(contents: dict[Cell, Content]) -> None:
             cell.write(content)
 
 
+def reset_cells(cells: Iterable[Cell]) -> None:
+    """Give each cell its initial content, skipping the cells that already have it."""
+    write_changed({cell: cell.initial for cell in cells})
+
+
 class Namespace(Cell):
     """A cell for the variables of a module, a class, an instance or a closure.
 
@@ -318,7 +323,7 @@ class Namespace(Cell):
     def keep_changes_since(self, content: Content) -> None:
         names = self._changed_names(content)
         changes = {name: value for name, value in pairs(self.read()) if name in names}
-        self.initial = [*chain.from_iterable((dict(pairs(self.initial)) | changes).items())]
+        self.initial = content_of(dict(pairs(self.initial)) | changes)
 
     def unrestored(self) -> list[str]:
         return [f"{self.path}.{name}" for name, value in pairs(self.initial) if _is_iterator(value)]
@@ -374,6 +379,11 @@ def pairs(content: Content) -> Iterator[tuple[Any, Any]]:
     """Iterate over a content of alternating keys and values as (key, value) pairs."""
     items = iter(content)
     return zip(items, items, strict=True)
+
+
+def content_of(entries: dict[Any, Any]) -> Content:
+    """Return the keys and values of a dictionary in alternation. This is the inverse of `pairs`."""
+    return [*chain.from_iterable(entries.items())]
 
 
 def attributes(owner: Any) -> dict[str, Any]:

@@ -16,6 +16,7 @@ from seatrial.aio.restoring.cells import (
     is_library,
     package_of,
     program_modules,
+    reset_cells,
     write_changed,
 )
 from seatrial.aio.restoring.records import is_in_library
@@ -83,7 +84,7 @@ class InstalledPackages:
         contents = {cell: cell.initial for cell in cells if cell in known or is_in_library(cell.path)}
         try:
             with catch_warnings(action="ignore"):
-                write_changed({cell: cell.initial for cell in reset})
+                reset_cells(reset)
                 yield
         finally:
             write_changed(contents)

@@ -2,11 +2,19 @@
 
 import gc
 from collections.abc import Collection, Iterator
-from itertools import chain
 from types import FunctionType, ModuleType
 from typing import Any, NamedTuple
 
-from seatrial.aio.restoring.cells import BoundedCache, Cell, Content, differ, is_same, pairs, with_copies
+from seatrial.aio.restoring.cells import (
+    BoundedCache,
+    Cell,
+    Content,
+    content_of,
+    differ,
+    is_same,
+    pairs,
+    with_copies,
+)
 
 _DELETED = object()
 
@@ -104,7 +112,7 @@ def write_entries(values: Values, cells: Collection[Cell]) -> None:
             entries = _entries(cell, cell.read()) | {key: value}
             if value is _DELETED:
                 del entries[key]
-            cell.write([*chain.from_iterable(entries.items())] if cell.has_keys else [*entries])
+            cell.write(content_of(entries) if cell.has_keys else [*entries])
         else:
             cell.write(value)
 

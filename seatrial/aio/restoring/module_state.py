@@ -33,11 +33,13 @@ from seatrial.aio.restoring.cells import (
     Cell,
     CellFinder,
     Content,
+    content_of,
     differ,
     is_library,
     package_of,
     pairs,
     program_modules,
+    reset_cells,
     with_copies,
     write_changed,
 )
@@ -180,8 +182,7 @@ class ModuleState:
                     for key, value in pairs(content)
                     if key in names and isinstance(value, int | str | Enum | None)
                 }
-                wanted = dict(pairs(cell.read())) | assigned
-                cell.write([*chain.from_iterable(wanted.items())])
+                cell.write(content_of(dict(pairs(cell.read())) | assigned))
         return [(cell, content, cell.read()) for cell, content in shown]
 
     def has_stale_results(self) -> bool:
@@ -196,7 +197,7 @@ class ModuleState:
         """
         contents = {cell: cell.read() for cell in self._with_results}
         if are_hidden:
-            write_changed({cell: cell.initial for cell in contents})
+            reset_cells(contents)
         try:
             yield
         finally:
@@ -346,7 +347,7 @@ class ModuleState:
         imports.observers.append(self._keeping_import)
         try:
             with self.keeping_results(are_hidden=True) if self._hides_results else nullcontext():
-                write_changed({cell: cell.initial for cell in self.setup.objects})
+                reset_cells(self.setup.objects)
                 write_entries(self.setup.values | self.guards, self._cells.values())
                 self._is_running = True
                 yield

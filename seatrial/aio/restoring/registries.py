@@ -29,7 +29,7 @@ from seatrial.aio.restoring.cells import (
     is_library,
     package_of,
     program_modules,
-    write_changed,
+    reset_cells,
 )
 from seatrial.aio.restoring.records import Records, variables_in
 from seatrial.core.errors import WrongUsage
@@ -106,8 +106,7 @@ class Registries:
             WrongUsage: The test uses the original package. The hosts no longer write to it, so a check that
                 reads it would pass vacuously.
         """
-        cells = self._cells[package]
-        write_changed({cell: cell.initial for cell in cells if not self._is_restored(cell)})
+        reset_cells(cell for cell in self._cells[package] if not self._is_restored(cell))
         if use := next(self._uses_of_original(package), None):
             raise WrongUsage(
                 f"{self._name}: a private import fails because the hosts share {package}, from which {use}. "

@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable
 from itertools import chain
 from typing import Any
 
-from seatrial.aio.restoring.cells import Cell, Content, pairs
+from seatrial.aio.restoring.cells import Cell, Content, content_of, is_same, pairs
 from seatrial.aio.restoring.records import variable_name
 
 _MISSING = object()
@@ -32,7 +32,7 @@ class Total:
 
     def content(self) -> Content:
         """Return the total as a content that can be written to the cell."""
-        return [*self._items, *chain.from_iterable(self._entries.items())]
+        return self._items + content_of(self._entries)
 
     def add(self, content: Content) -> None:
         """Add the difference between the initial content and a later one."""
@@ -41,7 +41,7 @@ class Total:
             self._add_entries(dict(pairs(initial)), dict(pairs(content)))
         elif isinstance(self._cell.owner, set):
             self._items = [*({*self._items} - {*initial}).union(content)]
-        elif [*map(id, content[: len(initial)])] == [*map(id, initial)]:
+        elif is_same(content[: len(initial)], initial):
             self._items += content[len(initial) :]
         else:
             self._items = content

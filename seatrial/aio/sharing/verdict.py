@@ -21,7 +21,6 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from contextlib import ExitStack
 from functools import cached_property, partial
-from itertools import chain
 from pathlib import Path
 from types import ModuleType
 from warnings import warn
@@ -42,6 +41,7 @@ from seatrial.aio.restoring.cells import (
     CellFinder,
     Content,
     Namespace,
+    content_of,
     is_library,
     package_of,
     pairs,
@@ -563,9 +563,9 @@ class SharedGlobals:
             return cell.read()
         if cell.path in changed or not isinstance(cell, Namespace):
             return cell.initial
-        first = [item for item in pairs(cell.initial) if f"{cell.path}.{item[0]}" in changed]
-        others = [item for item in pairs(cell.read()) if f"{cell.path}.{item[0]}" not in changed]
-        return [*chain(*first, *others)]
+        first = {name: value for name, value in pairs(cell.initial) if f"{cell.path}.{name}" in changed}
+        others = {name: value for name, value in pairs(cell.read()) if f"{cell.path}.{name}" not in changed}
+        return content_of(first | others)
 
     def _refusal(self, paths: Collection[str], reason: str, verdict: str = "passes") -> WrongUsage:
         changes = self._all_changes()
@@ -576,7 +576,7 @@ class SharedGlobals:
         if any(variables[0].startswith(f"{module}.") for module in self._records.modules):
             remedy = "Move the program to a module of its own, and load it in boot with host.import_private"
         else:
-            remedy = f"Load the program in boot with host.import_private({variables[0].partition('.')[0]!r})"
+            remedy = f"Load the program in boot with host.import_private({package_of(variables[0])!r})"
         if verdict != "fails":
             remedy += f". If it stands for an external service, set shared_globals = {variables!r}"
         return (
