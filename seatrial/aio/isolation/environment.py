@@ -42,8 +42,7 @@ class _Environment:
         patches.function(os, "unsetenv", self._on_change)
         # From Python 3.15, its own method does not call unsetenv.
         patches.set(type(environ), "clear", MutableMapping.clear)
-        imports.observers.append(self._keeping_import)
-        patches.callback(imports.observers.pop)
+        patches.enter_context(imports.observing(self._keeping_import))
 
     def separate(self, client: HostLoop) -> None:
         """From now on, give each program of this run its own variables, starting from the present ones."""

@@ -12,6 +12,9 @@ from zipimport import zipimporter
 from seatrial.aio.isolation.patches import Patches, Replacement
 from seatrial.aio.kernel.loop import current
 
+Observer = Callable[[], AbstractContextManager[None]]
+"""A function that returns a context manager to surround an import."""
+
 
 class _Imports:
     """Patches libraries when they are imported, and keeps simulated values out of later tests.
@@ -25,17 +28,15 @@ class _Imports:
         registries: The packages that are copied for a host along with any private import.
         observe_private: Returns a context manager that surrounds the import of a private module.
         late: The modules that were first imported by a host, in this test or an earlier one.
-        observers: Functions that each return a context manager. These surround a host's first import of a
-            shared module, including the imports that it causes.
     """
 
     def __init__(self) -> None:
         self.running: list[bool] = []
         self.private: set[str] = set()
         self.registries: list[str] = []
-        self.observe_private: Callable[[], AbstractContextManager[None]] = nullcontext
+        self.observe_private: Observer = nullcontext
         self.late: list[str] = []
-        self.observers: list[Callable[[], AbstractContextManager[None]]] = []
+        self._observers: list[Observer] = []
         self._known: set[str] = set()
         self._callbacks: dict[str, list[Callable[[ModuleType], None]]] = {}
 
@@ -47,6 +48,18 @@ class _Imports:
         hooks = {type(finder) for finder in sys.meta_path if hasattr(type(finder), "exec_module")}  # pytest's
         for cls in (SourceFileLoader, SourcelessFileLoader, ExtensionFileLoader, zipimporter, *hooks):
             self._watch_loader(patches, cls)
+
+    @contextmanager
+    def observing(self, observer: Observer) -> Iterator[None]:
+        """Return a context within which `observer` surrounds each first import of a shared module by a host.
+
+        That includes the imports that the module causes.
+        """
+        self._observers.append(observer)
+        try:
+            yield
+        finally:
+            self._observers.pop()
 
     def when_imported(self, name: str, callback: Callable[[ModuleType], None]) -> None:
         """Call a function with a module if it is loaded, and after each later import of it."""
@@ -76,7 +89,7 @@ class _Imports:
         is_new = not is_private and sys.modules.get(name) is module and name not in self._known
         with self.observe_private() if is_private else nullcontext(), ExitStack() as stack:
             if is_new and not any(self.running):
-                for observer in self.observers:
+                for observer in self._observers:
                     stack.enter_context(observer())
             self.running.append(is_new)
             stack.callback(self.running.pop)

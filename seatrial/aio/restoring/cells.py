@@ -271,6 +271,11 @@ def write_changed(contents: dict[Cell, Content]) -> None:
             cell.write(content)
 
 
+def changed_cells(cells: Iterable[Cell]) -> list[Cell]:
+    """Return the cells that differ from their initial contents."""
+    return [cell for cell in cells if cell.changes_since(cell.initial)]
+
+
 def reset_cells(cells: Iterable[Cell]) -> None:
     """Give each cell its initial content, skipping the cells that already have it."""
     write_changed({cell: cell.initial for cell in cells})

@@ -13,6 +13,7 @@ from seatrial.aio.isolation.imports import imports
 from seatrial.aio.restoring.cells import (
     Cell,
     CellFinder,
+    changed_cells,
     is_library,
     package_of,
     program_modules,
@@ -55,7 +56,7 @@ class InstalledPackages:
 
     def changed(self) -> list[Cell]:
         """Return the cells that differ from their state before the first run."""
-        self._changed = [cell for cell in self.cells if cell.changes_since(cell.initial)]
+        self._changed = changed_cells(self.cells)
         return self._changed
 
     def all_cells(self, is_exempt: Callable[[str], bool], suspected: Collection[str] = ()) -> list[Cell]:

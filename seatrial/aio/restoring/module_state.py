@@ -33,6 +33,7 @@ from seatrial.aio.restoring.cells import (
     Cell,
     CellFinder,
     Content,
+    changed_cells,
     content_of,
     differ,
     is_library,
@@ -104,17 +105,22 @@ class ModuleState:
             cache.write(cache.initial)
         # Earlier tests have left their totals in the modules. Remove those before the snapshot is taken.
         self._hidden = self._hide_leftovers() if _leftovers else []
-        modules = self._modules()
-        self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._take_snapshot()
         self._warm_caches = [
             cell for cell in self._with_results if isinstance(cell, BoundedCache) and cell.initial != [0]
         ]
-        self._add_cells(modules)
         self._inputs = self._read_inputs(definition)
         self.setup = Setup({}, [])
         for (inputs, _), setup in zip(_setups, self.earlier_setups, strict=True):
             if all(are_equal(self._inputs.get(key, items), items) for key, items in inputs.items()):
                 self.setup = setup  # which this before_run would only repeat
+
+    def _take_snapshot(self) -> None:
+        """Find the cells of the user's modules, both with and without the test's results."""
+        modules = self._modules()
+        self._with_results = CellFinder(modules, self._records.is_listed).cells()
+        self._cells.clear()
+        self._add_cells(self._find_cells(modules))
 
     def _read_inputs(self, definition: Definition) -> dict[object, Content]:
         """Return what ``before_run`` may read: the test's attributes, the environment and the modules."""
@@ -147,10 +153,7 @@ class ModuleState:
             if cell.changes_since(content):
                 cell.write(content)
                 cleanup.callback(cell.undo, cell.initial, content)
-        modules = self._modules()
-        self._with_results = CellFinder(modules, self._records.is_listed).cells()
-        self._cells.clear()
-        self._add_cells(modules)
+        self._take_snapshot()
 
     def growing_caches(self) -> set[str]:
         """Return the bounded caches to which runs have added entries that could not be removed."""
@@ -187,7 +190,7 @@ class ModuleState:
 
     def has_stale_results(self) -> bool:
         """Return whether the test's results hold data from earlier runs whose other changes were undone."""
-        return bool(self._totals) and any(cell.changes_since(cell.initial) for cell in self._with_results)
+        return bool(self._totals and changed_cells(self._with_results))
 
     @contextmanager
     def keeping_results(self, *, are_hidden: bool) -> Iterator[None]:
@@ -261,7 +264,7 @@ class ModuleState:
         """
         values, objects, products = self.setup
         if products is None:
-            changed = [cell for cell in self._cells.values() if cell.changes_since(cell.initial)]
+            changed = changed_cells(self._cells.values())
             found = self._find_cells(self._modules()) if changed else []
             objects = [cell for cell in found if not self.watches(cell)]
             setup = Setup(dict(chain.from_iterable(map(changed_entries, changed))), objects, count_products())
@@ -319,7 +322,7 @@ class ModuleState:
 
     def restore(self) -> None:
         """Return to the state before the first run."""
-        changed = [cell for cell in self._cells.values() if cell.changes_since(cell.initial)]
+        changed = changed_cells(self._cells.values())
         if self._is_running:
             self._is_running = False
             self.changes = dict(chain.from_iterable(map(changed_entries, changed)))
@@ -344,15 +347,16 @@ class ModuleState:
     @contextmanager
     def restoring(self) -> Iterator[None]:
         """Return a context for one run, which applies the setup and guards, and restores on exit."""
-        imports.observers.append(self._keeping_import)
         try:
-            with self.keeping_results(are_hidden=True) if self._hides_results else nullcontext():
+            with (
+                imports.observing(self._keeping_import),
+                self.keeping_results(are_hidden=True) if self._hides_results else nullcontext(),
+            ):
                 reset_cells(self.setup.objects)
                 write_entries(self.setup.values | self.guards, self._cells.values())
                 self._is_running = True
                 yield
         finally:
-            imports.observers.pop()
             self.restore()
 
     @contextmanager
@@ -367,27 +371,25 @@ class ModuleState:
         for cell, content in contents.items():
             if cell.changes_since(content):
                 cell.keep_changes_since(content)
-        # During a run, a private name leads to the copy of one host.
-        self._add_cells(
-            [item for item in self._modules() if item.__name__.partition(".")[0] not in imports.private]
-        )
+        self._add_cells(self._find_cells(self.shared_modules()))
         self.installed.add_imported()
         self._add_libraries()
 
     def _add_libraries(self) -> None:
-        self._add_found([cell for cell in self.installed.cells if package_of(cell.path) in self._packages])
+        self._add_cells([cell for cell in self.installed.cells if package_of(cell.path) in self._packages])
 
     def _modules(self) -> list[ModuleType]:
         modules = program_modules(self._test, imports.late, is_direct=True)
         return [module for module in modules if not is_library(module)]
 
+    def shared_modules(self) -> list[ModuleType]:
+        """Return the user's modules except the private ones, whose names lead to one host's copy in a run."""
+        return [module for module in self._modules() if package_of(module.__name__) not in imports.private]
+
     def _find_cells(self, modules: list[ModuleType]) -> list[Cell]:
         return CellFinder(modules, self._records.is_listed, self._records.result_filter(modules)).cells()
 
-    def _add_cells(self, modules: list[ModuleType]) -> None:
-        self._add_found(self._find_cells(modules))
-
-    def _add_found(self, cells: list[Cell]) -> None:
+    def _add_cells(self, cells: list[Cell]) -> None:
         for cell in cells:
             self._cells.setdefault((type(cell), id(cell.owner)), cell)
 

@@ -16,10 +16,8 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.aio.checking.outcome import Result
-from seatrial.aio.definition import Definition
-from seatrial.aio.isolation.imports import imports
 from seatrial.aio.plan import Plan
-from seatrial.aio.restoring.cells import is_library, package_of, program_modules
+from seatrial.aio.restoring.module_state import ModuleState
 from seatrial.aio.restoring.records import Records
 from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
@@ -67,8 +65,8 @@ class OpaqueStores:
             that the hosts must share them.
     """
 
-    def __init__(self, definition: Definition, records: Records) -> None:
-        self._test = type(definition.test)
+    def __init__(self, state: ModuleState, records: Records) -> None:
+        self._state = state
         self._records = records
         self._watched: dict[int, _Watched] = {}
         self._unchanged: dict[int, _Watched] = {}
@@ -134,19 +132,10 @@ class OpaqueStores:
             self.unchecked.add(store.path)
 
     @contextmanager
-    def watching_imports(self) -> Iterator[None]:
-        """Within this context, take snapshots of new stores whenever a run has imported a module."""
-
-        @contextmanager
-        def observe() -> Iterator[None]:
-            yield
-            self.take_snapshots()
-
-        imports.observers.append(observe)
-        try:
-            yield
-        finally:
-            imports.observers.pop()
+    def around_import(self) -> Iterator[None]:
+        """Return a context for an import during a run, which takes snapshots of the new stores on exit."""
+        yield
+        self.take_snapshots()
 
     def find_leftovers(self, plan: Plan, run: Callable[..., Result]) -> list[str]:
         """Return the paths of the stores in which earlier runs have left data that makes a plan fail."""
@@ -232,9 +221,4 @@ class OpaqueStores:
         return copy_all
 
     def _find(self) -> list[OpaqueStore]:
-        modules = [
-            module
-            for module in program_modules(self._test, imports.late, is_direct=True)
-            if not is_library(module) and package_of(module.__name__) not in imports.private
-        ]
-        return StoreFinder(modules, self._records.is_listed).stores()
+        return StoreFinder(self._state.shared_modules(), self._records.is_listed).stores()

@@ -110,7 +110,7 @@ class SharedGlobals:
         self._aliases: set[tuple[str, str]] = set()
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
-        self._opaque = OpaqueStores(definition, self._records)
+        self._opaque = OpaqueStores(self._state, self._records)
         self._installed = self._state.installed
         self._carryover = Carryover(directory, definition)
         self._setup = OneTimeSetup(directory, definition)
@@ -127,7 +127,7 @@ class SharedGlobals:
         self._state.count_next_run()
         is_observed = self._runs.bit_count() == 1
         observer = Observer(self._start_observing, self._changed, self._opaque.scan) if is_observed else None
-        with self._opaque.watching_imports():
+        with imports.observing(self._opaque.around_import):
             result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
         failure = result.failure if result.failure and result.failure.title != STALLED else None
