@@ -25,7 +25,7 @@ from seatrial.aio.restoring.cells import (
     pairs,
     with_copies,
 )
-from seatrial.aio.sharing.transients import Transients
+from seatrial.aio.sharing.transients import Changes, Transients
 
 SCAN_SPACING = 20
 """The number of switches between two scans of all cells, per cell. This keeps the average cost constant."""
@@ -67,7 +67,7 @@ class Observer:
         self.writers = defaultdict[str, set[int]](set)
         self.aliases: set[tuple[str, str]] = set()
         self.schedule: list[float] = []
-        self.transient: dict[str, set[str]] = {}
+        self.transient: Changes = {}
 
     def start(self, world: World[HostLoop]) -> None:
         """Record the state of the variables before the hosts boot, and start observing."""

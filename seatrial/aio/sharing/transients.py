@@ -33,6 +33,9 @@ COMPARISONS_OF_EMPTY = 1_000_000
 LARGE_TABLE = 10
 """A variable with more cells than this counts as a table, whose cells get a separate budget."""
 
+Changes = dict[str, set[str]]
+"""Maps the path of each changed cell to the paths of its changed variables."""
+
 
 class Transients:
     """Compares the user's cells at each step of a check, and when code turns to the app of another host.
@@ -44,7 +47,7 @@ class Transients:
     """
 
     def __init__(self, world: World[HostLoop], cells: list[Cell], on_scan: Callable[[int], None]) -> None:
-        self.changed: dict[str, set[str]] = {}
+        self.changed: Changes = {}
         own = [cell for cell in cells if not is_in_library(cell.path)]
         # The items of a table have one path. They get limits of their own, so that they use up no others.
         sizes = Counter(cell.path for cell in own)

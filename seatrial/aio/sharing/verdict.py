@@ -18,7 +18,7 @@ in ``shared_globals`` are never separated.
 
 import sys
 from collections import Counter, defaultdict
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Iterable
 from contextlib import ExitStack
 from functools import cached_property, partial
 from pathlib import Path
@@ -60,6 +60,7 @@ from seatrial.aio.sharing.opaque_verdict import OpaqueStores
 from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.aio.sharing.stale_results import StaleResults
 from seatrial.aio.sharing.successes import lost_successes, successes_of
+from seatrial.aio.sharing.transients import Changes
 from seatrial.core.errors import ModelWarning, WrongUsage
 
 REPEATED_RUNS = 30
@@ -100,7 +101,7 @@ class SharedGlobals:
         self._runs = 0
         self._plans: list[tuple[Plan, Counter[str]]] = []
         self._changed = defaultdict[str, set[str]](set)
-        self._transient: dict[str, set[str]] = {}
+        self._transient: Changes = {}
         self._shared: set[str] = set()
         self._written: set[str] = set()
         self._excused: set[str] = set()
@@ -130,13 +131,13 @@ class SharedGlobals:
         with imports.observing(self._opaque.around_import):
             result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
-        failure = result.failure if result.failure and result.failure.title != STALLED else None
+        failure = _repeatable_failure(result)
         if failure and (self._setup.explains(plan, failure) or self._shares_environment(plan, failure)):
             observer = observer and Observer(self._find_cells, self._changed)
             result = self._setup.run(plan, observer)
         if self._first_run is None and observer is not None:
             self._first_run = (plan, result, observer.schedule)
-        elif result.failure and result.failure.title != STALLED and self._carryover.explains_failure(plan):
+        elif _repeatable_failure(result) and self._carryover.explains_failure(plan):
             result = self._run_plan(plan)
         self.failed = (plan, result) if result.failure else None
         if self._first_run and self._runs in COMPARED_AFTER and not result.failure:
@@ -150,8 +151,8 @@ class SharedGlobals:
             self._aliases |= observer.aliases
             self._written.update(observer.writers)
             self._opaque.note_changes()
-        if result.failure and result.failure.title != STALLED:
-            self._find_causes(plan, result.failure)
+        if failure := _repeatable_failure(result):
+            self._find_causes(plan, failure)
         result = self._stale.judge(plan, result)
         self.failed = (plan, result) if result.failure else None
         return result
@@ -273,8 +274,7 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
-        changes = self._all_changes()
-        unchecked = self._judge_opaque_stores().union(*(changes[path] for path in self._unchecked))
+        unchecked = self._judge_opaque_stores() | _variables_at(self._unchecked, self._all_changes())
         return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
     def _check_shared_globals(self) -> None:
@@ -351,7 +351,7 @@ class SharedGlobals:
             raise self._refusal(observer.primitives, reason, "fails")
         paths = [*observer.changed] if is_cause(observer.changed) else []
         culprits = [path for path in paths if is_cause([path])] or paths
-        self._causes = {name for path in culprits for name in observer.changed[path]}
+        self._causes = _variables_at(culprits, observer.changed)
         self._leftovers = self._opaque.find_leftovers(plan, partial(self._run_with_copies, paths=()))
 
     def _judge(self) -> None:
@@ -402,7 +402,7 @@ class SharedGlobals:
 
     def _judge_checked(self, paths: list[str]) -> list[str]:
         """Return a list with a warning if a check names variables at `paths` that several hosts change."""
-        changed = {name for path in paths for name in self._changed.get(path, ())} & self._shared
+        changed = _variables_at(paths, self._changed) & self._shared
         names = sorted(
             name for name in changed if self._records.has(name) and not is_within(name, self._excused)
         )
@@ -413,7 +413,7 @@ class SharedGlobals:
         )
         return [message] if names else []
 
-    def _all_changes(self) -> dict[str, set[str]]:
+    def _all_changes(self) -> Changes:
         """Map the path of each changed cell to its changed variables, including brief changes."""
         changes = dict(self._transient)
         _add_changes(changes, self._changed)
@@ -455,7 +455,7 @@ class SharedGlobals:
         cells = CellFinder(modules, self._records.is_listed, is_exported).cells()
         held = {id(cell.owner) for cell in cells if cell.depth < INTERNAL_DEPTH}
         paths = {cell.path for cell in self._installed.cells if id(cell.owner) in held}
-        return {name for path in paths for name in self._changed.get(path, ())}
+        return _variables_at(paths, self._changed)
 
     @cached_property
     def _deep_in_library_objects(self) -> set[str]:
@@ -464,8 +464,7 @@ class SharedGlobals:
         paths = {cell.path for cell in cells if is_within(cell.path, objects)}
         # The items of a collection have its path.
         paths -= {cell.path for cell in cells if cell.depth < INTERNAL_DEPTH}
-        changed = self._all_changes()
-        return {name for path in paths for name in changed.get(path, ())}
+        return _variables_at(paths, self._all_changes())
 
     def _repeat(self, *, with_records: bool) -> None:
         """Repeat the first plans with separate variables, and raise WrongUsage if that makes one fail.
@@ -568,8 +567,7 @@ class SharedGlobals:
         return content_of(first | others)
 
     def _refusal(self, paths: Collection[str], reason: str, verdict: str = "passes") -> WrongUsage:
-        changes = self._all_changes()
-        variables = sorted(set[str]().union(*(changes[path] for path in paths)))
+        variables = sorted(_variables_at(paths, self._all_changes()))
         return WrongUsage(self._dependence(variables, reason, verdict))
 
     def _dependence(self, variables: list[str], reason: str, verdict: str) -> str:
@@ -600,9 +598,19 @@ class SharedGlobals:
         return cells
 
 
-def _add_changes(changes: dict[str, set[str]], new: dict[str, set[str]]) -> None:
+def _repeatable_failure(result: Result) -> Failure | None:
+    """Return the failure of a run, unless it is a stall, which takes seconds of real time to repeat."""
+    return result.failure if result.failure and result.failure.title != STALLED else None
+
+
+def _add_changes(changes: Changes, new: Changes) -> None:
     for path, variables in new.items():
         changes[path] = changes.get(path, set()) | variables
+
+
+def _variables_at(paths: Iterable[str], changes: Changes) -> set[str]:
+    """Return the changed variables of the cells at `paths`."""
+    return {name for path in paths for name in changes.get(path, ())}
 
 
 def _require_variable(test: str, path: str) -> None:
