@@ -29,6 +29,8 @@ from seatrial.support.text import plural
 MAX_PLACES = 8
 """The maximum number of places that `describe_tasks` lists for one machine."""
 
+Task = asyncio.Task[Any]
+
 _LINKS = {
     CoroutineType: attrgetter("cr_frame", "cr_await"),
     GeneratorType: attrgetter("gi_frame", "gi_yieldfrom"),
@@ -36,7 +38,7 @@ _LINKS = {
 }
 
 
-def awaited_coroutines(task: asyncio.Task[Any]) -> Iterator[tuple[Any, FrameType]]:
+def awaited_coroutines(task: Task) -> Iterator[tuple[Any, FrameType]]:
     """Yield the coroutine of an unfinished task, the one that it awaits, and so on, with their frames."""
     awaited: Any = task.get_coro()
     while awaited is not None:
@@ -49,7 +51,7 @@ def awaited_coroutines(task: asyncio.Task[Any]) -> Iterator[tuple[Any, FrameType
         awaited = inner
 
 
-def awaited_future(task: asyncio.Task[Any]) -> asyncio.Future[Any] | None:
+def awaited_future(task: Task) -> asyncio.Future[Any] | None:
     """Return the future at which a task is suspended."""
     iterator = None
     for coroutine, _ in awaited_coroutines(task):
@@ -57,18 +59,18 @@ def awaited_future(task: asyncio.Task[Any]) -> asyncio.Future[Any] | None:
     return next(filter(asyncio.isfuture, gc.get_referents(iterator)), None)
 
 
-def waiting_frames(task: asyncio.Task[Any]) -> Frames:
+def waiting_frames(task: Task) -> Frames:
     """Return the frames of a suspended task, innermost first, without those of the simulator."""
     frames = [frame for _, frame in awaited_coroutines(task)]
     return [(frame, frame.f_lineno) for frame in reversed(frames) if not is_own(frame)]
 
 
-def waiting_places(task: asyncio.Task[Any]) -> list[tuple[str, int]]:
+def waiting_places(task: Task) -> list[tuple[str, int]]:
     """Return the file and line of each of the program's frames in a suspended task, innermost first."""
     return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]
 
 
-def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
+def pending_timeouts(task: Task) -> Iterator[float]:
     """Yield the timeouts that apply to a suspended task, in seconds.
 
     For ``asyncio.wait_for``, this is the whole timeout, or 0 if it has none. For an ``asyncio.timeout``
@@ -82,7 +84,7 @@ def pending_timeouts(task: asyncio.Task[Any]) -> Iterator[float]:
             yield deadline - task.get_loop().time()
 
 
-def _context_managers(task: asyncio.Task[Any]) -> Iterator[object]:
+def _context_managers(task: Task) -> Iterator[object]:
     """Yield the objects of the ``async with`` statements that a task is in, or is entering."""
     for coroutine, _ in awaited_coroutines(task):
         for item, following in pairwise([*gc.get_referents(coroutine), None]):
@@ -106,7 +108,7 @@ def describe_tasks(loops: Iterable[HostLoop]) -> str:
     return "\n".join(lines)
 
 
-def describe_wait(task: asyncio.Task[Any]) -> str:
+def describe_wait(task: Task) -> str:
     """Describe the line of the program at which a task waits, or else the line that created the task."""
     if place := _place_in(waiting_frames(task)):
         return f"in {_describe_line(*place)}"
@@ -115,7 +117,7 @@ def describe_wait(task: asyncio.Task[Any]) -> str:
     return f"in asyncio's {name}" + (f", created in {_describe_line(*origin)}" if origin else "")
 
 
-def note_origin(loop: HostLoop, task: asyncio.Task[Any]) -> None:
+def note_origin(loop: HostLoop, task: Task) -> None:
     """Record where a task is created if it runs only asyncio's code.
 
     An example is ``create_task(lock.acquire())``, whose stack has no line of the program.

@@ -56,6 +56,7 @@ from seatrial.aio.liveness.watchdog import Watchdog
 from seatrial.aio.plan import CLIENT, Call, Fault, Plan
 from seatrial.aio.restoring.cells import attributes
 from seatrial.aio.restoring.module_state import module_state
+from seatrial.aio.restoring.registries import Ending
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
 
@@ -103,7 +104,7 @@ def run_plan(
         WrongUsage: The program does something that is not simulated, or the test is invalid.
     """
 
-    def execute() -> tuple[Result, str | None]:
+    def execute() -> Ending:
         state = module_state(definition)
         with state.restoring(), isolated_run(directory, plan.seed):
             outcome = _Run(directory, definition, plan, is_recorded=is_recorded).execute(monitor)
@@ -168,7 +169,7 @@ class _Run:
         self._boot_errors: dict[str, str] = {}
         self._watchdog = Watchdog(world, definition.stall_seconds, self._outcome)
 
-    def execute(self, monitor: Monitor | None) -> tuple[Result, str | None]:
+    def execute(self, monitor: Monitor | None) -> Ending:
         """Execute the plan, and return the result together with the message of a refusal, if any."""
         try:
             with ExitStack() as cleanup:

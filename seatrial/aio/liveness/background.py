@@ -19,13 +19,13 @@ from functools import partial
 from inspect import currentframe
 from traceback import walk_stack, walk_tb
 from types import CodeType, CoroutineType
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from weakref import ref
 
 from attrs import define, evolve
 
 from seatrial.aio.checking.failure import Failure, failure_from
-from seatrial.aio.checking.stacks import describe_wait, note_origin, waiting_frames
+from seatrial.aio.checking.stacks import Task, describe_wait, note_origin, waiting_frames
 from seatrial.aio.checking.tolerance import IN_CHECK, leaves
 from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
@@ -38,7 +38,6 @@ REMEDY = "Nothing starts it again. Catch the exception inside its loop, or resta
 START_SECONDS = 0.1
 """How long after its own start a task from boot can create tasks that also count as started by boot."""
 
-Task = asyncio.Task[Any]
 Key = tuple[HostLoop, CodeType | None]
 """A program, and the code of one of its coroutine functions."""
 

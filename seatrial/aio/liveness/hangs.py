@@ -17,6 +17,7 @@ from weakref import ref
 from seatrial.aio.checking.failure import Failure, failure_at
 from seatrial.aio.checking.operations import Pending
 from seatrial.aio.checking.stacks import (
+    Task,
     awaited_future,
     describe_tasks,
     describe_wait,
@@ -31,7 +32,7 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
 from seatrial.aio.liveness.source_loops import endless_lines, is_in_service_loop
 from seatrial.aio.liveness.standbys import only_waits
-from seatrial.aio.liveness.wait_graph import Task, WaitGraph
+from seatrial.aio.liveness.wait_graph import WaitGraph
 from seatrial.aio.plan import Call
 
 NO_HELP = "Neither more time nor further operations wake it."

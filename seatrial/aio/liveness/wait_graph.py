@@ -3,16 +3,20 @@
 import asyncio
 from collections.abc import Iterable
 from math import inf
-from typing import Any, NamedTuple, assert_never
+from typing import NamedTuple, assert_never
 from weakref import ref
 
-from seatrial.aio.checking.stacks import awaited_future, pending_timeouts, waiting_frames, waiting_places
+from seatrial.aio.checking.stacks import (
+    Task,
+    awaited_future,
+    pending_timeouts,
+    waiting_frames,
+    waiting_places,
+)
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.waits import Acquisition, Join, LockRecord
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.source_loops import releases_later
-
-Task = asyncio.Task[Any]
 
 
 class LockWait(NamedTuple):

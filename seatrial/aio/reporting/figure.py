@@ -7,7 +7,15 @@ from seatrial.aio.kernel.world import Event
 from seatrial.aio.plan import CLIENT
 from seatrial.aio.reporting.log_figure import logs_svg
 from seatrial.aio.reporting.saved import SavedFailure
-from seatrial.aio.reporting.timeline import Rows, caption, describe_gap, event_text, headline, select_events
+from seatrial.aio.reporting.timeline import (
+    Rows,
+    Span,
+    caption,
+    describe_gap,
+    event_text,
+    headline,
+    select_events,
+)
 from seatrial.render.language import ENGLISH
 from seatrial.render.pictures.blocks import (
     SMALL,
@@ -49,7 +57,7 @@ _MARKS = {
 } | dict.fromkeys(("log", "check", "repair", "election"), "acts")
 
 
-def failure_svg(saved: SavedFailure, span: tuple[int, int | None] | None = None) -> str:
+def failure_svg(saved: SavedFailure, span: Span | None = None) -> str:
     """Return an SVG diagram of the events in `span`, or of the abridged timeline if that is None.
 
     Without a span, a violation of a Raft property is drawn as the servers' logs instead.

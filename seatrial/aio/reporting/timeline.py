@@ -30,16 +30,17 @@ _ESCAPE, _WORD = re.compile(r"\\x[0-9a-f]{2}|\\[nrt\\]"), re.compile(r"[a-z]{4}|
 _SIZE = re.compile(r"\([\d,]+ bytes\)")
 """The beginning of a binary message that the test has not decoded."""
 
+Span = tuple[int, int | None]
+"""The numbers of the first and the last event to show, from 1. None stands for the end of the timeline."""
+
 Rows = list[tuple[int, Event]]
 """Events with their numbers, from 1."""
 
 
-def select_events(
-    events: Sequence[Event], span: tuple[int, int | None] | None = None, *, is_complete: bool = False
-) -> Rows:
+def select_events(events: Sequence[Event], span: Span | None = None, *, is_complete: bool = False) -> Rows:
     """Return the events to show, with their numbers.
 
-    These are the events in `span` (inclusive, from 1) if it is given, or all events if `is_complete` is true.
+    These are the events in `span` if it is given, or all events if `is_complete` is true.
     Otherwise the timeline is abridged. That keeps every event except messages and log lines, and prefers
     those that closely follow another kind of event or are near the end.
     """
@@ -120,9 +121,7 @@ def caption(saved: SavedFailure) -> str:
     return f"{saved.id}: {saved.test}, {steps}{seed}"
 
 
-def render_timeline(
-    saved: SavedFailure, span: tuple[int, int | None] | None = None, *, verbose: bool = False
-) -> str:
+def render_timeline(saved: SavedFailure, span: Span | None = None, *, verbose: bool = False) -> str:
     """Return the failure and its timeline. Without `verbose` or a range, a long timeline is abridged."""
     failure, is_abridged = saved.failure, not verbose and span is None
     parts = [

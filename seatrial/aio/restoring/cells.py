@@ -64,6 +64,9 @@ _CACHED_FUNCTION = type(cache(len))
 Content = list[Any]
 """A shallow snapshot of an object: its items, or its keys and values in alternation."""
 
+Copies = dict[int, Any]
+"""Maps the ids of original objects to their copies."""
+
 _Step = tuple[str, Any, int]
 """An object that the search has reached, as (path, object, depth)."""
 
@@ -245,11 +248,11 @@ def _has_known_cache_layout() -> bool:
     return expected == [target(1), target(1, 2)]
 
 
-def with_copies(content: Content, copies: dict[int, Any]) -> Content:
+def with_copies(content: Content, copies: Copies) -> Content:
     """Return a content in which objects are replaced by their copies.
 
-    `copies` maps the ids of originals to their copies. A static method, class method, property or built-in
-    bound method of a copied object is rebuilt around the copy.
+    A static method, class method, property or built-in bound method of a copied object is rebuilt around the
+    copy.
     """
 
     def replace(item: Any) -> object:

@@ -16,7 +16,6 @@ from heapq import nlargest
 from attrs import frozen
 
 from seatrial.aio.checking.failure import Failure
-from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.sharing.duplicator import Duplicator
 from seatrial.aio.sharing.experiments import (
@@ -28,7 +27,7 @@ from seatrial.aio.sharing.experiments import (
     WithoutCopies,
 )
 from seatrial.aio.sharing.readings import Readings
-from seatrial.aio.sharing.retries import in_each_scope
+from seatrial.aio.sharing.retries import Experiment, in_each_scope
 from seatrial.core.errors import WrongUsage
 
 COMPARED_RUNS = 5
@@ -48,7 +47,7 @@ class Comparison:
     """
 
     plans: list[Plan]
-    run: Callable[..., Result]
+    run: Experiment
     refusal: Callable[[list[str], str], WrongUsage]
     unchecked: set[str]
 
@@ -113,7 +112,7 @@ class Comparison:
         return set()
 
     def _is_between_hosts(
-        self, run: Callable[..., Result], failure: Failure, group: list[str], paths: list[str]
+        self, run: Experiment, failure: Failure, group: list[str], paths: list[str]
     ) -> bool:
         """Return whether `failure` shows that the hosts must share the variables in `group` with each other.
 
@@ -198,7 +197,7 @@ class Comparison:
         return False, False
 
 
-def _failing_groups(run: Callable[..., Result], paths: list[str]) -> Iterator[tuple[list[str], Failure]]:
+def _failing_groups(run: Experiment, paths: list[str]) -> Iterator[tuple[list[str], Failure]]:
     """Yield minimal groups of variables whose separation makes a run fail, each with that failure.
 
     A group has several variables if the program can use one in place of another, such as a cache and the

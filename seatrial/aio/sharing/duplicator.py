@@ -31,7 +31,7 @@ from seatrial.aio.checking.checks import is_client_check
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import World
-from seatrial.aio.restoring.cells import Cell, Content, Namespace, attributes, package_of, with_copies
+from seatrial.aio.restoring.cells import Cell, Content, Copies, Namespace, attributes, package_of, with_copies
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.holders import Holders, Scope, add_clone
 from seatrial.aio.sharing.host_method import HostMethod
@@ -52,7 +52,7 @@ _OPERATORS = (
 
 CALLED_HOST = ContextVar[HostLoop | None]("the host whose method a check has called", default=None)
 
-Copier = Callable[[], dict[int, Any]]
+Copier = Callable[[], Copies]
 """A function that makes new copies of some objects, and returns them by the ids of the originals."""
 
 
@@ -194,7 +194,7 @@ class Duplicator(Separator):
         self._instances.add(id(owner))
         return True
 
-    def _new_copies(self) -> dict[int, Any]:
+    def _new_copies(self) -> Copies:
         copies = super()._new_copies()
         for cell in self._originals:
             add_clone(cell.owner, copies)  # if it cannot be copied, only its content is swapped

@@ -9,7 +9,7 @@ from typing import Any
 
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
-from seatrial.aio.restoring.cells import Cell
+from seatrial.aio.restoring.cells import Cell, Copies
 from seatrial.aio.sharing.duplicator import CALLED_HOST, Duplicator
 
 
@@ -46,7 +46,7 @@ class DuplicatorControl(Duplicator):
 class WithoutCopies(Duplicator):
     """Only swaps the content of the variables, for a program that fails if they are copied."""
 
-    def _new_copies(self) -> dict[int, Any]:
+    def _new_copies(self) -> Copies:
         return {}
 
 
@@ -99,7 +99,7 @@ class EqualCopies(Duplicator):
                 self._cleanup.set(cls, "__eq__", lambda a, b: original_of(a) is original_of(b))
                 self._cleanup.set(cls, "__hash__", lambda value: object.__hash__(original_of(value)))
 
-    def _new_copies(self) -> dict[int, Any]:
+    def _new_copies(self) -> Copies:
         copies = super()._new_copies()
         self._all_copies += copies.values()
         self._original_ids |= {id(value): key for key, value in copies.items() if key in self._copied}

@@ -16,7 +16,16 @@ from types import MappingProxyType, MethodType, ModuleType
 from typing import Any
 
 from seatrial.aio.restoring.bound_methods import is_method_of_collection
-from seatrial.aio.restoring.cells import ATOMS, Cell, Content, Namespace, attributes, pairs, with_copies
+from seatrial.aio.restoring.cells import (
+    ATOMS,
+    Cell,
+    Content,
+    Copies,
+    Namespace,
+    attributes,
+    pairs,
+    with_copies,
+)
 from seatrial.aio.sharing.cloning import clone_of
 
 
@@ -59,11 +68,11 @@ class Holders:
                     pending.append((id(item), parts))
                 self._holders[id(item)].append(holder)
 
-    def add_copies(self, copies: dict[int, Any]) -> list[Cell]:
+    def add_copies(self, copies: Copies) -> list[Cell]:
         """Add to `copies` a copy of each direct or indirect holder of the objects that it already covers.
 
-        `copies` maps the ids of originals to their copies. Return the cells of the mutable holders that were
-        copied. The caller must write their contents to the copies.
+        Return the cells of the mutable holders that were copied. The caller must write their contents to the
+        copies.
         """
         pending = [*copies]
         seen = {*copies}
@@ -84,7 +93,7 @@ class Holders:
                 copies[key] = _rebuilt(self._constants[key], copies)
         return cells
 
-    def _clone(self, key: int, copies: dict[int, Any]) -> bool:
+    def _clone(self, key: int, copies: Copies) -> bool:
         cells = self._cells[key]
         owner = cells[0].owner
         if issubclass(type(owner), (type, ModuleType)):
@@ -94,7 +103,7 @@ class Holders:
         return key in copies
 
 
-def add_clone(owner: object, copies: dict[int, Any]) -> None:
+def add_clone(owner: object, copies: Copies) -> None:
     """Add a clone of `owner` to `copies`, under the id of the original.
 
     Do nothing if the object cannot be cloned, as for a module, a class or a member of an enumeration.
@@ -135,7 +144,7 @@ def _parts(value: Any) -> Content:
     return [value.__self__] if is_method_of_collection(value) else []
 
 
-def _rebuilt(value: Any, copies: dict[int, Any]) -> object:
+def _rebuilt(value: Any, copies: Copies) -> object:
     """Rebuild a constant from the copies of its parts, without calling the methods of a subclass."""
     cls: Any = type(value)
     parts = with_copies(_parts(value), copies)

@@ -8,7 +8,6 @@ that program's values and writes those of the next one, like a context switch be
 from collections import defaultdict
 from collections.abc import Callable, Collection
 from types import ModuleType
-from typing import Any
 
 from seatrial.aio.checking.checks import is_on_client
 from seatrial.aio.kernel.loop import HostLoop
@@ -19,6 +18,7 @@ from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
     Content,
+    Copies,
     Variable,
     attributes,
     is_same,
@@ -223,7 +223,7 @@ class Separator:
         copies = self._new_copies()
         return [with_copies(cell.initial, copies) for cell in self._cells]
 
-    def _new_copies(self) -> dict[int, Any]:
+    def _new_copies(self) -> Copies:
         """Return the objects that a new program gets in place of the originals, by the ids of the originals.
 
         The entries of a bounded cache cannot be swapped, so each program gets a new cached function.

@@ -9,7 +9,7 @@ from weakref import WeakSet
 from attrs import define, field
 
 from seatrial.aio.restoring.bound_methods import COLLECTIONS, METHODS
-from seatrial.aio.restoring.cells import Cell, CellFinder, package_of
+from seatrial.aio.restoring.cells import Cell, CellFinder, Copies, package_of
 from seatrial.aio.restoring.records import is_in_library, is_within
 from seatrial.aio.sharing.snapshots import STREAMS, Snapshot, is_sqlite
 
@@ -30,7 +30,7 @@ class OpaqueStore:
     handles: list[Any] = field(factory=list)
     is_replaceable: bool = True
 
-    def copy_handles(self, snapshot: Snapshot) -> dict[int, Any]:
+    def copy_handles(self, snapshot: Snapshot) -> Copies:
         """Copy the store from a snapshot, and return the copy's handles by the ids of the originals."""
         new_owner = snapshot()
         return {id(handle): _rebound(handle, new_owner) for handle in self.handles}

@@ -7,23 +7,22 @@ fresh copy of each changed store for every program.
 The store may stand for an external service, so the result is at most a warning.
 """
 
-from collections import Counter
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Collection, Iterator
 from contextlib import contextmanager
 from functools import partial
-from typing import Any
 
 from attrs import frozen
 
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
+from seatrial.aio.restoring.cells import Copies
 from seatrial.aio.restoring.module_state import ModuleState
 from seatrial.aio.restoring.records import Records
 from seatrial.aio.sharing.comparison import reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl
 from seatrial.aio.sharing.opaque import OpaqueStore, StoreFinder
-from seatrial.aio.sharing.retries import in_each_scope
+from seatrial.aio.sharing.retries import Experiment, in_each_scope
 from seatrial.aio.sharing.snapshots import (
     Digest,
     Snapshot,
@@ -32,7 +31,7 @@ from seatrial.aio.sharing.snapshots import (
     may_have_rows,
     take_snapshot,
 )
-from seatrial.aio.sharing.successes import lost_successes, successes_of
+from seatrial.aio.sharing.successes import PlanWithSuccesses, lost_successes, successes_of
 
 MAX_BYTES = 10_000_000
 """The maximum total size of the stores that are copied. Each program of each repeated run needs a copy."""
@@ -137,7 +136,7 @@ class OpaqueStores:
         yield
         self.take_snapshots()
 
-    def find_leftovers(self, plan: Plan, run: Callable[..., Result]) -> list[str]:
+    def find_leftovers(self, plan: Plan, run: Experiment) -> list[str]:
         """Return the paths of the stores in which earlier runs have left data that makes a plan fail."""
 
         def passes(paths: Collection[str]) -> bool:
@@ -150,9 +149,7 @@ class OpaqueStores:
             return []
         return sorted(path for path in self.paths if passes([path])) or sorted(self.paths)
 
-    def find_dependence(
-        self, plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
-    ) -> tuple[list[str], str]:
+    def find_dependence(self, plans: list[PlanWithSuccesses], run: Experiment) -> tuple[list[str], str]:
         """Return the paths of the stores that the hosts must share, and a sentence that gives the evidence.
 
         Both are empty if no dependence is found.
@@ -199,7 +196,7 @@ class OpaqueStores:
         Call this at the start of a run, since ``before_run`` may have replaced a store.
         """
         sources = []
-        common: dict[int, Any] = {}
+        common: Copies = {}
         for store in self._find():
             if store.path not in separate and store.path not in shared:
                 continue
@@ -212,7 +209,7 @@ class OpaqueStores:
             else:
                 common |= store.copy_handles(snapshot)
 
-        def copy_all() -> dict[int, Any]:
+        def copy_all() -> Copies:
             copies = dict(common)
             for store, snapshot in sources:
                 copies |= store.copy_handles(snapshot)

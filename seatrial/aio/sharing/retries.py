@@ -7,8 +7,11 @@ from seatrial.aio.checking.outcome import Result
 from seatrial.aio.sharing.duplicator import Duplicator
 from seatrial.aio.sharing.holders import Scope
 
+Experiment = Callable[..., Result]
+"""A function that repeats a plan with separate variables. Its `kind` argument is the `Separator` class."""
 
-def in_each_scope(run: Callable[..., Result]) -> Iterator[Callable[..., Result]]:
+
+def in_each_scope(run: Experiment) -> Iterator[Experiment]:
     """Yield a version of `run` for each `Scope`, from the widest to the narrowest.
 
     Each version passes its scope to the `Duplicator` class in its `kind` argument. Take the next version only
@@ -19,6 +22,6 @@ def in_each_scope(run: Callable[..., Result]) -> Iterator[Callable[..., Result]]
 
 
 def _run_in_scope(
-    run: Callable[..., Result], scope: Scope, *args: object, kind: Callable[..., Duplicator] | None = None
+    run: Experiment, scope: Scope, *args: object, kind: Callable[..., Duplicator] | None = None
 ) -> Result:
     return run(*args) if kind is None else run(*args, kind=partial(kind, scope=scope))

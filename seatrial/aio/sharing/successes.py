@@ -5,13 +5,12 @@ successes must be compared.
 """
 
 from collections import Counter
-from collections.abc import Callable
 
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.plan import Plan
 from seatrial.aio.sharing.duplicator import Duplicator
 from seatrial.aio.sharing.experiments import DuplicatorControl, SharingHosts, SteadyClient
-from seatrial.aio.sharing.retries import in_each_scope
+from seatrial.aio.sharing.retries import Experiment, in_each_scope
 
 LEAST_LOST_CALLS = 5
 LEAST_LOST_SHARE = 0.1
@@ -20,6 +19,9 @@ LEAST_LOST_SHARE = 0.1
 Separate caches change the timing, so smaller losses prove nothing.
 """
 
+PlanWithSuccesses = tuple[Plan, Counter[str]]
+"""A plan, and how often each operation has succeeded in its original run."""
+
 
 def successes_of(result: Result) -> Counter[str]:
     """Return how often each operation has succeeded."""
@@ -27,9 +29,7 @@ def successes_of(result: Result) -> Counter[str]:
     return Counter({name: count for (name, outcome), count in counts if outcome == "succeeded" and count})
 
 
-def lost_successes(
-    plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result]
-) -> tuple[set[str], set[str]]:
+def lost_successes(plans: list[PlanWithSuccesses], run: Experiment) -> tuple[set[str], set[str]]:
     """Repeat the plans with separate variables, and return the operations that lose successes.
 
     Args:
@@ -60,7 +60,7 @@ def lost_successes(
 
 
 def _count(
-    plans: list[tuple[Plan, Counter[str]]], run: Callable[..., Result], kind: type[Duplicator]
+    plans: list[PlanWithSuccesses], run: Experiment, kind: type[Duplicator]
 ) -> tuple[Counter[str], bool]:
     """Return the successes of all plans, and whether a run has failed."""
     total = Counter[str]()

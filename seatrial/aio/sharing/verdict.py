@@ -17,7 +17,7 @@ in ``shared_globals`` are never separated.
 """
 
 import sys
-from collections import Counter, defaultdict
+from collections import defaultdict
 from collections.abc import Callable, Collection, Iterable
 from contextlib import ExitStack
 from functools import cached_property, partial
@@ -59,7 +59,7 @@ from seatrial.aio.sharing.one_time import OneTimeSetup
 from seatrial.aio.sharing.opaque_verdict import OpaqueStores
 from seatrial.aio.sharing.retries import in_each_scope
 from seatrial.aio.sharing.stale_results import StaleResults
-from seatrial.aio.sharing.successes import lost_successes, successes_of
+from seatrial.aio.sharing.successes import PlanWithSuccesses, lost_successes, successes_of
 from seatrial.aio.sharing.transients import Changes
 from seatrial.core.errors import ModelWarning, WrongUsage
 
@@ -99,7 +99,7 @@ class SharedGlobals:
         self._state = module_state(definition)
         self._stale = stale
         self._runs = 0
-        self._plans: list[tuple[Plan, Counter[str]]] = []
+        self._plans: list[PlanWithSuccesses] = []
         self._changed = defaultdict[str, set[str]](set)
         self._transient: Changes = {}
         self._shared: set[str] = set()
