@@ -10,9 +10,9 @@ from functools import lru_cache, reduce
 from inspect import ismodule
 from itertools import islice
 from linecache import getlines
-from traceback import walk_tb
 from types import FrameType
 
+from seatrial.aio.kernel.current import traceback_frames
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import ModelError
 
@@ -24,8 +24,8 @@ def explain_assertion(error: BaseException) -> list[str]:
 
     This runs the program's properties and ``__repr__`` methods, so call it only after a run has stopped.
     """
-    frames = [*walk_tb(error.__traceback__)]
-    return [*islice(_values(*frames[-1]), MAX_VALUES)] if frames else []
+    frames = traceback_frames(error)
+    return [*islice(_values(*frames[0]), MAX_VALUES)] if frames else []
 
 
 def _values(frame: FrameType, line: int) -> Iterator[str]:

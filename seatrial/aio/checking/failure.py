@@ -1,13 +1,12 @@
 """The description of a failed run."""
 
 from pathlib import Path
-from traceback import StackSummary, walk_tb
-from types import FrameType
+from traceback import StackSummary
 
 from attrs import frozen
 
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import Frames, is_own, program_frames
+from seatrial.aio.kernel.current import Frames, is_own, program_frames, traceback_frames
 
 MAX_FRAMES = 12
 
@@ -71,13 +70,11 @@ def failure_at(time: float, host: str, title: str, message: str, frames: Frames)
 
 def failure_from(time: float, host: str, title: str, error: BaseException) -> Failure:
     """Return a `Failure` whose message, place and traceback come from an exception."""
-    frames: list[tuple[FrameType, int]] = [
-        item for item in walk_tb(error.__traceback__) if not is_own(item[0])
-    ]
+    frames = [(frame, line) for frame, line in traceback_frames(error) if not is_own(frame)]
     lines = [] if is_bare_assertion(error) else [describe_exception(error).removeprefix("AssertionError: ")]
     if (cause := error.__cause__) is not None:
         lines.append(f"caused by {describe_exception(cause)}")
-    return failure_at(time, host, title, "\n".join(lines), frames[::-1])
+    return failure_at(time, host, title, "\n".join(lines), frames)
 
 
 def is_bare_assertion(error: BaseException) -> bool:

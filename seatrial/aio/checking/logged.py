@@ -3,11 +3,10 @@
 from collections import Counter
 from math import inf
 from socket import gaierror
-from traceback import walk_tb
 
 from seatrial.aio.checking.tolerance import Tolerance
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import Plan
 from seatrial.checker.recorded.report import brief
@@ -40,7 +39,7 @@ class LoggedExceptions:
             return
         error = unexpected or error
         name = type(error).__name__
-        place = locate(reversed([*walk_tb(error.__traceback__)])) or "an unknown place"
+        place = locate(traceback_frames(error)) or "an unknown place"
         key = f"a logged {name} at {place}"
         self._repeats[loop, key] += 1
         if key in self.warnings:

@@ -6,7 +6,6 @@ from collections import Counter
 from collections.abc import Callable
 from contextvars import ContextVar
 from inspect import signature
-from traceback import walk_tb
 from typing import Any, NamedTuple
 from weakref import ref
 
@@ -14,7 +13,7 @@ from seatrial.aio.api import Host, Rejected
 from seatrial.aio.checking.tolerance import Tolerance
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.plan import CLIENT
@@ -182,9 +181,9 @@ class Operations:
         if name in self._definition.may_hang or name in self._definition.never:
             return
         self._timeouts[host] = self._timeouts.get(host, 0) + 1
-        frames = [*walk_tb((error.__cause__ or error).__traceback__)]
+        frames = traceback_frames(error.__cause__ or error)
         if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
-            place = locate(reversed([*walk_tb(error.__traceback__), *frames]))
+            place = locate(frames + traceback_frames(error))
             self.stalls[name] = f"{name} times out while it waits for a lock at {place}"
         elif self._timeouts[host] >= MAX_TIMEOUTS:
             self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")

@@ -1,14 +1,13 @@
 """The result of a run, and how its first failure is recorded."""
 
 from collections import Counter
-from traceback import walk_tb
 
 from attrs import Factory, define, evolve
 
 from seatrial.aio.checking.explanation import explain_assertion
 from seatrial.aio.checking.failure import Failure, failure_from, is_bare_assertion
 from seatrial.aio.checking.tolerance import Tolerance, remedy_for_skip
-from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.world import Event
 from seatrial.aio.plan import CLIENT
@@ -71,7 +70,7 @@ class Outcome:
         if isinstance(error, WrongUsage | ModelError):
             self._world.refuse(str(error))
         elif remedy := remedy_for_skip(error):
-            place = locate([*walk_tb(error.__traceback__)][::-1])
+            place = locate(traceback_frames(error))
             self._world.refuse(f"{place}: a run cannot be skipped or discarded; {remedy}")
         if self._world.is_stopped or self.is_overtime:
             return

@@ -1,7 +1,6 @@
 """Call ``raft_view`` after each iteration of a host, and fail the run if a property is violated."""
 
 from collections.abc import Callable, Iterator, Mapping
-from traceback import walk_tb
 
 from attrs import evolve
 
@@ -10,7 +9,7 @@ from seatrial.aio.checking.failure import Failure, LogRow, Moment
 from seatrial.aio.checking.outcome import Outcome
 from seatrial.aio.definition import Definition
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import locate
+from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.raft.history import RaftHistory
 from seatrial.aio.raft.properties import WITNESSES, RaftProperties
@@ -86,7 +85,7 @@ class RaftMonitor:
         except WrongUsage:
             raise
         except Exception as error:  # noqa: BLE001  # the test's own method, and the program's objects
-            place = locate(reversed([*walk_tb(error.__traceback__)])) or "a value that it returns"
+            place = locate(traceback_frames(error)) or "a value that it returns"
             raise WrongUsage(
                 f"{place} raises {brief(describe_exception(error))}. If the server is not ready, return None"
             ) from None

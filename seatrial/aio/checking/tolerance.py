@@ -7,13 +7,12 @@ from asyncio import CancelledError, IncompleteReadError
 from collections.abc import Iterator
 from contextvars import ContextVar
 from inspect import CO_COROUTINE
-from traceback import walk_tb
 
 from hypothesis.errors import UnsatisfiedAssumption
 
 from seatrial.aio.definition import Definition
 from seatrial.aio.isolation.assertions import assertion_classes
-from seatrial.aio.kernel.current import package_of, program_frames
+from seatrial.aio.kernel.current import package_of, program_frames, traceback_frames
 
 IN_CHECK = ContextVar("in a check", default=False)
 """Whether the running code is part of an invariant or of a check after recovery."""
@@ -61,7 +60,7 @@ class Tolerance:
 
         A retrying package, such as tenacity, counts as the test's own code.
         """
-        outermost = program_frames([*walk_tb(assertion.__traceback__)][::-1])[-1:]
+        outermost = program_frames(traceback_frames(assertion))[-1:]
         return self._is_from_test(assertion) and any(
             frame.f_code.co_filename in self._files or package_of(frame) in _RETRYING
             for frame, _ in outermost
@@ -72,11 +71,10 @@ class Tolerance:
 
         Frames that set ``__tracebackhide__``, such as that of ``pytest.fail``, are skipped.
         """
-        frames = [frame for frame, _ in walk_tb(error.__traceback__)]
-        innermost = [frame for frame in frames if "__tracebackhide__" not in frame.f_code.co_varnames][-1:]
-        return any(
-            frame.f_code.co_filename in self._files or package_of(frame) == "unittest" for frame in innermost
-        )
+        for frame, _ in traceback_frames(error):
+            if "__tracebackhide__" not in frame.f_code.co_varnames:
+                return frame.f_code.co_filename in self._files or package_of(frame) == "unittest"
+        return False
 
     def remark(self, error: BaseException, *, is_caught: bool) -> str:
         """Return a sentence that explains why an exception fails the run, or ``""`` if that is obvious."""

@@ -2,14 +2,12 @@
 
 from collections.abc import Callable
 from functools import partial
-from inspect import currentframe
 from pathlib import Path
-from traceback import walk_stack
 
 from attrs import evolve
 
 from seatrial.aio.execution.interruption import Interruption, can_interrupt
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.current import program_stack
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.machine import JOB_SECONDS, Machine
 from seatrial.aio.kernel.network import Link, Network
@@ -180,7 +178,7 @@ class FaultInjector:
 
 
 def _place() -> str:
-    frames = program_frames(walk_stack(currentframe()))
+    frames = program_stack()
     return next((f" ({Path(frame.f_code.co_filename).name}:{line})" for frame, line in frames), "")
 
 

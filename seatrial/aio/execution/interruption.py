@@ -21,7 +21,7 @@ from traceback import walk_stack
 from types import FrameType, SimpleNamespace
 from typing import Any, NoReturn
 
-from seatrial.aio.kernel.current import is_own, program_frames
+from seatrial.aio.kernel.current import is_own, program_stack
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.restoring.cells import Cell, Namespace, package_of, reset_cells
 from seatrial.registry.modules import is_installed
@@ -77,7 +77,7 @@ class Interruption:
         """
         self._retries += 1
         if self._retries > MAX_RETRIES:
-            for frame, _ in program_frames(walk_stack(currentframe())):
+            for frame, _ in program_stack():
                 frame.f_trace = _exit_at_next_line
             sys.settrace(lambda *_: None)
         raise SystemExit

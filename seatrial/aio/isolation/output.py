@@ -7,14 +7,12 @@ import warnings
 from collections import defaultdict
 from collections.abc import Callable
 from functools import partial
-from inspect import currentframe
 from io import StringIO
-from traceback import walk_stack
 from typing import Any
 
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches, dispatcher
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.current import program_stack
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
 
@@ -106,7 +104,7 @@ def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any)
 
     A check that forgets an ``await`` could otherwise never fail.
     """
-    for frame, _ in program_frames(walk_stack(currentframe()))[:1]:
+    for frame, _ in program_stack()[:1]:
         loop.world.on_error(loop, {"dropped by": frame.f_code})
     original(coroutine)
 

@@ -5,7 +5,7 @@ import threading
 from collections.abc import Iterable
 from contextvars import ContextVar
 from inspect import currentframe
-from traceback import walk_stack
+from traceback import walk_stack, walk_tb
 from types import FrameType
 from typing import Generic, NoReturn, Protocol, TypeVar
 
@@ -85,6 +85,16 @@ def program_frames(frames: Frames) -> list[tuple[FrameType, int]]:
     return found
 
 
+def program_stack() -> list[tuple[FrameType, int]]:
+    """Return the frames of the program under test that are on the stack, innermost first."""
+    return program_frames(walk_stack(currentframe()))
+
+
+def traceback_frames(error: BaseException) -> list[tuple[FrameType, int]]:
+    """Return the frames of an exception's traceback, innermost first."""
+    return [*walk_tb(error.__traceback__)][::-1]
+
+
 def locate(frames: Frames) -> str:
     """Return the ``file:line`` of the program's innermost frame, or ``""`` if it has none.
 
@@ -97,7 +107,7 @@ def locate(frames: Frames) -> str:
 
 def user_line() -> str:
     """Return the user's innermost line on the stack, or else the one that started this task, if known."""
-    for frame, line in program_frames(walk_stack(currentframe())):
+    for frame, line in program_stack():
         if _is_users(frame.f_code.co_filename):
             return f"{frame.f_code.co_filename}:{line}"
     return this_thread.job_origin or ORIGIN.get()
@@ -110,7 +120,7 @@ def _is_users(file: str) -> bool:
 def describe_refusal(action: str, remedy: str) -> str:
     """Return the message of a refusal, in the form "<place>: <host> <action>; <remedy>"."""
     loop = this_thread.loop
-    frames = program_frames(walk_stack(currentframe()))
+    frames = program_stack()
     place = locate(frames)
     origin = user_line()
     if origin not in place:

@@ -27,7 +27,7 @@ from attrs import define, evolve
 from seatrial.aio.checking.failure import Failure, failure_from
 from seatrial.aio.checking.stacks import Task, describe_wait, note_origin, waiting_frames
 from seatrial.aio.checking.tolerance import IN_CHECK, leaves
-from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.current import program_frames, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.liveness.overtime import Suspect
@@ -260,7 +260,7 @@ class BackgroundTasks:
     ) -> None:
         """Record the death of a task if the traceback of `error` passes through a loop meant to go on."""
         program, code = key
-        frames = program_frames(reversed([*walk_tb(error.__traceback__)]))
+        frames = program_frames(traceback_frames(error))
         for frame, line in reversed(frames):
             if loop := service_loop_at(frame.f_code.co_filename, line):
                 break
