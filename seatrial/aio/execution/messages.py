@@ -5,7 +5,7 @@ from collections.abc import Callable
 from zlib import crc32
 
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.loop import current
+from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.network import PREVIEW, preview
 from seatrial.checker.recorded.report import brief
 
@@ -17,16 +17,13 @@ def decoded_text(decode: Callable[[bytes], object], data: bytes) -> str:
 
     The raw bytes are shown if `decode` returns None or raises, as it may for one piece of a split write.
     """
-    loop = current.loop
-    current.loop = None  # only recorded runs decode, so it must not affect a host
-    try:
-        value = decode(data)
-        text = "" if value is None else _ADDRESS.sub("…", str(value))
-    except Exception as error:  # noqa: BLE001  # the test's own function
-        reason = _ADDRESS.sub("…", brief(describe_exception(error)))
-        return f"undecoded: {preview(data)} ({reason})"
-    finally:
-        current.loop = loop
+    with as_no_host():  # only recorded runs decode, so it must not affect a host
+        try:
+            value = decode(data)
+            text = "" if value is None else _ADDRESS.sub("…", str(value))
+        except Exception as error:  # noqa: BLE001  # the test's own function
+            reason = _ADDRESS.sub("…", brief(describe_exception(error)))
+            return f"undecoded: {preview(data)} ({reason})"
     if len(text) > PREVIEW:
         return f"{text[:PREVIEW]}… CRC {crc32(data):08x}"
     return text or preview(data)

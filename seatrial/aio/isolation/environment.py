@@ -9,7 +9,8 @@ from typing import Any
 
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches
-from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.current import as_no_host
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.process import Variables
 from seatrial.aio.plan import CLIENT
 
@@ -118,13 +119,11 @@ def _common_to_hosts(client: HostLoop) -> Variables:
 
 def _write(variables: Variables, present: Variables | None = None) -> None:
     """Write variables to the real environment, skipping those that `present` lists with the same value."""
-    loop = current.loop
-    current.loop = None
-    for name, value in variables.items() - (present or {}).items():
-        if value is None:
-            environ.pop(name, None)
-        else:
-            environ[name] = value
-        if name == "TZ" and hasattr(time, "tzset"):
-            time.tzset()
-    current.loop = loop
+    with as_no_host():
+        for name, value in variables.items() - (present or {}).items():
+            if value is None:
+                environ.pop(name, None)
+            else:
+                environ[name] = value
+            if name == "TZ" and hasattr(time, "tzset"):
+                time.tzset()

@@ -12,8 +12,8 @@ from typing import Any
 
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches, dispatcher
-from seatrial.aio.kernel.current import program_stack
-from seatrial.aio.kernel.loop import HostLoop, current
+from seatrial.aio.kernel.current import as_no_host, program_stack
+from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import CLIENT
 
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
@@ -145,14 +145,11 @@ def capture_output(patches: Patches) -> None:
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
     shown: set[object] = set()
 
-    def show_once(loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
+    def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
         if (key := (warning.category, warning.filename, warning.lineno)) not in shown:
             shown.add(key)
             warning.source = None  # it would keep the program alive
-            current.loop = None  # in a timeline, it would make the first run differ
-            try:
+            with as_no_host():  # in a timeline, it would make the first run differ
                 original(warning)
-            finally:
-                current.loop = loop
 
     patches.function(warnings, "_showwarnmsg", show_once)

@@ -2,7 +2,8 @@
 
 import sys
 import threading
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from inspect import currentframe
 from traceback import walk_stack, walk_tb
@@ -58,6 +59,17 @@ class WithoutUserLine(str):
     """The message of a refusal that names no line of the user's own code."""
 
     __slots__ = ()
+
+
+@contextmanager
+def as_no_host() -> Iterator[None]:
+    """Return a context in which no host is running, so that patched functions call the originals."""
+    loop = this_thread.loop
+    this_thread.loop = None
+    try:
+        yield
+    finally:
+        this_thread.loop = loop
 
 
 def is_own(frame: FrameType) -> bool:

@@ -1,14 +1,13 @@
 """A machine: the address, clock, ports and disk that outlive the program that runs on it."""
 
-from collections.abc import Callable, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable
 from datetime import UTC, datetime
 from pathlib import Path
 from random import Random
 from socket import SOCK_STREAM
 from typing import Generic, Protocol, TypeVar
 
-from seatrial.aio.kernel.current import this_thread
+from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.durability import Change, Inode, lose_unsynced
 from seatrial.aio.kernel.process import Endpoint, Process
 from seatrial.aio.kernel.storage import Storage
@@ -98,7 +97,7 @@ class Machine(Generic[Loop]):
         """Return the directory for its files. It is created on first use, because few programs need it."""
         if not self._has_disk:
             self._has_disk = True
-            with _as_no_host():
+            with as_no_host():
                 self.directory.mkdir(parents=True)
                 self.storage.add(self.directory.stat(), self.timestamp())
         return self.directory
@@ -167,7 +166,7 @@ class Machine(Generic[Loop]):
 
     def _read_surviving(self, power: Random | None, *, is_durable: bool) -> None:
         if self._has_disk:
-            with _as_no_host():
+            with as_no_host():
                 root = self.storage.read_tree(self.directory, self.timestamp())
                 if power is not None:
                     self.has_spared_native_files |= root.has_native_data()
@@ -183,7 +182,7 @@ class Machine(Generic[Loop]):
         """Replace its files by those that survived the crash."""
         if self._surviving is not None:
             old = self.directory.with_name(f"{self.name}~{len(self.earlier)}")
-            with _as_no_host():
+            with as_no_host():
                 self.storage.replace_tree(self.directory, self._surviving, old)
             self._surviving = None
 
@@ -201,14 +200,3 @@ class Machine(Generic[Loop]):
             self._next_port += 1
             if (kind, port) not in self.ports:
                 return port
-
-
-@contextmanager
-def _as_no_host() -> Iterator[None]:
-    """Return a context in which no host is running, so that patched functions call the originals."""
-    program = this_thread.loop
-    this_thread.loop = None
-    try:
-        yield
-    finally:
-        this_thread.loop = program
