@@ -67,7 +67,7 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
     """
     if not isinstance(file, str | bytes | os.PathLike):
         return False
-    loop.machine.require_alive(loop)
+    loop.begin_system_call()
     path = os.fsdecode(file)
     if not path.startswith(loop.network.root) or os.pardir in path:
         path = os.path.abspath(path)  # noqa: PTH100  # much faster
@@ -151,7 +151,7 @@ def _remove(loop: HostLoop, original: Any, path: Any, *, dir_fd: int | None = No
     if entry is None:
         call()
         return
-    loop.machine.crash_point(loop, f"removing {entry.name}")
+    loop.crash_point(f"removing {entry.name}")
     _displace(loop, entry, dir_fd, call)
     _record(loop, "removal", (entry, None))
 
@@ -163,7 +163,7 @@ def _rename(loop: HostLoop, original: Any, src: Any, dst: Any, **options: Any) -
     if source is None or target is None or source.inode is target.inode:
         call()
         return
-    loop.machine.crash_point(loop, f"renaming {source.name} to {target.name}")
+    loop.crash_point(f"renaming {source.name} to {target.name}")
     _displace(loop, target, options.get("dst_dir_fd"), call)
     _record(loop, "rename", (source, None), (target, source.inode))
 
@@ -172,7 +172,7 @@ def _create(loop: HostLoop, entry: _Entry | None, dir_fd: int | None, call: Call
     if entry is None:
         return call()
     machine = loop.machine
-    machine.crash_point(loop, f"creating {entry.name}")
+    loop.crash_point(f"creating {entry.name}")
     result = call()
     status = os.lstat(entry.path, dir_fd=dir_fd)
     is_hard_link = status.st_nlink > 1 and not S_ISDIR(status.st_mode)
@@ -203,7 +203,7 @@ def _open_to_write(
         return _create(loop, entry, dir_fd, call)
     if not truncates:
         return call()
-    loop.machine.crash_point(loop, f"truncating {entry.name}")
+    loop.crash_point(f"truncating {entry.name}")
     result = call()
     record_write(loop, entry.inode, Write(0))
     return result
@@ -245,7 +245,7 @@ def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options
 
 def _call_database(loop: HostLoop, original: Any, *args: Any, **options: Any) -> Any:
     if loop.is_alive:  # a dead program may roll back, which releases its locks
-        loop.machine.crash_point(loop, "a call of sqlite3")
+        loop.crash_point("a call of sqlite3")
     return original(*args, **options)
 
 

@@ -31,7 +31,7 @@ def _new_socket(  # noqa: PLR0917  # the socket's signature
     proto: int = -1,
     fileno: object = None,
 ) -> Socket:
-    loop.machine.require_alive(loop)
+    loop.begin_system_call()
     if family == socket.AF_INET6:
         # As on a machine without IPv6, which programs expect.
         raise OSError(errno.EAFNOSUPPORT, "Address family not supported: IPv6 is not simulated")

@@ -40,7 +40,7 @@ def _stat(loop: HostLoop, original: Any, *args: Any, **options: Any) -> Any:
 
 
 def _utime(loop: HostLoop, original: Any, path: Any, times: Any = None, **options: Any) -> None:
-    loop.machine.require_alive(loop)
+    loop.begin_system_call()
     original(path, times, **options)
     is_explicit = options.pop("ns", times) is not None
     status = os.stat(path, **options)  # noqa: PTH116  # also a descriptor

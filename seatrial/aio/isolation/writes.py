@@ -74,7 +74,7 @@ def _transfer(
     inode = _find(loop, file)
     if inode is None:
         return call()
-    loop.machine.crash_point(loop, "writing to a file")
+    loop.crash_point("writing to a file")
     size = call()
     if size:
         write = None
@@ -124,7 +124,7 @@ def resize(loop: HostLoop, original: Any, file: Any, *args: Any) -> Any:
     inode = _find(loop, file)
     if inode is None:
         return original(file, *args)
-    loop.machine.crash_point(loop, "resizing a file")
+    loop.crash_point("resizing a file")
     result = original(file, *args)
     record_write(loop, inode, Write(os.stat(_descriptor(file)).st_size))  # noqa: PTH116
     return result
@@ -134,7 +134,7 @@ def _fsync(loop: HostLoop, _original: object, fd: Any) -> None:
     """Sync in the simulation only, without the wait for a real disk."""
     machine = loop.machine
     inode = machine.storage.find(os.fstat(_descriptor(fd)))
-    machine.crash_point(loop, "fsync")
+    loop.crash_point("fsync")
     if inode is None or not machine.storage.records_writes:
         return
     inode.sync()
@@ -153,7 +153,7 @@ def _fcntl(full_sync: int, loop: HostLoop, original: Any, file: Any, command: in
 
 
 def _sync(loop: HostLoop, _original: object) -> None:
-    loop.machine.crash_point(loop, "sync")
+    loop.crash_point("sync")
     loop.machine.sync()
 
 
@@ -182,7 +182,7 @@ class _Map(mmap.mmap):
         super().flush(offset, size)
         loop = current.loop
         if loop is not None and self._inode is not None:
-            loop.machine.crash_point(loop, "flushing a memory map")
+            loop.crash_point("flushing a memory map")
             end = offset + size + -size % mmap.PAGESIZE
             record_write(loop, self._inode, Write(self.size()))
             record_write(loop, self._inode, Write(self._offset + offset, self[offset:end], is_synced=True))

@@ -190,6 +190,20 @@ class HostLoop(BaseSelectorEventLoop):
         if not self.is_alive:
             raise SystemExit
 
+    def crash_point(self, action: str) -> None:
+        """Mark a point at which a fault that waits for a write may crash the program.
+
+        `action` describes the write for the timeline. This raises SystemExit if the program is dead.
+        """
+        if self.machine.on_write is not None:
+            self.machine.on_write(action)
+        self.require_alive()
+
+    def begin_system_call(self) -> None:
+        """Raise SystemExit if the program is dead, even if it has caught that exception before."""
+        if not self.is_alive:
+            self.crash_point("a system call")
+
     def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
         """Iterate until the loop is idle or another event is due. Call this only from a `World` event."""
         world, ready, machine, process = self.world, self._ready, self.machine, self.process

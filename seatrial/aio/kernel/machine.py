@@ -35,8 +35,6 @@ class Program(Protocol):
 
     def abandon(self) -> None: ...
 
-    def require_alive(self) -> None: ...
-
 
 Loop = TypeVar("Loop", bound=Program)
 
@@ -108,20 +106,6 @@ class Machine(Generic[Loop]):
         if self.loop is not None:
             now = max(now, self.loop.process.last_reading)
         return round((EPOCH + self.skew + now) * 1e6) * 1000
-
-    def crash_point(self, loop: Loop, action: str) -> None:
-        """Mark a point at which a fault that waits for a write may crash the program.
-
-        `action` describes the write for the timeline. This raises SystemExit if the program is dead.
-        """
-        if self.on_write is not None:
-            self.on_write(action)
-        loop.require_alive()
-
-    def require_alive(self, loop: Loop) -> None:
-        """Raise SystemExit if the program of `loop` is dead, even if it has caught that exception before."""
-        if not loop.is_alive:
-            self.crash_point(loop, "a system call")
 
     def sync(self) -> None:
         """Make everything on its disk durable."""

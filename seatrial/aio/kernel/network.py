@@ -94,9 +94,7 @@ class Network(Generic[Loop]):
         name = name.lower().removesuffix(".")
         if name == "localhost":
             return "127.0.0.1"
-        return next(
-            (machine.address for known, machine in self.machines.items() if known.lower() == name), None
-        )
+        return self.machines[name].address if name in self.machines else None
 
     def note_arrival(self, link: Link[Loop], data: bytes, sent: float) -> None:
         """Count a message, and add it to the timeline."""

@@ -23,7 +23,7 @@ LOCALHOST = "127.0.0.1"
 BUFFER = 2**20
 """The maximum number of bytes that a connection holds between the sender and the reading program."""
 
-_SHARING = {getattr(socket, "SO_REUSEPORT", socket.SO_REUSEADDR)}
+_REUSE_PORT = socket.SOL_SOCKET, getattr(socket, "SO_REUSEPORT", socket.SO_REUSEADDR)
 
 
 def os_error(number: int) -> OSError:
@@ -184,7 +184,7 @@ class Socket:
     def crash_point(self) -> None:
         """Let a fault that waits for a write crash the program, if the socket's own program is sending."""
         if current.loop is self.loop:
-            self.machine.crash_point(self.loop, "writing to a socket")
+            self.loop.crash_point("writing to a socket")
 
     def release(self) -> None:
         """Release the socket's port and descriptor, without telling a peer."""
@@ -243,7 +243,7 @@ class Socket:
 
     def is_shared(self) -> bool:
         """Return whether another socket may be bound to the same port."""
-        return any(self.options.get((socket.SOL_SOCKET, option)) for option in _SHARING)
+        return bool(self.options.get(_REUSE_PORT))
 
     def take_error(self) -> OSError:
         """Return the pending error, which is reported only once."""
