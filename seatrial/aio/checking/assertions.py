@@ -1,11 +1,11 @@
 """Report the assertions that fail during a run, whatever the program then does with them."""
 
-from collections.abc import Callable
 from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE
 from itertools import islice
 from types import TracebackType
 from typing import NamedTuple
 
+from seatrial.aio.checking.outcome import CAUGHT, Outcome
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
 from seatrial.aio.isolation.assertions import MONITORING, stored_assertions
 from seatrial.aio.kernel.loop import HostLoop
@@ -29,14 +29,10 @@ class Assertions:
 
     An error is judged only after the iteration that reported it. By then, an error that nothing catches has
     usually failed the run already, with a more specific title.
-
-    `fail` is called with the name of the host, the error and a remark for the message.
     """
 
-    def __init__(
-        self, world: World[HostLoop], tolerance: Tolerance, fail: Callable[[str, BaseException, str], None]
-    ) -> None:
-        self._world, self._tolerance, self._fail = world, tolerance, fail
+    def __init__(self, world: World[HostLoop], tolerance: Tolerance, outcome: Outcome) -> None:
+        self._world, self._tolerance, self._outcome = world, tolerance, outcome
         self._new: dict[int, _Created] = {}
         self._undecided = [_Created(CLIENT, error, remark=_STORED) for error in stored_assertions.errors]
 
@@ -65,7 +61,7 @@ class Assertions:
                 if error.__traceback__.tb_frame.f_code.co_flags & (CO_COROUTINE | CO_ASYNC_GENERATOR):
                     self._undecided.append(item)  # it may be waiting in a finally block
             elif not self._tolerance.excuses(error):
-                self._fail(item.host, error, item.remark)
+                self._outcome.fail_from(item.host, CAUGHT, error, is_late=True, remark=item.remark)
 
 
 def _is_raise(origin: TracebackType) -> bool:

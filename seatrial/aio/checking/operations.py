@@ -3,13 +3,13 @@
 import asyncio
 import re
 from collections import Counter
-from collections.abc import Callable
 from contextvars import ContextVar
 from inspect import signature
 from typing import Any, NamedTuple
 from weakref import ref
 
 from seatrial.aio.api import Host, Rejected
+from seatrial.aio.checking.outcome import Outcome
 from seatrial.aio.checking.tolerance import Tolerance
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.isolation.output import describe_exception
@@ -68,13 +68,9 @@ class Operations:
     """
 
     def __init__(
-        self,
-        definition: Definition,
-        test: object,
-        network: Network[HostLoop],
-        on_error: Callable[[str, BaseException], None],
+        self, definition: Definition, test: object, network: Network[HostLoop], outcome: Outcome
     ) -> None:
-        self._definition, self._test, self._network, self._on_error = definition, test, network, on_error
+        self._definition, self._test, self._network, self._outcome = definition, test, network, outcome
         self._tolerance = Tolerance(definition)
         self._history = None if definition.specification is None else RecordedHistory()
         self._tasks: dict[asyncio.Task[Ending], Pending] = {}
@@ -174,7 +170,7 @@ class Operations:
                 self._note_moment()
             world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
         else:
-            self._on_error(f"the operation {name}", unexpected)
+            self._outcome.fail_with(f"the operation {name}", unexpected)
         self.errors[name] = text
 
     def _on_timeout(self, name: str, host: str, error: TimeoutError) -> None:

@@ -22,22 +22,22 @@ SLOW_DISK_TAIL = 0.25
 class FaultInjector:
     """Injects the faults of one run, and schedules their repairs.
 
-    `boot` is called to restart the program on a machine after a crash.
-
-    Attributes:
-        test: The test object of the run. `Interruption` undoes the changes that a crashed program makes to
-            it.
+    `boot` is called to restart the program on a machine after a crash. `test` is the test object of the run.
+    `Interruption` undoes the changes that a crashed program makes to it.
     """
 
     def __init__(
-        self, network: Network[HostLoop], boot: Callable[[Machine[HostLoop]], object], plan: Plan
+        self,
+        network: Network[HostLoop],
+        boot: Callable[[Machine[HostLoop]], object],
+        plan: Plan,
+        test: object,
     ) -> None:
         self._network, self._world, self._boot = network, network.world, boot
-        self.test: object = None
+        self._test = test
         self._active: list[Fault] = []
-        self._waiting: dict[
-            Machine[HostLoop], dict[Fault, int]
-        ] = {}  # crashes, with the writes until each strikes
+        # The crashes that wait for a write, each with the number of writes until it strikes.
+        self._waiting: dict[Machine[HostLoop], dict[Fault, int]] = {}
         network.cuts_in_flight = any(fault.trigger for fault in plan.faults)  # such as a step's own messages
         failures = [fault for fault in plan.faults if fault.kind == "power"]
         powerless = {fault.hosts[0] for fault in failures}
@@ -121,7 +121,7 @@ class FaultInjector:
                 del waiting[fault]
                 self._strike(machine, fault, f" before {action}{_place()}")
                 assert machine.loop is not None
-                Interruption(machine.loop, self.test).start()
+                Interruption(machine.loop, self._test).start()
 
     def _restart(self, machine: Machine[HostLoop]) -> None:
         self._world.note("up", machine.name, "restarts")

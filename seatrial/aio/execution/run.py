@@ -28,7 +28,7 @@ from seatrial.aio.checking.checks import Checks
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.logged import LoggedExceptions
 from seatrial.aio.checking.operations import Operations
-from seatrial.aio.checking.outcome import CAUGHT, Outcome, Result
+from seatrial.aio.checking.outcome import Outcome, Result
 from seatrial.aio.checking.raft_monitor import RaftMonitor
 from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
@@ -50,7 +50,7 @@ from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.background import BackgroundTasks
-from seatrial.aio.liveness.hangs import hanging
+from seatrial.aio.liveness.hangs import Hangs
 from seatrial.aio.liveness.overtime import Overtime, Suspect
 from seatrial.aio.liveness.watchdog import Watchdog
 from seatrial.aio.plan import CLIENT, Call, Fault, Plan
@@ -125,23 +125,23 @@ class _Run:
         world: World[HostLoop] = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         self._world = world
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
-        self._imports, self._faults = PrivateImports(), FaultInjector(network, self._boot, plan)
+        self._test = _fresh_copy(definition.test)
+        self._imports = PrivateImports()
+        self._faults = FaultInjector(network, self._boot, plan, self._test)
         self._hosts = {
             name: Host(network.machines[name], index, self._imports)
             for index, name in enumerate(definition.hosts)
         }
         for host in self._hosts.values():
             host.peers = tuple(other for other in self._hosts.values() if other is not host)
-        self._test = _fresh_copy(definition.test)
-        self._faults.test = self._test
         self._observer = HostLoop(network, CLIENT)
         self._outcome = Outcome(self._observer, self._tolerance)
         self._result = self._outcome.result
-        self._operations = Operations(definition, self._test, network, self._outcome.fail_with)
+        self._operations = Operations(definition, self._test, network, self._outcome)
         self._test.cluster = tuple(self._hosts.values())
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
-        self._assertions = Assertions(world, self._tolerance, self._on_assertion)
+        self._assertions = Assertions(world, self._tolerance, self._outcome)
         self._background = BackgroundTasks()
         self._logged = LoggedExceptions(plan, self._tolerance)
         self._checks = Checks(definition, self._test, self._observer, self._outcome)
@@ -301,7 +301,7 @@ class _Run:
                 f"{loop.machine.name}. If that is a leak, release it in a finally block"
             )
         suspects = [*self._background.suspects()]
-        suspects += hanging(self._definition, world, operations, self._background.is_from_boot)
+        suspects += Hangs(self._definition, world, self._background.is_from_boot).suspects(operations)
         if not suspects:
             return
         # Overtime is not part of the reported run, so the clock and the timeline are put back afterwards.
@@ -358,9 +358,6 @@ class _Run:
             title = f"a task or callback raises {type(unexpected).__name__}"
             self._outcome.fail_from(loop.machine.name, title, unexpected, is_late="future" in context)
 
-    def _on_assertion(self, host: str, error: BaseException, remark: str) -> None:
-        self._outcome.fail_from(host, CAUGHT, error, is_late=True, remark=remark)
-
     def _on_exit(self, loop: HostLoop, error: BaseException) -> None:
         """Handle a program that exits, or whose ``boot`` raises.
 
@@ -386,13 +383,7 @@ class _Run:
         current.loop = None
         self._assertions.judge_all()
         for loop, future in unretrieved_exceptions(self._world):
-            self._on_error(
-                loop,
-                {
-                    "exception": future.exception(),
-                    "future": future,
-                },
-            )
+            self._on_error(loop, {"exception": future.exception(), "future": future})
 
     def _summarize(self) -> None:
         result, world = self._result, self._world

@@ -38,21 +38,7 @@ from seatrial.aio.plan import Call
 NO_HELP = "Neither more time nor further operations wake it."
 
 
-def hanging(
-    definition: Definition,
-    world: World[HostLoop],
-    operations: Iterable[Pending],
-    is_from_boot: Callable[[Task], bool],
-) -> Iterator[Suspect]:
-    """Yield a suspect for each unfinished operation, and each task that is deadlocked or waits for a lock.
-
-    Tasks are included because a deadlock in a server leaves no operation unfinished if its clients time out.
-    Operations and waits for locks are left out if they may depend on a message that was lost without notice.
-    """
-    return _Hangs(definition, world, is_from_boot).suspects(operations)
-
-
-class _Hangs:
+class Hangs:
     """Judges the waits at the end of a run."""
 
     def __init__(
@@ -66,6 +52,12 @@ class _Hangs:
         self._overview = cache(partial(describe_tasks, world.loops))
 
     def suspects(self, operations: Iterable[Pending]) -> Iterator[Suspect]:
+        """Yield a suspect for each unfinished operation, and each task that is deadlocked or awaits a lock.
+
+        Tasks are included because a deadlock in a server leaves no operation unfinished if its clients time
+        out. Operations and waits for locks are left out if they may depend on a message that was lost without
+        notice.
+        """
         graph = self._graph
         excused = set()
         reported = set()
