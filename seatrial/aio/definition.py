@@ -131,7 +131,7 @@ class Definition:
         self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
         self.codes: set[object] = set()
         self.has_raft_view = hasattr(test, "raft_view")
-        self._read_methods(settings)
+        self._read_methods()
         warn_of_stray_checks(test)
         warn_of_idle_assertions(with_helpers(self.codes, type(test)), must_assert=True)
         codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
@@ -168,9 +168,8 @@ class Definition:
         self.shared_globals = self._read_shared_globals(test.shared_globals)
         self.tolerates = self._read_tolerated(test.tolerates)
         self.log_level = self._read_log_level(test.log_level)
-        self.specification, self.history_key = (
-            self._unbound(name) for name in ("specification", "history_key")
-        )
+        self.specification = self._unbound("specification")
+        self.history_key = self._unbound("history_key")
         self._check_specification()
         if not isinstance(test.settings, Settings | None):
             raise self._invalid("settings", "write settings = hypothesis.settings(…)")
@@ -282,7 +281,7 @@ class Definition:
                     "does nothing if the operation neither reads nor changes the state"
                 )
 
-    def _read_methods(self, settings: Collection[str]) -> None:
+    def _read_methods(self) -> None:
         test = self.test
         if not iscoroutinefunction(getattr(test, "boot", None)):
             raise WrongUsage(f"{self.name} must say how a host starts; define async def boot(self, host)")
@@ -290,13 +289,16 @@ class Definition:
         used = ["boot", "before_run", "history_key", "describe_message", "raft_view"]
         if iscoroutinefunction(test.before_run):
             raise WrongUsage(f"{self.name}.before_run runs before there is an event loop; remove async")
-        for name, member in _members(test):
+        members = {
+            name: item for name, item in class_members(type(test)).items() if not name.startswith("__")
+        }
+        for name, member in members.items():
             marked = getattr(member, "__func__", member)
             marks = vars(marked) if callable(marked) and hasattr(marked, "__dict__") else {}
             if not marks.keys() & {OPERATION, INVARIANT, AFTER_RECOVERY}:
                 continue
             is_generator = isgeneratorfunction(unwrap(marked)) or isasyncgenfunction(unwrap(marked))
-            if marked is not member or is_generator or name.startswith("test") or name in settings:
+            if marked is not member or is_generator or name.startswith("test") or name in self.settings:
                 raise WrongUsage(
                     f"{self.name}.{name} must be a plain method without yield, and its name must neither be "
                     "that of a setting nor start with test"
@@ -314,7 +316,7 @@ class Definition:
                 takes_host = len(signature(member).parameters) > 1
                 self._require_parameters(name, member, ["host"] if takes_host else [])
                 self.recovery_checks.append(Check(name, member, takes_host=takes_host))
-        self._refuse_ignored(settings, used)
+        self._refuse_ignored(used)
 
     def _is_used(self, name: str, used: Collection[str]) -> bool:
         """Return whether the test calls or reads a member. Being assigned by a fixture does not count."""
@@ -322,7 +324,7 @@ class Definition:
             return name in used
         return is_read(type(self.test), name) or (name in used and name not in vars(self.test))
 
-    def _refuse_ignored(self, settings: Collection[str], entry_points: Sequence[str]) -> None:
+    def _refuse_ignored(self, entry_points: Sequence[str]) -> None:
         """Raise WrongUsage for methods that would never run, and report attributes that look misspelled."""
         ignored, used = ignored_methods(self.test, entry_points)
         if ignored:
@@ -336,13 +338,13 @@ class Definition:
                 [_SYNONYMS[name]]
                 if name in _SYNONYMS
                 else get_close_matches(
-                    name, [*settings, "before_run", "describe_message", "raft_view"], 1, 0.8
+                    name, [*self.settings, "before_run", "describe_message", "raft_view"], 1, 0.8
                 )
             )
             if self._may_be_misnamed_view(name, value) and not self._is_used(name, used) and not similar:
                 message = f"{self.name}.{name} is never called; to check Raft's properties, name it raft_view"
                 warn(message, ModelWarning, stacklevel=1)
-            if not similar or name in settings or self._is_used(name, used):
+            if not similar or name in self.settings or self._is_used(name, used):
                 continue
             message = f"{self.name} has no setting {name!r}; did you mean {similar[0]}?"
             fits = fits_setting(similar[0], value) and bool(value)
@@ -391,7 +393,6 @@ class Definition:
         )
 
 
-def _members(test: object) -> Iterator[tuple[str, Any]]:
-    """Yield the members of a test's class, in the order of their definition."""
-    names = dict.fromkeys(name for cls in reversed(type(test).__mro__) for name in vars(cls))
-    return ((name, getattr_static(type(test), name)) for name in names if not name.startswith("__"))
+def class_members(cls: type) -> dict[str, Any]:
+    """Return the members that a class defines or inherits, in the order of their definition."""
+    return {name: value for base in reversed(cls.__mro__) for name, value in vars(base).items()}

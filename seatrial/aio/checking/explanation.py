@@ -9,12 +9,12 @@ from contextlib import suppress
 from functools import lru_cache, reduce
 from inspect import ismodule
 from itertools import islice
-from linecache import getlines
 from types import FrameType
 
 from seatrial.aio.kernel.current import traceback_frames
 from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import ModelError
+from seatrial.support._syntax import syntax_of
 
 MAX_VALUES = 8
 
@@ -30,7 +30,7 @@ def explain_assertion(error: BaseException) -> list[str]:
 
 def _values(frame: FrameType, line: int) -> Iterator[str]:
     variables = {**frame.f_globals, **frame.f_locals}
-    for name in _asserted_names("".join(getlines(frame.f_code.co_filename)), line):
+    for name in _asserted_names(syntax_of(frame.f_code.co_filename), line):
         variable, *attributes = name.split(".")
         with suppress(Exception, ModelError):  # such as a built-in, or an operand that was skipped
             value = reduce(getattr, attributes, variables[variable])
@@ -40,11 +40,10 @@ def _values(frame: FrameType, line: int) -> Iterator[str]:
 
 
 @lru_cache(maxsize=8)  # shrinking meets the same failure many times
-def _asserted_names(source: str, line: int) -> tuple[str, ...]:
-    with suppress(SyntaxError, ValueError):  # the file has changed since its import
-        for node in ast.walk(ast.parse(source)):
-            if isinstance(node, ast.Assert) and node.lineno <= line <= (node.end_lineno or 0):
-                return tuple(dict.fromkeys(_names(node.test, frozenset())))
+def _asserted_names(tree: ast.Module, line: int) -> tuple[str, ...]:
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Assert) and node.lineno <= line <= (node.end_lineno or 0):
+            return tuple(dict.fromkeys(_names(node.test, frozenset())))
     return ()
 
 

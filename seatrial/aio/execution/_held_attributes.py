@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any
 
-from seatrial.aio.definition import Definition
+from seatrial.aio.definition import Definition, class_members
 from seatrial.aio.restoring.cells import attributes, is_same
 from seatrial.objects.inspection.origin import is_user_class
 
@@ -31,9 +31,7 @@ class HeldAttributes:
     """
 
     def __init__(self, definition: Definition, test: Any) -> None:
-        inherited = {
-            name: value for base in reversed(type(test).__mro__) for name, value in vars(base).items()
-        }
+        inherited = class_members(type(test))
         earlier = inherited | vars(definition.test)
         values = {
             name: value

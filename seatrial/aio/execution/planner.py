@@ -28,7 +28,7 @@ def draw_plan(definition: Definition, seed: int, values: Values) -> Plan:
     faults = [*planner.faults(slots)] if seed > 0 and definition.faults else []
     calls = tuple(planner.calls([*slots, *planner.probes(faults, len(slots) // 2)], values))
     faults = [planner.aim(fault, calls) for fault in faults]
-    has_both = all(kind in definition.faults and definition.weight(kind) for kind in ("crash", "power"))
+    has_both = "crash" in definition.faults and "power" in definition.faults
     if has_both and calls and seed > 0 and (seed + 1) % CRASH_THEN_POWER_PERIOD == 0:
         faults, calls = planner.crash_then_power(calls)
     elif faults and calls:

@@ -18,7 +18,6 @@ import sys
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import reduce
-from linecache import getlines
 from types import CodeType
 from typing import Any
 from uuid import UUID
@@ -26,8 +25,8 @@ from uuid import UUID
 from seatrial.aio.api import Host
 from seatrial.aio.liveness.source_loops import endless_lines
 from seatrial.aio.restoring.cells import package_of
-from seatrial.aio.restoring.records import statements
 from seatrial.registry.modules import is_installed
+from seatrial.support._syntax import syntax_of
 
 __all__ = ["endless_lines", "only_waits"]
 
@@ -76,8 +75,7 @@ def _body_around(filename: str, line: int) -> list[ast.stmt]:
     """Return the statements of the innermost function at a line."""
     bodies = [
         node.body
-        for statement in statements("".join(getlines(filename)))
-        for node in ast.walk(statement)
+        for node in ast.walk(syntax_of(filename))
         if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
         and min(item.lineno for item in (node, *node.decorator_list)) <= line <= (node.end_lineno or 0)
     ]

@@ -5,11 +5,12 @@ Only one program runs at a time, and the world reports each *switch* from one pr
 that program's values and writes those of the next one, like a context switch between processes.
 """
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Collection
 from types import ModuleType
 
 from seatrial.aio.checking.checks import is_on_client
+from seatrial.aio.definition import class_members
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
@@ -87,13 +88,10 @@ class Observer:
         del self._transients
         self._scan()
         paths = {id(cell.owner): cell.path for cell in self._watched if cell.path in self.changed}
-        holders = defaultdict[tuple[str, str], int](int)
+        holders = Counter[tuple[str, str]]()
         for loop in world.loops:
             app = loop.process.app
-            members = {
-                name: value for cls in reversed(type(app).__mro__) for name, value in vars(cls).items()
-            }
-            for name, value in {**members, **attributes(app), "": app}.items():
+            for name, value in {**class_members(type(app)), **attributes(app), "": app}.items():
                 # Registering a converter changes a parser's attributes, but none of its settings.
                 if id(value) in paths and type(value).__module__ != "configparser":
                     holders[name, paths[id(value)]] += 1
