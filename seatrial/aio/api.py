@@ -36,8 +36,11 @@ class Host:
     __slots__ = ("_imports", "_machine", "address", "index", "name", "peers")
 
     def __init__(self, machine: "Machine[HostLoop]", index: int, imports: "PrivateImports") -> None:
-        self._machine, self._imports = machine, imports
-        self.name, self.address, self.index = machine.name, machine.address, index
+        self._machine = machine
+        self._imports = imports
+        self.name = machine.name
+        self.address = machine.address
+        self.index = index
         self.peers: tuple[Host, ...] = ()
 
     def __repr__(self) -> str:
@@ -59,7 +62,8 @@ class Host:
     @app.setter
     def app(self, value: Any) -> None:
         assert self._machine.loop is not None
-        self._machine.loop.process.app, self._machine.loop.process.is_booted = value, True
+        self._machine.loop.process.app = value
+        self._machine.loop.process.is_booted = True
 
     @property
     def is_up(self) -> bool:

@@ -123,7 +123,9 @@ class Definition:
     """
 
     def __init__(self, test: Any, settings: Collection[str]) -> None:
-        self.test, self.name, self.settings = test, type(test).__name__, settings
+        self.test = test
+        self.name = type(test).__name__
+        self.settings = settings
         self.operations: dict[str, Operation] = {}
         self.invariants: list[Check] = []
         self.recovery_checks: list[Check] = []
@@ -145,7 +147,8 @@ class Definition:
             self._positive, ("seconds", "recovery_seconds", "max_fault_seconds", "stall_seconds")
         )
         self.operations_per_second = self._positive("operations_per_second")
-        self.max_drift, self.max_skew = self._positive("max_drift", below=1), self._positive("max_skew")
+        self.max_drift = self._positive("max_drift", below=1)
+        self.max_skew = self._positive("max_skew")
         self.max_job_seconds = self._positive("max_job_seconds")
         if self.max_job_seconds < JOB_SECONDS:
             raise self._invalid("max_job_seconds", f"use at least {JOB_SECONDS}, which is a fast disk")

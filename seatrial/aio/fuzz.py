@@ -238,7 +238,8 @@ def search(
     Raises:
         WrongUsage: A run is refused, or the test passes only because its hosts share variables.
     """
-    cls, deadline = type(definition.test), inf if seconds is None else clock.now() + seconds
+    cls = type(definition.test)
+    deadline = inf if seconds is None else clock.now() + seconds
     stale = StaleResults(directory, definition)
     sharing = SharedGlobals(directory, definition, stale)
     endings: list[tuple[Plan, Result] | WrongUsage] = []

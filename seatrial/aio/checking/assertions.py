@@ -32,7 +32,9 @@ class Assertions:
     """
 
     def __init__(self, world: World[HostLoop], tolerance: Tolerance, outcome: Outcome) -> None:
-        self._world, self._tolerance, self._outcome = world, tolerance, outcome
+        self._world = world
+        self._tolerance = tolerance
+        self._outcome = outcome
         self._new: dict[int, _Created] = {}
         self._undecided = [_Created(CLIENT, error, remark=_STORED) for error in stored_assertions.errors]
 
@@ -50,7 +52,8 @@ class Assertions:
         self._judge_new()
 
     def _judge_new(self) -> None:
-        created, self._new = self._new, {}
+        created = self._new
+        self._new = {}
         for item in created.values():
             error = item.error
             if error.__traceback__ is None and item.origin is not None and _is_raise(item.origin):

@@ -44,7 +44,9 @@ class Checks:
 
     def check_invariants(self) -> None:
         """Evaluate the invariants on the client. This is called after each iteration of an event loop."""
-        loop, test, current.loop = current.loop, self._test, self._observer
+        loop = current.loop
+        test = self._test
+        current.loop = self._observer
         assert loop is not None
         for check in self._definition.invariants:
             try:
@@ -67,7 +69,8 @@ class Checks:
         ``recovery_seconds``.
         """
         name = CLIENT if host is None else host.name
-        world, loop = self._world, self._observer.network.machines[name].loop
+        world = self._world
+        loop = self._observer.network.machines[name].loop
         title = f"{check.name} fails after recovery"
 
         async def evaluate() -> None:
@@ -84,8 +87,10 @@ class Checks:
         if world.is_stopped or loop is None:
             return
         world.note("check", name, f"after recovery: {check.name}")
-        task, seconds = loop.spawn(evaluate()), self._definition.recovery_seconds
-        deadline, stride = world.now + seconds, 1e-3
+        task = loop.spawn(evaluate())
+        seconds = self._definition.recovery_seconds
+        deadline = world.now + seconds
+        stride = 1e-3
         with world.around_check(loop):
             while not task.done() and not world.is_stopped and world.now < deadline:
                 world.run_until(min(deadline, world.now + stride))

@@ -53,7 +53,8 @@ def _names(node: ast.AST, hidden: frozenset[str]) -> Iterator[str]:
     while isinstance(root, ast.Attribute):
         root = root.value
     if isinstance(root, ast.Name):
-        yield from () if root.id in hidden else (ast.unparse(node),)
+        if root.id not in hidden:
+            yield ast.unparse(node)
         return
     for clause in getattr(node, "generators", ()):
         hidden |= {name.id for name in ast.walk(clause.target) if isinstance(name, ast.Name)}

@@ -70,7 +70,10 @@ class Operations:
     def __init__(
         self, definition: Definition, test: object, network: Network[HostLoop], outcome: Outcome
     ) -> None:
-        self._definition, self._test, self._network, self._outcome = definition, test, network, outcome
+        self._definition = definition
+        self._test = test
+        self._network = network
+        self._outcome = outcome
         self._tolerance = Tolerance(definition)
         self._history = None if definition.specification is None else RecordedHistory()
         self._tasks: dict[asyncio.Task[Ending], Pending] = {}
@@ -118,7 +121,10 @@ class Operations:
     async def _perform(
         self, loop: HostLoop, operation: Operation, host: Host, arguments: dict[str, Any]
     ) -> Ending:
-        name, history, world, machine = operation.name, self._history, loop.world, loop.machine.name
+        name = operation.name
+        history = self._history
+        world = loop.world
+        machine = loop.machine.name
         self._calls += 1
         self.counts[name, "started"] += 1
         client = f"#{self._calls}"
@@ -157,7 +163,8 @@ class Operations:
         return result, None
 
     def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:
-        world, text = self._network.world, brief(describe_exception(error))
+        world = self._network.world
+        text = brief(describe_exception(error))
         if isinstance(error, Rejected):
             self.counts[name, "rejected"] += 1
             if self._history is not None:
@@ -203,7 +210,8 @@ class Operations:
         """Return the verdict on the history, if the test has a specification."""
         if self._history is None:
             return None
-        specification, key = self._definition.specification, self._definition.history_key
+        specification = self._definition.specification
+        key = self._definition.history_key
         try:
             return check_history(
                 self._history, specification, key=key, time_limit=None, max_states=MAX_STATES

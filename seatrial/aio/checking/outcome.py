@@ -75,7 +75,8 @@ class Outcome:
         if self._world.is_stopped or self.is_overtime:
             return
         self.fail(failure := failure_from(self._world.now, host, title, error))
-        loop, current.loop = current.loop, current.loop or self._observer
+        loop = current.loop
+        current.loop = current.loop or self._observer
         values = explain_assertion(error) if is_bare_assertion(error) else []
         current.loop = loop
         lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
@@ -86,4 +87,5 @@ class Outcome:
         """Stop the run with a failure, unless it has ended."""
         if not self._world.is_stopped:
             self._world.note("failure", failure.host, failure.title)
-            self.result.failure, self._world.is_stopped = failure, True
+            self.result.failure = failure
+            self._world.is_stopped = True

@@ -67,8 +67,9 @@ class RaftMonitor:
         name = loop.machine.name
         try:
             changes = [*self._changes(name)] if name in self._hosts else []
-            for name in self._hosts if changes else ():
-                changes += self._changes(name)
+            if changes:
+                for name in self._hosts:
+                    changes += self._changes(name)
         except WrongUsage as error:
             self._world.refuse(f"raft_view({name}) cannot be used: {error}")
             changes = []
@@ -114,13 +115,15 @@ class RaftMonitor:
         before = evolve(last_seen, volatile=None) if has_restarted else last_seen
         name = str(after.id)
         counts = self._outcome.result.counts
-        for trigger, text in () if has_restarted else _events(before, after):
-            self._world.note("election" if trigger == "election" else "log", name, text)
-            self._on_event(trigger, name)
-        if has_restarted and len(after.durable.log) < len(before.durable.log):
-            sizes = len(after.durable.log), len(before.durable.log)
+        old_length = len(before.durable.log)
+        length = len(after.durable.log)
+        if not has_restarted:
+            for trigger, text in _events(before, after):
+                self._world.note("election" if trigger == "election" else "log", name, text)
+                self._on_event(trigger, name)
+        elif length < old_length:
             self._world.note(
-                "log", name, "its log ends at index {} after the restart, not at {}".format(*sizes)
+                "log", name, f"its log ends at index {length} after the restart, not at {old_length}"
             )
         for witness in [*self._unreached]:
             if self._properties.evaluate(witness, before, after):
@@ -129,7 +132,7 @@ class RaftMonitor:
         counts["", "views"] = 1
         if after.durable.voted_for is not None:
             counts["", "votes"] = 1
-        if after.running().commit_index == len(after.durable.log) > 0:
+        if after.running().commit_index == length > 0:
             counts[name, "committed its log"] = 1
         violation = next(self._properties.violations(last_seen, after, has_restarted=has_restarted), None)
         if violation is not None:

@@ -30,7 +30,8 @@ class Tolerance:
     """Judges the exceptions of one run."""
 
     def __init__(self, definition: Definition) -> None:
-        self._tolerated, self._files = definition.tolerates, definition.files
+        self._tolerated = definition.tolerates
+        self._files = definition.files
         self._named = tuple(cls for cls in self._tolerated if cls not in {Exception, BaseException})
         self._assertions = assertion_classes()
 
@@ -99,7 +100,8 @@ def remedy_for_skip(error: BaseException) -> str | None:
     """Return advice if an exception is from a skip or from Hypothesis's ``assume``, and otherwise None."""
     if isinstance(error, UnsatisfiedAssumption):
         return "instead of assume, return from a check, or raise Rejected in an operation"
-    pytest, unittest = sys.modules.get("pytest"), sys.modules.get("unittest")
+    pytest = sys.modules.get("pytest")
+    unittest = sys.modules.get("unittest")
     if (pytest and isinstance(error, pytest.skip.Exception)) or (
         unittest and isinstance(error, unittest.SkipTest)
     ):

@@ -33,7 +33,9 @@ class FaultInjector:
         plan: Plan,
         test: object,
     ) -> None:
-        self._network, self._world, self._boot = network, network.world, boot
+        self._network = network
+        self._world = network.world
+        self._boot = boot
         self._test = test
         self._active: list[Fault] = []
         # The crashes that wait for a write, each with the number of writes until it strikes.

@@ -53,11 +53,14 @@ Slot = tuple[float, str]
 
 class _Planner:
     def __init__(self, definition: Definition, seed: int) -> None:
-        self._definition, self._random = definition, Random(seed)  # noqa: S311  # it must be reproducible
+        self._definition = definition
+        self._random = Random(seed)  # noqa: S311  # it must be reproducible
 
     def slots(self) -> list[Slot]:
         """Draw the times and hosts of most calls, in bursts. `probes` draws the others."""
-        definition, random, slots = self._definition, self._random, list[Slot]()
+        definition = self._definition
+        random = self._random
+        slots = list[Slot]()
         total = round(definition.seconds * definition.operations_per_second * random.uniform(0.2, 1.1))
         most = random.choice((2, 4, 8))
         while len(slots) < max(total, len(definition.operations)):
@@ -76,11 +79,15 @@ class _Planner:
 
     def calls(self, slots: Sequence[Slot], values: Values) -> Iterator[Call]:
         """Yield a call for each slot, in order of time, with a random operation and random arguments."""
-        definition, random, unique = self._definition, self._random, count(1)
+        definition = self._definition
+        random = self._random
+        unique = count(1)
         names = [name for name in definition.operations if definition.weight(name)]
         weights = [definition.weight(name) * random.choice((1, 3)) for name in names]
         subsets = {key: random.sample(items, random.randint(1, len(items))) for key, items in values.items()}
-        for at, host in sorted(slots) if names else ():
+        if not names:
+            return
+        for at, host in sorted(slots):
             (name,) = random.choices(names, weights)
             arguments = {
                 key: random.choice(subsets[name, key]) if (name, key) in subsets else str(next(unique))
@@ -90,7 +97,8 @@ class _Planner:
 
     def faults(self, slots: Sequence[Slot]) -> Iterator[Fault]:
         """Yield bursts of faults of a few random kinds. Most bursts start close to one of the slots."""
-        definition, random = self._definition, self._random
+        definition = self._definition
+        random = self._random
         kinds = random.choices(
             definition.faults, [*map(definition.weight, definition.faults)], k=random.choice((1, 2, 3, 4, 8))
         )
@@ -194,7 +202,8 @@ class _Planner:
         return min(self._random.choice((*SLOW_JOB_SECONDS, longest)), longest)
 
     def _fault(self, kind: str, at: float, host: str, seconds: float) -> Iterator[Fault]:
-        definition, random = self._definition, self._random
+        definition = self._definition
+        random = self._random
         others = [name for name in (definition.linked if kind == "cut" else definition.hosts) if name != host]
         if kind == "partition":
             yield Fault(
@@ -206,15 +215,14 @@ class _Planner:
         elif kind == "cut":
             yield Fault(at, kind, tuple(random.sample([host, random.choice(others)], 2)), seconds)
         else:
-            amount, is_everywhere = (
-                self._amount(kind),
-                kind not in {"drift", "skew"} and random.random() < 0.15,
-            )
+            amount = self._amount(kind)
+            is_everywhere = kind not in {"drift", "skew"} and random.random() < 0.15
             for name in definition.hosts if is_everywhere else (host,):
                 yield Fault(at, kind, (name,), 0.0 if kind == "reset" else seconds, amount)
 
     def _amount(self, kind: str) -> float:
-        definition, random = self._definition, self._random
+        definition = self._definition
+        random = self._random
         if kind in {"loss", "duplicate", "split"}:
             return random.choice((0.1, 0.3, 0.6))
         if kind == "delay":

@@ -120,7 +120,9 @@ def run_plan(
 
 class _Run:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
-        self._definition, self._plan, self._directory = definition, plan, directory
+        self._definition = definition
+        self._plan = plan
+        self._directory = directory
         self._tolerance = Tolerance(definition)
         world: World[HostLoop] = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         self._world = world
@@ -197,7 +199,8 @@ class _Run:
         return process.random.getstate(), process.entropy.getstate(), outside_generators.draws
 
     def _simulate(self, monitor: Monitor | None, cleanup: ExitStack) -> None:
-        world, random = self._world, self._world.random("boot")
+        world = self._world
+        random = self._world.random("boot")
         randomness = self._randomness()
         self._context.run(self._observer.call_as_host, self._test.before_run)
         self._held = HeldAttributes(self._definition, self._test)
@@ -386,7 +389,8 @@ class _Run:
             self._on_error(loop, {"exception": future.exception(), "future": future})
 
     def _summarize(self) -> None:
-        result, world = self._result, self._world
+        result = self._result
+        world = self._world
         result.iterations = world.iterations
         result.counts += self._operations.counts
         result.counts.update((name, "evaluated") for name in self._checks.evaluated)

@@ -142,7 +142,8 @@ class _StoredAssertions:
 
     def forget(self) -> None:
         """Drop the errors that were found, so that the next run searches for them again."""
-        self.errors, self._module_count = [], 0
+        self.errors = []
+        self._module_count = 0
 
     def clear_tracebacks(self, undo: Patches) -> None:
         """Remove the tracebacks of the stored errors until `undo` closes.

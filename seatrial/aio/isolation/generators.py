@@ -27,7 +27,8 @@ class _OutsideGenerators:
 
     def __init__(self) -> None:
         self.draws = 0
-        self._found, self._module_count = WeakSet[Random](), 0
+        self._found = WeakSet[Random]()
+        self._module_count = 0
 
     def forget(self) -> None:
         """Make the next run search for generators again."""
@@ -40,10 +41,8 @@ class _OutsideGenerators:
                 cls for cls in with_subclasses(Random) if not issubclass(cls, SystemRandom | SeededRandom)
             ]
             found = (item for item in gc.get_referrers(*classes) if type(item) in classes)
-            self._found, self._module_count = (
-                WeakSet(item for item in found if item.__hash__),
-                len(sys.modules),
-            )
+            self._found = WeakSet(item for item in found if item.__hash__)
+            self._module_count = len(sys.modules)
         order = count(1)
         for generator in self._found:
             if generator is not SHARED_GENERATOR:

@@ -12,7 +12,7 @@ from zipimport import zipimporter
 from seatrial.aio.isolation.patches import Patches, Replacement
 from seatrial.aio.kernel.loop import current
 
-Observer = Callable[[], AbstractContextManager[None]]
+ImportObserver = Callable[[], AbstractContextManager[None]]
 """A function that returns a context manager to surround an import."""
 
 
@@ -34,9 +34,9 @@ class _Imports:
         self.running: list[bool] = []
         self.private: set[str] = set()
         self.registries: list[str] = []
-        self.observe_private: Observer = nullcontext
+        self.observe_private: ImportObserver = nullcontext
         self.late: list[str] = []
-        self._observers: list[Observer] = []
+        self._observers: list[ImportObserver] = []
         self._known: set[str] = set()
         self._callbacks: dict[str, list[Callable[[ModuleType], None]]] = {}
 
@@ -50,7 +50,7 @@ class _Imports:
             self._watch_loader(patches, cls)
 
     @contextmanager
-    def observing(self, observer: Observer) -> Iterator[None]:
+    def observing(self, observer: ImportObserver) -> Iterator[None]:
         """Return a context within which `observer` surrounds each first import of a shared module by a host.
 
         That includes the imports that the module causes.

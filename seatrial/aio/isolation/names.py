@@ -63,7 +63,8 @@ def _getaddrinfo(  # noqa: PLR0917  # the function's signature
         raise socket.gaierror(socket.EAI_FAMILY, "IPv6 is not simulated")
     is_named = isinstance(service, str) and service and not service.isdigit()
     number = socket.getservbyname(str(service)) if is_named else int(service or 0)
-    address, canonical = resolve(loop.network, str(name)), name if flags & socket.AI_CANONNAME else ""
+    address = resolve(loop.network, str(name))
+    canonical = name if flags & socket.AI_CANONNAME else ""
     return [
         (socket.AF_INET, kind, protocol, canonical, (address, number))
         for kind, protocol in _PROTOCOLS.items()

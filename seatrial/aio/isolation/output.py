@@ -84,7 +84,8 @@ def _print(
     if file is None or file is sys.stdout or file is sys.stderr:
         buffer = StringIO()
         original(*values, file=buffer, **options)
-        values, options = (buffer.getvalue(),), {**options, "end": ""}
+        values = (buffer.getvalue(),)
+        options = {**options, "end": ""}
     original(*values, file=file, **options)
 
 

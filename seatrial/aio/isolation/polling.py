@@ -32,7 +32,8 @@ def _select(  # the function's signature
 
 class _Poll:
     def __init__(self, loop: HostLoop, _original: object) -> None:
-        self._loop, self._masks = loop, dict[int, int]()
+        self._loop = loop
+        self._masks = dict[int, int]()
 
     def register(self, descriptor: Any, eventmask: int = READABLE | WRITABLE) -> None:
         self._masks[self._loop.socket_of(descriptor).descriptor] = eventmask

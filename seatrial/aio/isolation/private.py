@@ -31,7 +31,8 @@ class _Package:
         if owner is not self._owner:
             self.copies[self._owner] = {name: sys.modules.pop(name) for name in self._installed}
             sys.modules.update(self.copies[owner])
-            self._owner, self._installed = owner, [*self.copies[owner]]
+            self._owner = owner
+            self._installed = [*self.copies[owner]]
 
 
 class PrivateImports:

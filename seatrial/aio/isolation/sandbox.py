@@ -155,4 +155,7 @@ def _collect_garbage(directory: Path) -> None:
 
 def _empty(directory: Path) -> None:
     for entry in directory.iterdir():
-        rmtree(entry) if entry.is_dir() and not entry.is_symlink() else entry.unlink()
+        if entry.is_dir() and not entry.is_symlink():
+            rmtree(entry)
+        else:
+            entry.unlink()

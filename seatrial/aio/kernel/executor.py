@@ -69,7 +69,9 @@ def _longest_wait(loop: _Owner[Loop], job: Job) -> float:
 
 
 def _work(loop: _Owner[Loop], job: Job, queue: deque[Job] | None) -> None:
-    world, process, (future, function, arguments) = loop.world, loop.process, job
+    world = loop.world
+    process = loop.process
+    (future, function, arguments) = job
     if not loop.is_alive:
         process.remains.append(job)
         return

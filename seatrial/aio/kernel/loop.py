@@ -106,7 +106,9 @@ class HostLoop(BaseSelectorEventLoop):
         self._alarm = inf
         self._busy_until = 0.0
         self._transports = {}
-        self._thread_id, self._debug, self._clock_resolution = get_ident(), False, 1e-9
+        self._thread_id = get_ident()
+        self._debug = False
+        self._clock_resolution = 1e-9
         self.world.loops.append(self)
 
     # Running
@@ -127,14 +129,16 @@ class HostLoop(BaseSelectorEventLoop):
 
         If `has_loop` is false, the code runs as in a worker thread, where asyncio has no running loop.
         """
-        current.loop, self.world.running = self, self.machine.name
+        current.loop = self
+        self.world.running = self.machine.name
         asyncio._set_running_loop(self if has_loop else None)  # documented for event loops
         for switch in self.world.on_switch:
             switch(self)
 
     def call_as_host(self, function: Callable[[], T]) -> T:
         """Call a function as this program, and then switch back to the caller's program, if any."""
-        previous, running = current.loop, asyncio._get_running_loop()
+        previous = current.loop
+        running = asyncio._get_running_loop()
         self.enter()
         try:
             return function()
@@ -177,7 +181,9 @@ class HostLoop(BaseSelectorEventLoop):
 
     def abandon(self) -> None:
         """Mark the program as crashed, so that this loop never runs again."""
-        self.is_alive, self._busy_until, self._alarm = False, inf, inf
+        self.is_alive = False
+        self._busy_until = inf
+        self._alarm = inf
         self.world.loops.remove(self)
         # Closing a socket drops its callbacks, and releasing those could run the program's finalizers.
         self.process.remains += [(sock.reader, sock.writer) for sock in self.process.sockets.values()]
@@ -206,11 +212,16 @@ class HostLoop(BaseSelectorEventLoop):
 
     def run(self) -> None:  # noqa: C901, PLR0912  # the hot loop, written without calls
         """Iterate until the loop is idle or another event is due. Call this only from a `World` event."""
-        world, ready, machine, process = self.world, self._ready, self.machine, self.process
+        world = self.world
+        ready = self._ready
+        machine = self.machine
+        process = self.process
         if world.now < self._busy_until:
             self._set_alarm(self._busy_until)
             return
-        has_run, duration, events = False, process.iteration_seconds, world.events
+        has_run = False
+        duration = process.iteration_seconds
+        events = world.events
         while True:
             if process.changed:
                 self._poll()
@@ -269,7 +280,8 @@ class HostLoop(BaseSelectorEventLoop):
 
     def _poll(self) -> None:
         """Queue the callbacks of the sockets that are ready. Like ``select``, this is level-triggered."""
-        candidates, self.process.changed = self.process.changed, {}
+        candidates = self.process.changed
+        self.process.changed = {}
         for sock in candidates:
             if sock.reader is not None and sock.is_readable():
                 self._ready.append(sock.reader)
@@ -429,7 +441,8 @@ class HostLoop(BaseSelectorEventLoop):
         """Close the loop and its transports without running a callback."""
         self._closed = True
         for transport in self._transports.values():
-            transport._sock, transport._closing = None, True  # or its finalizer would warn
+            transport._sock = None  # or its finalizer would warn
+            transport._closing = True
 
 
 def _exit() -> NoReturn:

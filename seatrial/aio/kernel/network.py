@@ -36,7 +36,9 @@ class Link(Generic[Loop]):
     __slots__ = ("delay", "destination", "duplicate", "is_cut", "loss", "random", "source", "split")
 
     def __init__(self, source: Machine[Loop], destination: Machine[Loop], random: Random) -> None:
-        self.source, self.destination, self.random = source, destination, random
+        self.source = source
+        self.destination = destination
+        self.random = random
         self.repair()
 
     def repair(self) -> None:
@@ -68,7 +70,9 @@ class Network(Generic[Loop]):
     """
 
     def __init__(self, world: World[Loop], names: list[str], directory: Path) -> None:
-        self.world, self.messages, self.root = world, 0, f"{directory}{os.sep}"
+        self.world = world
+        self.messages = 0
+        self.root = f"{directory}{os.sep}"
         self.describe: Callable[[bytes], str] = preview
         self.cuts_in_flight = False
         self.machines = {

@@ -68,7 +68,9 @@ class Socket:
     family = socket.AF_INET
 
     def __init__(self, loop: HostLoop, proto: int = 0) -> None:
-        self.loop, self.machine, self.proto = loop, loop.machine, proto
+        self.loop = loop
+        self.machine = loop.machine
+        self.proto = proto
         loop.process.last_descriptor = self.descriptor = loop.process.last_descriptor + 1
         loop.process.sockets[self.descriptor] = self
         self.local: Address | None = None
@@ -77,7 +79,9 @@ class Socket:
         self.writer: Handle | None = None
         self.timeout: float | None = None
         self.options: dict[tuple[int, int], Any] = {}
-        self.error, self.is_closed, self.is_bound = 0, False, False
+        self.error = 0
+        self.is_closed = False
+        self.is_bound = False
 
     @property  # type: ignore[misc]
     def __class__(self) -> Any:
@@ -143,7 +147,8 @@ class Socket:
 
     def getsockopt(self, level: int, option: int, buflen: int = 0) -> Any:
         if level == socket.SOL_SOCKET and option == socket.SO_ERROR:
-            value, self.error = self.error, 0
+            value = self.error
+            self.error = 0
         else:
             defaults = {socket.SO_TYPE: self.type, socket.SO_SNDBUF: BUFFER, socket.SO_RCVBUF: BUFFER}
             value = self.options.get(
@@ -172,7 +177,8 @@ class Socket:
             if (host == ANY or other.listens_on(host)) and not (self.is_shared() and other.is_shared()):
                 raise os_error(errno.EADDRINUSE)
         self.machine.ports.setdefault((self.type, port), []).append(self)
-        self.local, self.is_bound = (host, port), True
+        self.local = (host, port)
+        self.is_bound = True
 
     def close(self) -> None:
         self.release()
@@ -190,7 +196,9 @@ class Socket:
         """Release the socket's port and descriptor, without telling a peer."""
         if self.is_closed:
             return
-        self.is_closed, self.reader, self.writer = True, None, None
+        self.is_closed = True
+        self.reader = None
+        self.writer = None
         self.loop.forget(self.descriptor)
         if self.is_bound and self.local is not None:
             key = self.type, self.local[1]
@@ -247,7 +255,8 @@ class Socket:
 
     def take_error(self) -> OSError:
         """Return the pending error, which is reported only once."""
-        error, self.error = self.error, 0
+        error = self.error
+        self.error = 0
         return os_error(error)
 
     def would_block(self) -> OSError:
@@ -272,6 +281,9 @@ class Socket:
             self.loop.process.changed[self] = None
             self.loop.run()
 
-    dup, detach, makefile = _unsupported("dup"), _unsupported("detach"), _unsupported("makefile")
-    recvmsg, recvmsg_into = _unsupported("recvmsg"), _unsupported("recvmsg_into")
+    dup = _unsupported("dup")
+    detach = _unsupported("detach")
+    makefile = _unsupported("makefile")
+    recvmsg = _unsupported("recvmsg")
+    recvmsg_into = _unsupported("recvmsg_into")
     sendfile = _unsupported("sendfile")

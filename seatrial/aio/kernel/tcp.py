@@ -61,7 +61,8 @@ class TcpSocket(Socket):
         self.peer: TcpSocket | None = None
         self.link: Link[HostLoop] | None = None
         self.backlog: deque[TcpSocket] | None = None
-        self.unread, self._inbox = 0, b""
+        self.unread = 0
+        self._inbox = b""
         self._outbox: deque[tuple[float, float, Segment]] = deque()  # with the times of arrival and sending
         self.is_connected = self._is_reset = self._has_sent_end = self._has_received_end = False
         self._last_heard = loop.world.now
@@ -101,7 +102,8 @@ class TcpSocket(Socket):
             raise os_error(errno.EBADF if self.is_closed else in_use)
         self.require_nonblocking()
         host, port = self.parse(address)
-        machine, world = self.machine, self.machine.world
+        machine = self.machine
+        world = self.machine.world
         self.link = self.loop.network.links[machine, self.route(host)]
         self.remote = LOCALHOST if host == ANY else host, port
         self.local = self.source_address(host), self.local[1] if self.local else machine.free_port(self.type)
@@ -119,7 +121,9 @@ class TcpSocket(Socket):
         """Handle the arrival of this socket's connection request at the remote machine."""
         if self.is_closed:
             return
-        link, remote, world = self.link, self.remote, self.machine.world
+        link = self.link
+        remote = self.remote
+        world = self.machine.world
         assert link is not None
         assert remote is not None
         target = link.destination
@@ -134,7 +138,10 @@ class TcpSocket(Socket):
         for listener in bound:
             if listener.backlog is not None and listener.listens_on(remote[0]):
                 other = self.peer = TcpSocket(listener.loop, listener.proto)
-                other.peer, other.link, other.local, other.remote = self, back, remote, self.local
+                other.peer = self
+                other.link = back
+                other.local = remote
+                other.remote = self.local
                 other.is_connected = True
                 other.post(ACCEPTED)
                 for key, value in listener.options.items():
@@ -179,7 +186,9 @@ class TcpSocket(Socket):
 
     def post(self, segment: Segment) -> None:
         """Queue a segment for the peer. An iteration's writes arrive together, unless split."""
-        world, link, outbox = self.machine.world, self.link, self._outbox
+        world = self.machine.world
+        link = self.link
+        outbox = self._outbox
         assert link is not None
         if not outbox:
             arrival = world.now + link.latency()
@@ -193,7 +202,10 @@ class TcpSocket(Socket):
 
     def _transmit(self, retry: float) -> None:
         """Deliver the segments that are due. If the link drops them, try again after `retry` seconds."""
-        world, link, peer, outbox = self.machine.world, self.link, self.peer, self._outbox
+        world = self.machine.world
+        link = self.link
+        peer = self.peer
+        outbox = self._outbox
         if not outbox or link is None or peer is None:
             return
         if link.drops():
@@ -349,7 +361,8 @@ class TcpSocket(Socket):
         return bool(self._outbox) and self._outbox[-1][2] is RESET
 
     def _break(self, error: int) -> None:
-        self.error, self._is_reset = error, True
+        self.error = error
+        self._is_reset = True
         self._outbox.clear()
 
     def _fail(self, error: int) -> None:

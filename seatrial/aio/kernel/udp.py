@@ -31,7 +31,8 @@ class UdpSocket(Socket):
     def __init__(self, loop: HostLoop, proto: int = 0) -> None:
         super().__init__(loop, proto)
         self._inbox: deque[tuple[bytes, Address]] = deque()
-        self._groups, self._remote_groups = set[str](), set[str]()  # the latter not only on loopback
+        self._groups = set[str]()
+        self._remote_groups = set[str]()  # those that it has joined not only on loopback
 
     def is_readable(self) -> bool:
         return bool(self._inbox or self.error)
@@ -69,7 +70,8 @@ class UdpSocket(Socket):
             self.crash_point()
         if self.is_closed or self.error:
             raise os_error(errno.EBADF) if self.is_closed else self.take_error()
-        network, payload = self.loop.network, data if type(data) is bytes else bytes(memoryview(data))
+        network = self.loop.network
+        payload = data if type(data) is bytes else bytes(memoryview(data))
         host, port = self.parse(flags_and_address[-1])
         if len(payload) > MAX_DATAGRAM or not port:
             raise os_error(errno.EMSGSIZE if port else errno.EINVAL)
@@ -79,7 +81,8 @@ class UdpSocket(Socket):
         targets = self._neighbours(host) if is_for_all else (self.route(host),)
         if self.local is None:
             self.bind((ANY, 0))
-        source, world = (self.source_address(host), self.getsockname()[1]), network.world
+        source = (self.source_address(host), self.getsockname()[1])
+        world = network.world
         for target in targets:
             link = network.links[self.machine, target]
             if link.drops():

@@ -107,7 +107,8 @@ class World(Generic[Loop]):
 
     def run_until(self, end: float) -> None:
         """Execute events until the time `end`, or until the run is stopped."""
-        events, marker = self.events, object
+        events = self.events
+        marker = object
         self.at(end, marker)  # a host relies on there being a next event
         while not self.is_stopped:
             time, _, function, arguments = heappop(events)
@@ -128,7 +129,8 @@ class World(Generic[Loop]):
     def refuse(self, message: str) -> None:
         """Stop the run with a usage error, unless it has ended."""
         if not self.is_stopped:
-            self.refusal, self.is_stopped = message, True
+            self.refusal = message
+            self.is_stopped = True
 
 
 def _ignore(*_: object) -> None:

@@ -43,7 +43,9 @@ class Watchdog:
 
         This is called periodically from another thread.
         """
-        world, now, limit = self._world, process_time(), self._limit
+        world = self._world
+        now = process_time()
+        limit = self._limit
         if world.iterations != self._progress[0]:
             self._progress = world.iterations, now
         elif now - self._progress[1] > limit:

@@ -43,8 +43,10 @@ class Coverage:
 
     def __init__(self, definition: Definition) -> None:
         self._definition = definition
-        self.runs, self.seconds = 0, 0.0
-        self._counts, self._faults = Counter[tuple[str, str]](), Counter[str]()
+        self.runs = 0
+        self.seconds = 0.0
+        self._counts = Counter[tuple[str, str]]()
+        self._faults = Counter[str]()
         self._errors: dict[str, str] = {}
         self._warnings: dict[str, str] = {}
         self._first_counts = Counter[tuple[str, str]]()
@@ -55,7 +57,8 @@ class Coverage:
 
     def add(self, plan: Plan, result: Result) -> None:
         """Count a run."""
-        self.runs, self.seconds = self.runs + 1, self.seconds + result.seconds
+        self.runs += 1
+        self.seconds += result.seconds
         if self.runs == 1:
             self._first_counts = result.counts
         self._counts += result.counts
@@ -92,7 +95,8 @@ class Coverage:
             raise CheckFailed(f"vacuous: {problem}")
 
     def _problems(self) -> Iterator[str]:
-        definition, counts = self._definition, self._counts
+        definition = self._definition
+        counts = self._counts
         is_checked = definition.has_raft_view or any(
             counts[check.name, "evaluated"] for check in definition.invariants
         )

@@ -82,7 +82,8 @@ def failure_svg(saved: SavedFailure, span: Span | None = None) -> str:
 
 class _Figure:
     def __init__(self, saved: SavedFailure, rows: Rows, *, has_gaps: bool) -> None:
-        self._saved, self._rows = saved, rows
+        self._saved = saved
+        self._rows = rows
         used = {name for _, event in rows if event.kind != "failure" for name in (event.host, event.source)}
         names = [*saved.hosts, *([CLIENT] if CLIENT in used else [])]
         self._x = {name: SIZE.gutter + SIZE.lane * (index + 0.5) for index, name in enumerate(names)}
@@ -90,7 +91,8 @@ class _Figure:
         self._times = [event.time for _, event in rows]
         self._y: list[float] = []
         self._labels: list[Block] = []
-        self._height, previous = 0.0, 0
+        self._height = 0.0
+        previous = 0
         for number, event in rows:
             if has_gaps and number > previous + 1:
                 self._add_label(
@@ -153,8 +155,10 @@ class _Figure:
         return stack((heads, table), 4), diagram
 
     def _arrow(self, y: float, number: int, event: Event) -> Arrow:
-        x1, x2 = self._x[event.source or event.host], self._x[event.host]
-        y1, is_lost = min(y, self._y_at(event.sent or 0.0)), event.kind == "lost"
+        x1 = self._x[event.source or event.host]
+        x2 = self._x[event.host]
+        y1 = min(y, self._y_at(event.sent or 0.0))
+        is_lost = event.kind == "lost"
         bend = (x1 + SIZE.lane / 2, (y1 + y) / 2) if x1 == x2 else None
         end = x1 + (x2 - x1) * LOST_FRACTION if is_lost else x2
         return Arrow(
@@ -184,7 +188,8 @@ class _Figure:
             if event.host == name and event.kind == "down":
                 since = y
             elif event.host == name and event.kind == "up" and since is not None:
-                yield from [(since, y)] if y else []
+                if y:
+                    yield since, y
                 since = None
         if since is not None:
             yield since, self._height

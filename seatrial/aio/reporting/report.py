@@ -40,7 +40,8 @@ def report_failure(disks: Path, definition: Definition, plan: Plan, found: Resul
     The shrunk plan is run twice more, to record its timeline and to detect nondeterminism. If neither run
     fails in the same way, the original plan is used.
     """
-    failure, cls = found.failure, type(definition.test)
+    failure = found.failure
+    cls = type(definition.test)
     assert failure is not None
     runs: list[Result] = []
     failed: list[Result] = []

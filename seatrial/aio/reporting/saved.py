@@ -159,7 +159,8 @@ def _converter() -> "Converter":
 
 
 def _problems(saved: SavedFailure, content: Json) -> Iterator[str]:
-    plan, machines = saved.plan, {*saved.hosts, CLIENT}
+    plan = saved.plan
+    machines = {*saved.hosts, CLIENT}
     if content.get("format_version") not in range(saved.format_version, FORMAT_VERSION + 1):
         yield f"format_version must be {saved.format_version}"
     if not _are_times(plan.job_seconds):

@@ -32,7 +32,8 @@ def shrink(directory: Path, definition: Definition, plan: Plan, failure: Failure
             return False
         begin_attempt(len(plan.steps))
         found = run_plan(directory, definition, candidate).failure
-        runs, stalls = runs + 1, stalls + (found is not None and found.title == STALLED)
+        runs += 1
+        stalls += found is not None and found.title == STALLED
         return failure.is_like(found)
 
     with until_ctrl_c():

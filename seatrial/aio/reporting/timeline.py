@@ -46,7 +46,8 @@ def select_events(events: Sequence[Event], span: Span | None = None, *, is_compl
     """
     rows = [*enumerate(events, start=1)]
     if span is not None:
-        first, last = span[0], len(rows) if span[1] is None else span[1]
+        first = span[0]
+        last = len(rows) if span[1] is None else span[1]
         if not 1 <= first <= last <= len(rows):
             raise WrongUsage(
                 f"the timeline has {plural(len(rows), 'event')}; choose --steps within 1-{len(rows)}"
@@ -54,7 +55,8 @@ def select_events(events: Sequence[Event], span: Span | None = None, *, is_compl
         return rows[first - 1 : last]
     if is_complete:
         return rows
-    distances, since = [], len(rows)
+    distances = []
+    since = len(rows)
     for number, event in rows:
         since = since + 1 if event.kind in TRAFFIC else 0
         distance = min(since, (len(rows) - number) / 2)
@@ -92,10 +94,8 @@ def first_divergence(first: Sequence[Event], second: Sequence[Event], names: tup
     """Describe the first event at which two timelines differ."""
     for number, pair in enumerate(zip_longest(first, second), start=1):
         if pair[0] != pair[1]:
-            width, texts = (
-                max(map(len, names)) + 1,
-                [describe_event(event) if event else "(the run ends)" for event in pair],
-            )
+            width = max(map(len, names)) + 1
+            texts = [describe_event(event) if event else "(the run ends)" for event in pair]
             lines = (f"  {f'{name}:':{width}} {text}" for name, text in zip(names, texts, strict=True))
             return "\n".join([f"The first difference is event {number}:", *lines])
     return None
@@ -123,7 +123,8 @@ def caption(saved: SavedFailure) -> str:
 
 def render_timeline(saved: SavedFailure, span: Span | None = None, *, verbose: bool = False) -> str:
     """Return the failure and its timeline. Without `verbose` or a range, a long timeline is abridged."""
-    failure, is_abridged = saved.failure, not verbose and span is None
+    failure = saved.failure
+    is_abridged = not verbose and span is None
     parts = [
         "\n".join(
             filter(None, [f"{headline(saved)}.", indent(failure.message, "  "), failure.traceback.rstrip()])
@@ -142,7 +143,8 @@ def render_timeline(saved: SavedFailure, span: Span | None = None, *, verbose: b
 def _lines(saved: SavedFailure, rows: Rows, *, is_abridged: bool) -> Iterator[str]:
     if not rows:
         return
-    digits, width = max(5, len(str(rows[-1][0]))), max(4, *(len(event_place(event)) for _, event in rows))
+    digits = max(5, len(str(rows[-1][0])))
+    width = max(4, *(len(event_place(event)) for _, event in rows))
     yield f"{'event':>{digits}}   seconds  host"
     previous = 0
     for number, event in rows:
