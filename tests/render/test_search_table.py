@@ -53,7 +53,7 @@ def report_of(*searches, **result):
 def summary(report, language="en"):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys.stdout, "isatty", lambda: True)
-        step = after_check(report, is_saved=False, is_brief=True)
+        step = after_check(report, is_saved=False)
         return "\n".join(line for line, _ in summarize(report, language=language, step=step))
 
 

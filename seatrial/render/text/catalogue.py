@@ -153,7 +153,7 @@ def _with_scenarios(
 def render_starters(
     groups: Mapping[str, Sequence[str]],
     suggestions: Mapping[str, Sequence[str]],
-    notes: Mapping[str, Sequence[str]] | None = None,
+    notes: Mapping[str, Sequence[str]],
 ) -> str:
     """Return one screen: the named scenarios under their headings, those of plugins, and commands to try."""
     sections = []
@@ -161,7 +161,7 @@ def render_starters(
         section = [title]
         for name in names:
             section.append(_row(name, catalogue.built_in_scenario(name).summary))
-            section += (f"    {line}" for line in (notes or {}).get(name, ()))
+            section += (f"    {line}" for line in notes.get(name, ()))
         sections.append(section)
     built_in = {scenario.name for scenario in import_module(catalogue.BUILT_IN_CATALOGUE).SCENARIOS}
     added = [scenario.name for scenario in catalogue.scenarios() if scenario.name not in built_in]

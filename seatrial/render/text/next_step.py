@@ -37,11 +37,10 @@ MORE_RUNS = 400
 """The random runs to suggest for a whole cluster. They take about a minute."""
 
 
-def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> str | None:  # noqa: PLR0911  # one for each outcome
+def after_check(report: Report, *, is_saved: bool) -> str | None:  # noqa: PLR0911  # one for each outcome
     """Return the advice for the "next:" line of a check's report, or None if there is none to add.
 
-    If `is_saved`, it does not suggest saving the trace. If `is_brief`, it suggests a larger model or a
-    mutant, but not both.
+    If `is_saved`, it does not suggest saving the trace.
     """
     case = report.case
     verdict = report.result.verdict
@@ -62,7 +61,7 @@ def after_check(report: Report, *, is_saved: bool, is_brief: bool = False) -> st
         return say("allow a longer search, lower the bounds, or try random runs with seatrial simulate")
     if case.mutant:
         return None
-    return after_events(report) if report.survival else _larger_or_mutant(report, is_brief=is_brief)
+    return after_events(report) if report.survival else _larger_or_mutant(report)
 
 
 def after_events(report: Report) -> str:
@@ -100,7 +99,7 @@ def only_sampled(report: Report) -> str:
     return format_options(report.case.scenario, report.samples.searches[0].group)
 
 
-def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
+def _larger_or_mutant(report: Report) -> str | None:
     case = report.case
     larger = next(_larger_models(report), None)
     mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
@@ -113,7 +112,7 @@ def _larger_or_mutant(report: Report, *, is_brief: bool) -> str | None:
             if values[item.name] != item.default_value(values)
         ]
         larger = suggest_command(" ".join(["seatrial simulate", quote(case.name), *options]))
-    if larger and mutant and not is_brief:
+    if larger and mutant:
         return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
     if larger:
         return say("try a larger model with {}", larger)
@@ -201,6 +200,7 @@ def _mutant(case: Case) -> str | None:
     if case.scenario.impossible(case.parameters):  # it may need a larger group
         return None
     checked = {prop.name for prop in case.checked} | {prop.name for prop in case.liveness}
-    tests = (test for test in case.scenario.mutation_tests if not test.needs_fuzzing)
-    names = (test.mutant.name for test in tests if test.killed_by in checked)
-    return next((suggest_options(f"--mutant {name}", Promise.VIOLATION) for name in names), None)
+    for test in case.scenario.mutation_tests:
+        if not test.needs_fuzzing and test.killed_by in checked:
+            return suggest_options(f"--mutant {test.mutant.name}", Promise.VIOLATION)
+    return None

@@ -48,9 +48,9 @@ NEGLIGIBLE_PROBABILITY = 1e-6
 shows it. The probability grows roughly with the square of the number of states, and is 2e-12 for 200,000."""
 
 
-def headline(report: Report, verdict: str | None = None) -> str:
-    """Return a report's first line: the scenario, any mutant, and the verdict. `verdict` can reword it."""
-    return say("{}: {}", subject_of(report.case), verdict or _verdict(report))
+def headline(report: Report) -> str:
+    """Return a report's first line: the scenario, any mutant, and the verdict."""
+    return say("{}: {}", subject_of(report.case), _verdict(report))
 
 
 def subject_of(case: Case) -> str:
