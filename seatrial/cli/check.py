@@ -275,9 +275,7 @@ def _publish_report(
         answer = evolve(answer, next_step=None)
     chosen = language or ENGLISH
     text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
-    summary = (
-        None if verbose or coverage else partial(summarize, report, language=chosen, step=answer.next_step)
-    )
+    summary = None if verbose or coverage else partial(summarize, report, language=chosen, answer=answer)
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
 
 

@@ -31,6 +31,7 @@ from seatrial.support.printable import printable, printable_json
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.bilingual import Caption
+    from seatrial.render.lines import Line
 
 
 KNOWN_SUFFIXES = (
@@ -64,7 +65,7 @@ def publish(  # noqa: C901  # one branch per format and destination
     claim: "Caption | None" = None,
     is_document: bool = False,
     document: str | None = None,
-    summary: "Callable[[Narrative | None], list[tuple[str, str | None]]] | None" = None,
+    summary: "Callable[[Narrative | None], list[Line]] | None" = None,
     embeds_report: bool = False,
 ) -> int:
     """Print a report or, with `output`, save it and print its text version.

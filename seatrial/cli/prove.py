@@ -43,6 +43,7 @@ from seatrial.registry.catalogue import (
 )
 from seatrial.registry.modules import is_path, split_reference
 from seatrial.render.language import ENGLISH
+from seatrial.render.lines import Line
 from seatrial.render.text.induction import (
     analysis_json,
     induction_json,
@@ -148,7 +149,7 @@ def prove(
         if output:
             save(output, f"{script}\n")
     else:
-        lines: list[tuple[str, str | None]] = [(text, None)]
+        lines: list[Line] = [(text, None)]
         lines += lemma_caveats(language) if name and proofs else []
         lines += step_after_proof(results[0]) if name and results else []
         publish(report, lambda _: text, form, output, language=language, summary=lambda _: lines)

@@ -17,6 +17,7 @@ from seatrial.checker.search.verdict import Progress
 from seatrial.cli.exit_codes import report_lost_output
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
+from seatrial.render.lines import Line
 from seatrial.support.platform import resident_bytes
 from seatrial.support.printable import printable
 from seatrial.support.shrinking import SHOW_STATUS
@@ -40,7 +41,7 @@ def print_result(text: str, *, is_document: bool = False) -> bool:
     return _write(printable(text))
 
 
-def print_coloured(lines: Iterable[tuple[str, str | None]]) -> bool:
+def print_coloured(lines: Iterable[Line]) -> bool:
     """Like `print_result`, for lines with their colours on a terminal. Respects ``NO_COLOR``."""
     has_colour = not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
     styled = (

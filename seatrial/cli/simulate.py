@@ -191,9 +191,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     answer = answer_of(report, is_saved=output is not None)
     chosen = language or ENGLISH
     text = partial(render_simulation, report, verbose=verbose, language=chosen, answer=answer)
-    summary = (
-        None if verbose else partial(summarize_simulation, report, step=answer.next_step, language=chosen)
-    )
+    summary = None if verbose else partial(summarize_simulation, report, answer=answer, language=chosen)
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
     return report.exit_code
 

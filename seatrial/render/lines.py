@@ -19,6 +19,9 @@ from seatrial.support.text import as_typed
 if TYPE_CHECKING:
     from rich.console import RenderableType
 
+Line = tuple[str, str | None]
+"""A line of text and its colour on a terminal."""
+
 WIDTH = 100
 """The maximum line width. A narrower terminal lowers it, and long words are never split."""
 

@@ -12,6 +12,7 @@ from console import run_in_process
 from seatrial import check
 from seatrial.checker._phases import run_check
 from seatrial.checker.report import SearchSummary
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import summarize
 
 pytestmark = pytest.mark.slow  # a case is cheap only after another has made its report
@@ -70,7 +71,8 @@ def test_summary_fits_and_keeps_its_caveat(run, command, english, chinese, langu
 def test_caveats_outrank_the_length():
     report = check("lease-lock")
     result = evolve(report.result, doubt="doubt " * 300, collision_probability=0.1)
-    lines = summarize(evolve(report, result=result, skipped_searches=("a crash",)), language="en", step=None)
+    report = evolve(report, result=result, skipped_searches=("a crash",))
+    lines = summarize(report, None, language="en", answer=answer_of(report))
     text = "\n".join(line for line, _ in lines)
     assert text.count("doubt") == 300
     assert "fingerprint collision" in text
@@ -80,7 +82,8 @@ def test_caveats_outrank_the_length():
 def test_doubt_of_further_searches_is_shown_once():
     report = check("lease-lock")
     search = SearchSummary("a crash", {}, evolve(report.result, doubt="suspected"), None, ())
-    lines = summarize(evolve(report, other_searches=(search, search)), language="en", step=None)
+    report = evolve(report, other_searches=(search, search))
+    lines = summarize(report, None, language="en", answer=answer_of(report))
     assert lines.count(("  suspected; the ordinary search was used", "yellow")) == 1
 
 

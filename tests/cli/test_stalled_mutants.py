@@ -14,6 +14,7 @@ from seatrial.checker.case import CaseSettings
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import summarize
 from seatrial.scenarios.raft.scenarios import RAFT
 
@@ -89,7 +90,7 @@ def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
     with pytest.warns(ModelWarning, match=WARNING):
         report = check("raft-election", mutant=HidesCommitIndex, deepen=False)
     lines = (
-        [line for line, _ in summarize(report, language="en", step=None)]
+        [line for line, _ in summarize(report, None, language="en", answer=answer_of(report))]
         if is_terminal
         else str(report).splitlines()
     )

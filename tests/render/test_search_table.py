@@ -12,6 +12,7 @@ from attrs import evolve
 from seatrial.checker.check import check
 from seatrial.checker.report import SearchSummary
 from seatrial.checker.search.verdict import Verdict
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.next_step import after_check
 from seatrial.render.text.report import headline, suggest_bounds
 from seatrial.render.text.summary import render_report, summarize
@@ -53,8 +54,8 @@ def report_of(*searches, **result):
 def summary(report, language="en"):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys.stdout, "isatty", lambda: True)
-        step = after_check(report, is_saved=False)
-        return "\n".join(line for line, _ in summarize(report, language=language, step=step))
+        lines = summarize(report, None, language=language, answer=answer_of(report))
+        return "\n".join(line for line, _ in lines)
 
 
 def table(report, language="en"):

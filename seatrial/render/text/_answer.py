@@ -10,11 +10,8 @@ from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
-from seatrial.render.lines import HAN, paragraph
+from seatrial.render.lines import HAN, Line, paragraph
 from seatrial.support.text import Identifier, Text, say
-
-Line = tuple[str, str | None]
-"""A line of text and its colour on a terminal."""
 
 LABEL_WIDTH = 13
 

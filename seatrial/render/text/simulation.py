@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from attrs import evolve
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
@@ -14,6 +13,7 @@ from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import (
+    Line,
     format_parameters,
     grid_lines,
     label_of,
@@ -54,15 +54,11 @@ def render_simulation(
 
 
 def summarize_simulation(
-    report: SimulationReport,
-    narrative: Narrative | None = None,
-    *,
-    step: str | None,
-    language: str = ENGLISH,
-) -> list[tuple[str, str | None]]:
-    """Return the short form of a report, for a terminal. `step` says what to try next."""
+    report: SimulationReport, narrative: Narrative | None, *, language: str, answer: Answer
+) -> list[Line]:
+    """Return the short form of a report, for a terminal."""
     exhibits = [*_exhibits(report, narrative, language, verbose=False)]
-    return lay_out(evolve(answer_of(report), next_step=step), exhibits, (), language)
+    return lay_out(answer, exhibits, (), language)
 
 
 def _runs_in_words(count: int) -> str:

@@ -3,13 +3,11 @@
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from attrs import evolve
-
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import ENGLISH
-from seatrial.render.lines import grid_lines, meanings_of, paragraph
-from seatrial.render.text._answer import Answer, Line, as_text, lay_out, sentence_lines
+from seatrial.render.lines import Line, grid_lines, meanings_of, paragraph
+from seatrial.render.text._answer import Answer, as_text, lay_out, sentence_lines
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.further import all_searches, bounds_in_words, further_lines
 from seatrial.render.text.report import counterexample_lines, deepening_lines, statistics
@@ -38,12 +36,10 @@ def render_report(
     return as_text(lay_out(answer or answer_of(report, is_saved=True), exhibits, labelled, language))
 
 
-def summarize(
-    report: Report, narrative: "Narrative | None" = None, *, language: str, step: str | None
-) -> list[Line]:
-    """Return a report without its statistics, for a terminal. `step` says what to try next."""
+def summarize(report: Report, narrative: "Narrative | None", *, language: str, answer: Answer) -> list[Line]:
+    """Return a report without its statistics, for a terminal."""
     exhibits = [*_exhibits(report, narrative, language, verbose=False)]
-    return lay_out(evolve(answer_of(report), next_step=step), exhibits, (), language)
+    return lay_out(answer, exhibits, (), language)
 
 
 def _exhibits(

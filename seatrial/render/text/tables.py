@@ -18,7 +18,7 @@ from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import paragraph, render_rich
+from seatrial.render.lines import Line, paragraph, render_rich
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say
 
@@ -84,13 +84,11 @@ def render_summary(proofs: Sequence[Proof], language: str = ENGLISH, refused: Se
     return localize(say("{}, all as expected", summary), language)
 
 
-def lemma_caveats(language: str) -> list[tuple[str, str | None]]:
+def lemma_caveats(language: str) -> list[Line]:
     """Return the coloured lines that end the report of a lemma on a terminal."""
     gap = say("not checked: whether a program or a real cluster behaves as the statement assumes")
     step = say("next: add --format smt2 for another solver, or omit the name to prove all lemmas")
-    lines: list[tuple[str, str | None]] = [
-        (line, "yellow") for line in paragraph(gap, "  ", language=language)
-    ]
+    lines: list[Line] = [(line, "yellow") for line in paragraph(gap, "  ", language=language)]
     return lines + [(line, "cyan") for line in paragraph(step, "  ", language=language)]
 
 
