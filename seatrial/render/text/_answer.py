@@ -96,19 +96,22 @@ def brief(line: str) -> str:
     return str(line.named.get("brief", line)) if isinstance(line, Text) else line
 
 
-def scope_of(case: Case) -> tuple[str | None, list[Caveat]]:
-    """Return the scenario's description of its model, if any, and a caveat for each omission."""
+def model_of(case: Case) -> str | None:
+    """Return the scenario's description of its model, if it has one."""
     lines = case.scenario.describe_scope(case.parameters)
-    if not lines:
-        return None, []
-    model, *omissions = lines
+    return brief(lines[0]) if lines else None
+
+
+def scope_caveats_of(case: Case) -> list[Caveat]:
+    """Return a caveat for each thing that the scenario says its model omits."""
+    omissions = case.scenario.describe_scope(case.parameters)[1:]
     caveats: list[Caveat] = []
     for line in omissions:
         if isinstance(line, Identifier) and caveats:
             caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=suggest_command(line)))
         else:
             caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
-    return brief(model), caveats
+    return caveats
 
 
 def scope_lines_of(case: Case, *, is_answered: bool) -> Sequence[str]:

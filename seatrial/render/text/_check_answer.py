@@ -10,7 +10,14 @@ from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import suggest_options
 from seatrial.render.lines import format_parameters
 from seatrial.render.text import report as sentences
-from seatrial.render.text._answer import Answer, brief, liveness_caveat, scope_lines_of, scope_of
+from seatrial.render.text._answer import (
+    Answer,
+    brief,
+    liveness_caveat,
+    model_of,
+    scope_caveats_of,
+    scope_lines_of,
+)
 from seatrial.render.text.further import (
     NETWORK_PARAMETERS,
     all_searches,
@@ -33,7 +40,7 @@ MAX_NAMES = 3
 
 def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
     """Build the `Answer` for a check's report. If `is_saved`, it does not suggest saving the trace."""
-    model, _ = scope_of(report.case)
+    model = model_of(report.case)
     if report.survival:
         model = brief(next(survival_scope(report)))
     elif model and report.other_searches and not report.trace:
@@ -101,10 +108,6 @@ def sampling_warning(report: Report) -> str | None:
     return say("The verdict does not cover {}, which events cannot use. Random runs have tried it.", options)
 
 
-def _with_status(report: Report, status: str) -> list[str]:
-    return [name for name, own in report.property_statuses().items() if own == status]
-
-
 def _properties(names: Sequence[str]) -> str:
     return sentences.names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
@@ -112,7 +115,7 @@ def _properties(names: Sequence[str]) -> str:
 def _main_search(report: Report) -> str:
     count = report.result.states
     size = say("{} state" if count == 1 else "{} states", f"{count:,}")
-    if holding := _properties(_with_status(report, "holds")):
+    if holding := _properties(sentences.with_status(report, "holds")):
         size = say("{properties} in {states}", properties=holding, states=size)
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
@@ -183,8 +186,7 @@ def _omissions(report: Report) -> Iterator[Caveat]:
 
 def _unsearched(report: Report) -> Iterator[Caveat]:
     if report.survival is None:
-        _, omissions = scope_of(report.case)
-        yield from omissions
+        yield from scope_caveats_of(report.case)
         if not report.result.liveness:
             yield liveness_caveat(report.case)
         yield Caveat(CaveatKind.BOUNDS, say("runs beyond these bounds"))
@@ -210,7 +212,7 @@ def _unexercised(report: Report) -> Iterator[Caveat]:
     case = report.case
     names_of = sentences.names_of
     impossible = case.scenario.impossible(case.parameters)
-    unchecked = _with_status(report, "unchecked")
+    unchecked = sentences.with_status(report, "unchecked")
     if names := [name for name in unchecked if name not in impossible]:
         yield Caveat(CaveatKind.PROPERTIES, _properties(names))
     actions = sentences.untaken_actions(report)
@@ -244,8 +246,8 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
     sampled = {line for search in all_searches(report) for line in search.result.sampled_orders}
     if sampled and report.trace is None:
         yield Caveat(CaveatKind.SET_ORDERS, describe_sampled_orders(sorted(sampled)))
-    for line in sentences.collision_lines(report.result, verbose=False):
-        yield Caveat(CaveatKind.COLLISION, line)
+    if report.result.collision_probability >= sentences.NEGLIGIBLE_PROBABILITY:
+        yield Caveat(CaveatKind.COLLISION, sentences.describe_collision(report.result))
     for line in sentences.fairness_lines(report):
         yield Caveat(CaveatKind.FAIRNESS, line)
 

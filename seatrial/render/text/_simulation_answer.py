@@ -10,7 +10,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.render.language import Glossed
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, liveness_caveat, scope_lines_of, scope_of
+from seatrial.render.text._answer import Answer, liveness_caveat, model_of, scope_caveats_of, scope_lines_of
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import names_of, subject_of, suggest_never
@@ -33,12 +33,11 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
         step = say(
             "run seatrial check to see which bounds may be too small; {}", suggest_never(report.unexercised)
         )
-    model, _ = scope_of(report.case)
     return Answer(
         headline=say("{}: {}", subject_of(report.case), _verdict(report)),
         colour="red" if report.verdict is Verdict.VIOLATED else "yellow",
         findings=findings,
-        model=model,
+        model=model_of(report.case),
         checked=[*_tried(report)],
         caveats=[*_failure_caveats(report)] if has_failed(report) else [*_caveats(report)],
         seconds=report.total_seconds or report.simulation.seconds,
@@ -71,8 +70,7 @@ def _caveats(report: SimulationReport) -> Iterator[Caveat]:
         others = say("all runs, because the search stopped at its first step")
     yield Caveat(CaveatKind.OTHER_RUNS, others)
     if not checks_availability(report):
-        _, omissions = scope_of(report.case)
-        yield from omissions
+        yield from scope_caveats_of(report.case)
     if report.case.scenario.failure_model() is not None:
         outages = say("outages that end with the repair; check --events N finds those of up to N failures")
         yield Caveat(CaveatKind.SCOPE, outages)

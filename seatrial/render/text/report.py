@@ -95,11 +95,12 @@ def counterexample_lines(
     )
 
 
-def statistics(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
+def statistics(report: Report, *, verbose: bool) -> Iterator[str]:
     """Yield the parameters, the size of the search, and the status of each property."""
-    statuses = (say("{}: {}", status, names_of(names)) for status, names in _status_groups(report) if names)
-    for line in (*_coverage_lines(report, verbose=verbose), *statuses):
-        yield from paragraph(line, "  ", language=language)
+    yield from _coverage_lines(report, verbose=verbose)
+    for status, names in _status_groups(report):
+        if names:
+            yield say("{}: {}", status, names_of(names))
 
 
 def names_of(names: Iterable[str]) -> str:
@@ -142,8 +143,8 @@ def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
         yield say("symmetry: represents {} states, {} times as many", states, times)
-    if result.collision_probability < NEGLIGIBLE_PROBABILITY:  # otherwise it is a caveat
-        yield from collision_lines(result, verbose=verbose)
+    if verbose and 0 < result.collision_probability < NEGLIGIBLE_PROBABILITY:  # a higher one is a caveat
+        yield describe_collision(result)
     if result.bounds_reached:
         bounds = (label_of(report.case.scenario, name) for name in result.bounds_reached)
         yield say("bounds reached: {}", names_of(bounds))
@@ -184,11 +185,11 @@ def unreached_witnesses(report: Report) -> tuple[str, ...]:
     return witnesses_missed(report.case.checked, _witnesses(report))
 
 
-def collision_lines(result: Result, *, verbose: bool) -> Iterator[str]:
-    """Give the probability of a missed state, if it matters or `verbose` is set."""
-    if result.collision_probability and (verbose or result.collision_probability >= NEGLIGIBLE_PROBABILITY):
-        probability = f"{result.collision_probability:.1g}"
-        yield say("probability of a missed state (fingerprint collision): {}", probability)
+def describe_collision(result: Result) -> str:
+    """Give the probability that a search has missed a state."""
+    return say(
+        "probability of a missed state (fingerprint collision): {}", f"{result.collision_probability:.1g}"
+    )
 
 
 def growth_lines(report: Report) -> Iterator[str]:
@@ -323,16 +324,20 @@ def _undetermined(report: Report) -> list[str]:
     return [name for name, status in report.result.liveness.items() if status == "undetermined"]
 
 
+def with_status(report: Report, status: str) -> list[str]:
+    """Return the names of the properties that have a status, such as ``holds``."""
+    return [name for name, own in report.property_statuses().items() if own == status]
+
+
 def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
     """Yield each status label with the properties or witnesses that have it."""
-    verdict, by_name = report.result.verdict, report.property_statuses()
     checked = {prop.name for prop in report.case.checked}
-    unchecked = [name for name, status in by_name.items() if status == "unchecked"]
-    yield say("holds"), [name for name, status in by_name.items() if status == "holds"]
+    unchecked = with_status(report, "unchecked")
+    yield say("holds"), with_status(report, "holds")
     yield say("holds vacuously (its condition never occurred)"), report.result.untriggered
     yield say("undetermined at the bound"), _undetermined(report)
-    if verdict is Verdict.DEADLOCK:
-        yield say("violated"), [name for name, status in by_name.items() if status == "violated"]
+    if report.result.verdict is Verdict.DEADLOCK:
+        yield say("violated"), with_status(report, "violated")
     yield say("not violated in the visited states"), [name for name in unchecked if name in checked]
     yield say("not checked"), [name for name in unchecked if name not in checked]
     yield say("witnesses reached"), sorted(_witnesses(report))
@@ -374,8 +379,7 @@ def rule_notes(report: Report) -> Iterator[str]:
     incomplete = count_unfinished(report) > 0
     yield say("the unvisited states may expose the bug") if incomplete else suggest_bounds(report)
     for test in report.case.scenario.mutation_tests:
-        hint = _zoo_hint(report, calls, test)
-        if hint is not None:
+        if hint := _zoo_hint(report, calls, test):
             yield hint
     elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
     if elsewhere:

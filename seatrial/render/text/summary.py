@@ -59,9 +59,9 @@ def _exhibits(
 
 
 def _labelled_lines(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
-    for line in report.survival.other_goals() if report.survival else ():
+    other_goals = report.survival.other_goals() if report.survival else ()
+    for line in (*other_goals, *statistics(report, verbose=verbose)):
         yield from sentence_lines(line, language)
-    yield from statistics(report, language, verbose=verbose)
     yield from further_lines(report, language)
     for line in deepening_lines(report):
         yield from sentence_lines(line, language)
@@ -71,19 +71,18 @@ def _legend(report: Report, language: str) -> list[str]:
     """Return the meaning of each bound in the table of searches."""
     searches = all_searches(report)
     shown = {label for search in searches for label in bounds_in_words(report.case, search)}
-    meanings = [
+    notes = [
         say("{}: {}", Identifier(label), meaning)
         for label, meaning in meanings_of(report.case.scenario).items()
         if label in shown
     ]
-    lines = [line for meaning in meanings for line in paragraph(meaning, "    ", language=language)]
     if any(search.omits_added for search in searches):
-        lines += paragraph(
-            say("A star (*) marks a search without your properties."), "    ", language=language
-        )
+        notes.append(say("A star (*) marks a search without your properties."))
     if any(search.result.method for search in searches):
-        note = say("Where network faults are unlimited, one state stands for many, so the count is smaller.")
-        lines += paragraph(note, "    ", language=language)
+        notes.append(
+            say("Where network faults are unlimited, one state stands for many, so the count is smaller.")
+        )
+    lines = [line for note in notes for line in paragraph(note, "    ", language=language)]
     return ["", *paragraph(say("In this table:"), "  ", language=language), *lines] if lines else []
 
 
