@@ -2,7 +2,7 @@
 
 import re
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from io import StringIO
@@ -14,7 +14,7 @@ from typing import TYPE_CHECKING
 from seatrial.core.scenario import Scenario
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import FAILURE_WIDTH, printable
-from seatrial.support.text import as_typed
+from seatrial.support.text import Identifier, as_typed, joined
 
 if TYPE_CHECKING:
     from rich.console import RenderableType
@@ -51,6 +51,16 @@ def fitting_failure() -> Iterator[None]:
         yield
     finally:
         _width.reset(token)
+
+
+def names_of(names: Iterable[str]) -> str:
+    """List names that the command line accepts, and that therefore stay in English."""
+    return joined(", ", map(Identifier, names))
+
+
+def cited(source: str) -> str:
+    """Return a citation in parentheses, or an empty string."""
+    return f" ({source})" if source else ""
 
 
 def format_pairs(parameters: Mapping[str, int | str | None]) -> str:

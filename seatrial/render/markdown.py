@@ -13,7 +13,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import format_pairs
+from seatrial.render.lines import cited, format_pairs
 from seatrial.render.mermaid import trace_mermaid
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
@@ -61,7 +61,7 @@ def _rule(narrative: Narrative, language: str) -> Iterator[str]:
     yield ""
     correct = localize(say("Correct:"), language)
     if narrative.rule_description:
-        text = phrases.sentence(narrative.rule_description, language) + phrases.cited(narrative.rule_cites)
+        text = phrases.sentence(narrative.rule_description, language) + cited(narrative.rule_cites)
         yield f"{escaped(text)} {correct}"
     else:
         yield correct

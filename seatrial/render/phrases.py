@@ -227,8 +227,3 @@ def translatable_source(source: str) -> str:
     return say(
         "{}{}{}", Identifier(source[: match.start()]), work, translatable_source(source[match.end() :])
     )
-
-
-def cited(source: str) -> str:
-    """Return a citation in parentheses, or an empty string."""
-    return f" ({source})" if source else ""

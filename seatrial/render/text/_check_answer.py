@@ -8,7 +8,7 @@ from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import suggest_options
-from seatrial.render.lines import format_parameters
+from seatrial.render.lines import format_parameters, names_of
 from seatrial.render.text import report as sentences
 from seatrial.render.text._answer import (
     Answer,
@@ -109,7 +109,7 @@ def sampling_warning(report: Report) -> str | None:
 
 
 def _properties(names: Sequence[str]) -> str:
-    return sentences.names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
+    return names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
 
 def _main_search(report: Report) -> str:
@@ -204,13 +204,12 @@ def _unsearched(report: Report) -> Iterator[Caveat]:
     if report.skipped_searches:
         yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
     if untriggered := report.result.untriggered:
-        text = say("{} (its condition never occurred)", sentences.names_of(untriggered))
+        text = say("{} (its condition never occurred)", names_of(untriggered))
         yield Caveat(CaveatKind.PROPERTIES, text)
 
 
 def _unexercised(report: Report) -> Iterator[Caveat]:
     case = report.case
-    names_of = sentences.names_of
     impossible = case.scenario.impossible(case.parameters)
     unchecked = sentences.with_status(report, "unchecked")
     if names := [name for name in unchecked if name not in impossible]:

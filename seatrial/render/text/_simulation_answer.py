@@ -9,11 +9,12 @@ from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.render.language import Glossed
+from seatrial.render.lines import names_of
 from seatrial.render.phrases import describe_length
 from seatrial.render.text._answer import Answer, liveness_caveat, model_of, scope_caveats_of, scope_lines_of
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
-from seatrial.render.text.report import names_of, subject_of, suggest_never
+from seatrial.render.text.report import subject_of, suggest_never
 from seatrial.render.text.survivor import describe_exposure, describe_survivor
 from seatrial.support.text import Identifier, listed, say
 

@@ -11,7 +11,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
-from seatrial.render.lines import format_parameters, paragraph, terminal_width
+from seatrial.render.lines import cited, format_parameters, paragraph, terminal_width
 from seatrial.support.text import listed
 
 T = TypeVar("T")
@@ -252,8 +252,7 @@ def _grouped(title: str, usage: str, items: Iterable[Json], template: str) -> It
         yield ""
         yield from paragraph(f"{title} of {listed(scenarios)} ({usage})", "", "  ")
         for item in common:
-            cites = f" ({item['cites']})" if item["cites"] else ""
-            yield from _item(item["name"], template.format(**{**item, "cites": cites}))
+            yield from _item(item["name"], template.format_map({**item, "cites": cited(item["cites"])}))
 
 
 def _item(name: str, description: str) -> list[str]:

@@ -7,7 +7,7 @@ from attrs import evolve
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.render.lines import format_pairs, label_of, paragraph
+from seatrial.render.lines import format_pairs, label_of, names_of, paragraph
 from seatrial.support.text import Identifier, as_typed, clauses, joined, say
 
 NETWORK_PARAMETERS = ("losses", "duplicates", "cuts", "in-flight", "copies")
@@ -137,7 +137,7 @@ def _search_line(report: Report, search: SearchSummary) -> str:
     states = f"{search.result.states:,}"
     outcome = say("holds in {} state" if states == "1" else "holds in {} states", states)
     if search.result.violated:
-        outcome = say("VIOLATED: {}", joined(", ", map(Identifier, search.result.violated)))
+        outcome = say("VIOLATED: {}", names_of(search.result.violated))
     elif search.result.verdict is Verdict.INCOMPLETE and not search.result.states:
         outcome = say("UNFINISHED, and not started")
     elif search.result.interrupted:
@@ -157,8 +157,8 @@ def _added_coverage(report: Report) -> Iterator[str]:
     reached = {name for search in searches for name in search.result.witnesses}
     witnesses = sorted(reached.difference(report.result.witnesses))
     if witnesses:
-        yield say("they also reach: {}", joined(", ", map(Identifier, witnesses)))
+        yield say("they also reach: {}", names_of(witnesses))
     uncalled = first_search(report).uncalled_rules
     rules = [name for name in uncalled if any(name not in search.uncalled_rules for search in searches)]
     if rules:
-        yield say("they also call: {}", joined(", ", map(Identifier, rules)))
+        yield say("they also call: {}", names_of(rules))

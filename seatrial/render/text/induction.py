@@ -18,7 +18,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.lemma import AbstractStep, Conjunct, Induction
 from seatrial.core.process import Receive
 from seatrial.render import phrases
-from seatrial.render.lines import Line, format_pairs, paragraph
+from seatrial.render.lines import Line, cited, format_pairs, paragraph
 from seatrial.render.text.report import suggest_bounds
 from seatrial.support.text import plural
 
@@ -96,7 +96,7 @@ def _describe_unproved(obligation: Obligation, status: ObligationResult) -> str:
 def _section(title: str, items: Iterable[Conjunct | AbstractStep]) -> Iterator[str]:
     yield f"\n  {title}"
     for item in items:
-        cites = f" ({item.cites})" if isinstance(item, Conjunct) and item.cites else ""
+        cites = cited(item.cites) if isinstance(item, Conjunct) else ""
         yield from paragraph(f"{item.name}: {item.description}{cites}", "    ", "      ")
 
 
@@ -134,7 +134,7 @@ def render_analysis(analysis: MutantAnalysis) -> str:
 def _analysis_lines(analysis: MutantAnalysis) -> Iterator[str]:
     mutant, deviation = analysis.mutant, analysis.deviation
     yield f"{mutant.name}: {'INCOMPLETE' if deviation is None else 'NOT PROVED'}"
-    yield from paragraph(f"{mutant.description}{f' ({mutant.cites})' if mutant.cites else ''}", "  ", "  ")
+    yield from paragraph(mutant.description + cited(mutant.cites), "  ", "  ")
     if deviation is None:
         for text in _describe_inconclusive(analysis):
             yield from ("", *paragraph(text, "  ", "  "))

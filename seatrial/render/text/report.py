@@ -13,7 +13,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.render.language import Glossed
-from seatrial.render.lines import format_pairs, format_parameters, label_of, paragraph
+from seatrial.render.lines import format_pairs, format_parameters, label_of, names_of, paragraph
 from seatrial.render.text.further import (
     all_searches,
     bounds_in_words,
@@ -101,11 +101,6 @@ def statistics(report: Report, *, verbose: bool) -> Iterator[str]:
     for status, names in _status_groups(report):
         if names:
             yield say("{}: {}", status, names_of(names))
-
-
-def names_of(names: Iterable[str]) -> str:
-    """List names that the command line accepts, and that therefore stay in English."""
-    return joined(", ", map(Identifier, names))
 
 
 def fairness_lines(report: Report) -> Iterator[str]:

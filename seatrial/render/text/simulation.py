@@ -16,8 +16,8 @@ from seatrial.render.lines import (
     Line,
     format_parameters,
     grid_lines,
-    label_of,
     meanings_of,
+    names_of,
     paragraph,
     render_rich,
     terminal_width,
@@ -32,7 +32,6 @@ from seatrial.render.text._simulation_answer import (
 )
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
-from seatrial.render.text.report import names_of
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, say
 
@@ -71,18 +70,14 @@ def _seconds(seconds: float) -> str:
 
 def _bounds_table(report: SimulationReport, language: str) -> list[str]:
     """Return each parameter with its meaning, and with its value in the wide runs if there were any."""
-    scenario = report.case.scenario
-    meanings = meanings_of(scenario)
+    meanings = meanings_of(report.case.scenario)
     cases = [report.case, *([report.wide.case] if report.wide else [])]
-    columns = [case.shown_parameters for case in cases]
+    columns = [labelled(report.case, case.shown_parameters) for case in cases]
     rows: list[list[str]] = [
         [say("parameter"), say("value"), *([say("larger")] if report.wide else []), say("meaning")]
     ]
-    for name in columns[0]:
-        values = (
-            say("any") if column.get(name) is None else Identifier(str(column[name])) for column in columns
-        )
-        label = label_of(scenario, name)
+    for label in columns[0]:
+        values = (column.get(label, say("any")) for column in columns)
         rows.append([Identifier(label), *values, meanings.get(label, "")])
     if not meanings:
         rows = [row[:-1] for row in rows]

@@ -8,8 +8,8 @@ from attrs import evolve
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
 from seatrial.core.headline import Importance
-from seatrial.render.lines import grid_lines
-from seatrial.support.text import Identifier, joined, say
+from seatrial.render.lines import grid_lines, names_of
+from seatrial.support.text import say
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
@@ -45,7 +45,7 @@ def survival_scope(report: Report) -> Iterator[str]:
     scenario = report.case.scenario
     faults = {parameter.name: 0 for parameter in scenario.parameters if parameter.is_fault}
     yield scenario.describe_scope({**report.case.parameters, **faults})[0]
-    verbs = joined(", ", map(Identifier, report.result.taken))
+    verbs = names_of(report.result.taken)
     yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
 
 

@@ -18,7 +18,7 @@ from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import Line, paragraph, render_rich
+from seatrial.render.lines import Line, cited, paragraph, render_rich
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say
 
@@ -36,8 +36,8 @@ def _proof_lines(proof: Proof, language: str) -> Iterator[str]:
     lemma = proof.lemma
     note = "" if proof.as_expected else localize(say(", but expected: {}", lemma.expected), language)
     yield f"{lemma.name}: {localize(proof.verdict.value, language).upper()}{note}"
-    source = f" ({lemma.cites})" if lemma.cites else ""
-    yield from paragraph(localize(lemma.description, language) + source, "  ", "  ", language=language)
+    description = localize(lemma.description, language) + cited(lemma.cites)
+    yield from paragraph(description, "  ", "  ", language=language)
     if proof.explanation is not None:
         yield from paragraph(say("Counterexample: {}", proof.explanation), "  ", "    ", language=language)
     if proof.reason is not None:

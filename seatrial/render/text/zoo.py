@@ -13,12 +13,12 @@ from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.encoding import Json
 from seatrial.render.lines import (
     WIDTH,
+    cited,
     format_parameters,
     paragraph,
     render_rich,
     terminal_width,
 )
-from seatrial.render.phrases import cited
 from seatrial.render.text.simulation import TABLE_WIDTH, render_simulation
 from seatrial.render.text.summary import render_report
 from seatrial.support.text import plural
