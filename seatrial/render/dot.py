@@ -35,10 +35,9 @@ def _lines(narrative: Narrative) -> Iterator[str]:
     yield "    labelloc=t;"
     yield '    node [shape=box, fontname="monospace", fontsize=10];'
     yield '    edge [fontname="sans-serif", fontsize=10];'
-    last = narrative.moments[-1].number
     for moment in narrative.moments:
         if moment.same_as is None:
-            style = _node_style(narrative, moment, last)
+            style = _node_style(narrative, moment)
             yield f"    {_node(moment)} [label={_state_label(narrative, moment)}{style}];"
     for moment in narrative.steps():
         before = narrative.moments[moment.number - 1]
@@ -91,11 +90,11 @@ def _state_label(narrative: Narrative, moment: Moment) -> str:
     return quoted("\n".join(lines), "\\l")
 
 
-def _node_style(narrative: Narrative, moment: Moment, last: int) -> str:
+def _node_style(narrative: Narrative, moment: Moment) -> str:
     if moment.number == 0:
         return ", penwidth=2"
     is_outcome = (
-        moment.number == last
+        moment is narrative.moments[-1]
         and narrative.loop is None
         and narrative.reproduces
         and not narrative.undetermined

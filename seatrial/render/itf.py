@@ -33,10 +33,8 @@ def trace_itf(replayed: Replay) -> Json:
             *(_encode(local, description) for local in compress(global_state.locals, shown)),
             _bag(global_state.messages, description),
         ]
-        meta: dict[str, Json] = {"index": index}
-        state = {"#meta": meta, **dict(zip(variables, values, strict=True))}
-        state[ACTION] = "init" if action is None else action.kind
-        states.append(state)
+        kind = "init" if action is None else action.kind
+        states.append({"#meta": {"index": index}, **dict(zip(variables, values, strict=True)), ACTION: kind})
     document: dict[str, Json] = {
         "#meta": {
             "format": "ITF",

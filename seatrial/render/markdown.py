@@ -131,19 +131,18 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
     for state in moment.states:
         if state.process in hidden:
             continue
+        name = Identifier(narrative.name(state.process))
         if state.summary != before.state(state.process).summary:
-            yield say("{}: {}", Identifier(narrative.name(state.process)), state.summary)
+            yield say("{}: {}", name, state.summary)
         elif state.changed:
             changed = [
                 say("{field} {value}", field=item.name, value=item.value)
                 for item in state.fields
                 if item.changed
             ]
-            yield say("{}: {}", Identifier(narrative.name(state.process)), joined(", ", changed))
+            yield say("{}: {}", name, joined(", ", changed))
     yield from (say("sent: {}", message) for message in step.sent)
-    yield from map(phrases.describe_deviation, moment.deviations)
-    yield from filter(None, [moment.nonconformance])
-    yield from map(phrases.violated_here, phrases.new_violations(moment))
+    yield from phrases.step_annotations(moment)
     if narrative.loop == moment.number < len(narrative.steps()):
         yield say("the following steps repeat forever")
 

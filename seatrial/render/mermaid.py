@@ -30,7 +30,7 @@ def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
 
 
 def _lines(narrative: Narrative, language: str) -> Iterator[str]:
-    ids, forever = _ids(narrative), localize(say("forever"), language)
+    ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative), language)}"
     for process, identifier in ids.items():
@@ -42,14 +42,11 @@ def _lines(narrative: Narrative, language: str) -> Iterator[str]:
     notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield f"    Note over {full_span}: {escaped(notice, language)}"
-    if narrative.loop == 0 and narrative.steps():
-        yield f"{indent}loop {forever}"
-        indent = "        "
     for moment in narrative.steps():
-        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span, language))
-        if narrative.loop == moment.number < len(narrative.steps()):
-            yield f"{indent}loop {forever}"
+        if narrative.loop == moment.number - 1:
+            yield f"{indent}loop {localize(say('forever'), language)}"
             indent = "        "
+        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span, language))
     if len(indent) > 4:  # a loop block is open
         yield "    end"
     loop_text = phrases.describe_ending(narrative)

@@ -56,6 +56,14 @@ def describe_deviation(deviation: Deviation) -> str:
     )
 
 
+def step_annotations(moment: Moment) -> Iterator[str]:
+    """Annotate a step with wrong rule results, broken proof conditions and violated properties."""
+    yield from map(describe_deviation, moment.deviations)
+    if moment.nonconformance:
+        yield moment.nonconformance
+    yield from map(violated_here, new_violations(moment))
+
+
 def describe_difference(difference: Difference) -> str:
     """Compare a field's value in the correct and the mutated run."""
     # "elected in terms: none", but "role candidate"

@@ -7,6 +7,7 @@ diverges, its run is a second execution in the log.
 
 import json
 import re
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
@@ -31,7 +32,8 @@ _SPACE = re.compile(rf"[\s\ufeff%]|{UNPRINTABLE.pattern}")
 _NO_PROCESS = ""
 """The clock key for `NETWORK`. No process has an empty name."""
 
-Clock = dict[str, int]
+Clock = Counter[str]
+"""A vector clock. The operator ``|`` merges two, by taking the maximum for each process."""
 
 
 def trace_shiviz(narrative: Narrative) -> str:
@@ -61,23 +63,19 @@ def _events(moments: Sequence[Moment], flights: Sequence[Flight]) -> Iterator[st
     clocks: dict[str, Clock] = {}
     sent: dict[tuple[str, int], Clock] = {}  # the clock of a process after a step
     for moment in moments[1:]:
-        before: Clock = {}
+        before = Clock()
         for process in moment.actors or (_NO_PROCESS,):
-            clock = _merged(clocks.get(process, {}), before)
+            clock = clocks.get(process, Clock()) | before
             arrived = moment.received or moment.read
             flight = None if arrived is None else by_id[arrived]
             if flight is not None and flight.destination == process and flight.sent_after:
-                clock = _merged(clock, sent[flight.sender, flight.sent_after])
-            clock = {**clock, process: clock.get(process, 0) + 1}
+                clock |= sent[flight.sender, flight.sent_after]
+            clock[process] += 1
             clocks[process] = before = sent[process, moment.number] = clock
             yield _text(moment, process)
             yield f"{hosts[process]} {json.dumps({hosts[name]: clock[name] for name in sorted(clock)})}"
         for process in moment.others:  # these have no event, but may have sent a message
             sent[process, moment.number] = before
-
-
-def _merged(left: Clock, right: Clock) -> Clock:
-    return {process: max(left.get(process, 0), right.get(process, 0)) for process in {*left, *right}}
 
 
 def _text(moment: Moment, process: str) -> str:

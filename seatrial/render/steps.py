@@ -1,13 +1,13 @@
 """Prepare a run's steps for display: changed fields, sent messages, partitions and violations."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 
 from attrs import evolve, frozen
 
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative, PropertyStatus
-from seatrial.core.property import PropertyKind
 from seatrial.render.bilingual import Bilingual, to_bilingual
+from seatrial.render.phrases import new_violations
 
 MIN_ELIDED_LENGTH = 50
 """Values this long are abbreviated to their differences: before and after would not fit on one line."""
@@ -69,26 +69,20 @@ def steps_of(
         pairs = [(before.state(state.process), state) for state in moment.states]
         yield StepView(
             moment,
-            tuple(_changes(before, moment, {process.id: process.name for process in narrative.processes})),
+            tuple(_changes(narrative, before, moment)),
             tuple(name(new.process) for old, new in pairs if new.down and not old.down),
             tuple(name(new.process) for old, new in pairs if old.down and not new.down),
             named(moment.sent),
             named(moment.resent),
             links(moment, None if moment.kind == "initial" else before),
             links(before, moment),
-            tuple(
-                status
-                for status in moment.statuses
-                if status.kind in {PropertyKind.ALWAYS, PropertyKind.STEP}
-                and not status.holds
-                and status.since == moment.number
-            ),
+            tuple(new_violations(moment)),
         )
 
 
-def _changes(before: Moment, after: Moment, names: Mapping[str, str]) -> Iterator[ChangedField]:
+def _changes(narrative: Narrative, before: Moment, after: Moment) -> Iterator[ChangedField]:
     for old, new in zip(before.states, after.states, strict=True):
-        name = names[new.process]
+        name = narrative.name(new.process)
         if new.is_raw and old.summary != new.summary and old.down == new.down:
             yield ChangedField(name, "", *_bilingual_diff(old.summary, new.summary))
             continue

@@ -9,7 +9,7 @@ from attrs import evolve
 
 from seatrial.checker.changes import FieldChange
 from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import NONE, Divergence, Moment, Narrative
+from seatrial.checker.narration.narrative import NONE, Divergence, Narrative
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import Step
@@ -112,7 +112,7 @@ def step_listing(
         yield from _captions(trace, number, language)
         yield ""
         yield from wrap(step.sentence, f"{number:3}. ", "     ")
-        notes = () if narrative is None else _annotations(narrative.moments[number])
+        notes = () if narrative is None else phrases.step_annotations(narrative.moments[number])
         for text in (*_effects(step, hidden), *notes):
             yield from wrap(text, "       ", "         ")
         if trace.loop == number < count:
@@ -131,13 +131,6 @@ def _captions(trace: Trace, number: int, language: str) -> Iterator[str]:
     for caption in phrases.captions_before(trace.captions, number):
         yield ""
         yield from paragraph(caption, "== ", "   ", language=language)
-
-
-def _annotations(moment: Moment) -> Iterator[str]:
-    """Annotate a step with wrong rule results, broken proof conditions and violated properties."""
-    yield from map(phrases.describe_deviation, moment.deviations)
-    yield from filter(None, [moment.nonconformance])
-    yield from map(phrases.violated_here, phrases.new_violations(moment))
 
 
 def _divergence_lines(narrative: Narrative, divergence: Divergence, language: str) -> Iterator[str]:
