@@ -4,6 +4,7 @@ import re
 
 import pytest
 from attrs import evolve
+from picture_files import picture_svg
 from test_course import site, words
 from test_lecture_figures import run as run  # noqa: PLC0414  # a fixture
 
@@ -17,7 +18,6 @@ from seatrial.core.incidents import FailureModel
 from seatrial.core.picture import Host, Part, Picture
 from seatrial.render.formats import render_in_format
 from seatrial.render.pictures import states, style
-from seatrial.render.pictures.strip import picture_svg
 from seatrial.teaching.course import load_courses
 
 

@@ -8,6 +8,7 @@ from xml.dom.minidom import Element
 import pytest
 from attrs import evolve
 from narratives import TRACES, zoo_narrative, zoo_replay
+from picture_files import picture_svg, strip_svg
 from test_svg import AWKWARD, elements, panels_of, words
 
 from seatrial import Cluster, check
@@ -20,7 +21,6 @@ from seatrial.render.formats import render_in_format, render_summary
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.pictures import step_pictures
 from seatrial.render.pictures.blocks import document, line, overlay, rectangle
-from seatrial.render.pictures.strip import picture_svg, strip_svg
 from seatrial.render.svg.panels import moments_svg
 from seatrial.render.svg.trace import trace_svg
 

@@ -11,10 +11,10 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 from numpy import base_repr
+from picture_files import picture_svg
 from prerequisites import required_program
 
 from seatrial.checker.case import make_case
-from seatrial.render.pictures.strip import picture_svg
 from seatrial.render.templating import read
 from seatrial.teaching.play import LivePage, build_page_data, play_html
 from seatrial.teaching.server import PageServer

@@ -4,10 +4,10 @@ from itertools import pairwise
 from xml.etree.ElementTree import fromstring
 
 import pytest
+from picture_files import picture_svg
 
 from seatrial.checker.case import make_case
 from seatrial.core.console import Call
-from seatrial.render.pictures.strip import picture_svg
 from seatrial.render.pictures.zones import ZoneGrid
 from seatrial.scenarios.kubernetes.display.scope import modelled
 from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole

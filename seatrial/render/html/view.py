@@ -15,7 +15,14 @@ from seatrial.render._outage import last_healthy_step, what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
-from seatrial.render.pictures.diagram import SYMBOL_WIDTHS, Diagram, DiagramRun, legend_of, violating_step
+from seatrial.render.pictures.diagram import (
+    SYMBOL_WIDTHS,
+    Diagram,
+    DiagramRun,
+    legend_of,
+    violating_step,
+    whole_run,
+)
 from seatrial.render.pictures.layout import lay_out, lay_out_beside
 from seatrial.render.steps import StepView, steps_of
 from seatrial.support.text import Text, as_typed
@@ -139,15 +146,7 @@ class Page:
         return violating_step(self.narrative)
 
     def run(self) -> DiagramRun:
-        narrative = self.narrative
-        return DiagramRun(
-            narrative.processes,
-            narrative.moments,
-            narrative.flights,
-            narrative.loop,
-            self.violating_step,
-            named=narrative.named,
-        )
+        return whole_run(self.narrative)
 
     @cached_property
     def diagram(self) -> Diagram:

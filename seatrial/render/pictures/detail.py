@@ -5,6 +5,11 @@ from attrs import evolve
 from seatrial.core.picture import Host, Part, Picture
 
 
+def hosts_of(picture: Picture) -> list[Host]:
+    """Return the hosts of all rows, from top to bottom."""
+    return [host for row in picture.rows for host in row]
+
+
 def essentials(picture: Picture, *, is_brief: bool = False) -> Picture:
     """Return a picture without the routine agents of each node, such as the kubelet.
 
@@ -35,9 +40,9 @@ def only_changes(picture: Picture, previous: Picture) -> Picture:
 
     Workloads, failures and the components on a request's route always stay.
     """
-    before = {host.name: host for row in previous.rows for host in row}
+    before = {host.name: host for host in hosts_of(previous)}
     stops = {stop for route in picture.routes for stop in (route.actor, *route.stops)}
-    hosts = [host for row in picture.rows for host in row]
+    hosts = hosts_of(picture)
     if before.keys() != {host.name for host in hosts}:
         return picture
     lacks_quorum = any(fact.is_lost_quorum for fact in picture.facts)

@@ -152,6 +152,18 @@ class DiagramRun:
     """The processes that the violation names, which always get a lane."""
 
 
+def whole_run(narrative: Narrative) -> DiagramRun:
+    """Return every step of a trace, as a run to lay out."""
+    return DiagramRun(
+        narrative.processes,
+        narrative.moments,
+        narrative.flights,
+        narrative.loop,
+        violating_step(narrative),
+        named=narrative.named,
+    )
+
+
 def violating_step(narrative: Narrative) -> int | None:
     """Return the step that violates the property. None for liveness properties and witnesses."""
     if narrative.property_kind in {PropertyKind.LIVENESS, PropertyKind.SOMETIMES} or not narrative.reproduces:

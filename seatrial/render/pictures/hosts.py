@@ -22,6 +22,7 @@ from seatrial.render.pictures.blocks import (
     stack,
     text,
 )
+from seatrial.render.pictures.detail import hosts_of
 from seatrial.render.pictures.measure import text_width
 from seatrial.render.pictures.routes import arrow, with_routes
 from seatrial.render.pictures.states import LogGrid, draw_box, labelled
@@ -66,8 +67,7 @@ def _narrowest(host: Host) -> float:
 
 def landscape_width(picture: Picture) -> float:
     """Return the width at which a picture of few, tall hosts fills a wide screen, or 0 for any other."""
-    hosts = (host for row in picture.rows for host in row)
-    is_tall = any(sum(part.shape == "program" for part in host.parts) > 4 for host in hosts)
+    is_tall = any(_count_programs(host) > 4 for host in hosts_of(picture))
     width = picture_width(picture)
     return width * LANDSCAPE_STRETCH if is_tall and width < 4 * MIN_HOST_WIDTH else 0
 
@@ -101,7 +101,7 @@ def picture_legend(
     pictures: Sequence[Picture], language: str, *, marks_changes: bool = True
 ) -> Iterator[tuple[Block, str]]:
     """Yield a sample and the meaning of each symbol in the pictures that is not labelled in place."""
-    hosts = [host for picture in pictures for row in picture.rows for host in row]
+    hosts = [host for picture in pictures for host in hosts_of(picture)]
     parts, first = [part for host in hosts for part in host.parts], pictures[0]
     shapes = {part.shape for part in parts}
     routes = [route for picture in pictures for route in picture.routes]
@@ -166,7 +166,7 @@ class _Painter:
         return pair if pair.width <= self.width else None
 
     def _logs(self) -> Block:
-        hosts = [host for row in self.picture.rows for host in row]
+        hosts = hosts_of(self.picture)
         if not any(host.log for host in hosts):
             return Block()
         figures = {host.name: Figure("", boxes=tuple(Box(*entry) for entry in host.log)) for host in hosts}
@@ -218,7 +218,8 @@ class _Painter:
         if row[0].zone:
             return self._grid.host_width
         whole = self._before(row[0])  # this picture may omit programs
-        is_wide = len(row) == 1 and (not (row[0].parts or whole.parts) or _has_columns(whole))
+        has_columns = _count_programs(whole) > 2
+        is_wide = len(row) == 1 and (not (row[0].parts or whole.parts) or has_columns)
         widest = self.width if is_wide or self.width == landscape_width(self.picture) else MAX_HOST_WIDTH
         return min(widest, (self.width + GAP) / len(row) - GAP)
 
@@ -371,9 +372,8 @@ def _cached_host(
     return _Painter(Picture(()), None, 0, language).draw_host(host, old, *size)
 
 
-def _has_columns(host: Host) -> bool:
-    """Return whether a host that is alone in its row has enough programs for two columns."""
-    return sum(part.shape == "program" for part in host.parts) > 2
+def _count_programs(host: Host) -> int:
+    return sum(part.shape == "program" for part in host.parts)
 
 
 def _wire(x: float, wire: Wire) -> Block:
@@ -395,8 +395,8 @@ def _marked(block: Block) -> Block:
 
 def changes_between(previous: Picture, picture: Picture) -> Iterator[tuple[str, str]]:
     """Yield the name of each host that has changed, and the change in words."""
-    before = {host.name: host for row in previous.rows for host in row}
-    for host in (host for row in picture.rows for host in row):
+    before = {host.name: host for host in hosts_of(previous)}
+    for host in hosts_of(picture):
         old = before.get(host.name, host)
         if old.is_down != host.is_down:
             yield host.name, say("down") if host.is_down else say("up")

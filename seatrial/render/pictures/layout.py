@@ -50,12 +50,10 @@ def lay_out_beside(run: DiagramRun, other: DiagramRun) -> tuple[Diagram, Diagram
 
 class _Layout:
     def __init__(self, run: DiagramRun, size: Size, heights: Sequence[float] | None) -> None:
-        self.moments, self.size, self.loop, self.violating_step = (
-            run.moments,
-            size,
-            run.loop,
-            run.violating_step,
-        )
+        self.moments = run.moments
+        self.size = size
+        self.loop = run.loop
+        self.violating_step = run.violating_step
         self.first, self.last = self.moments[0].number, self.moments[-1].number
         self.flights = {flight.id: flight for flight in flights_of(run)}
         self.shown = tuple(run.processes) if run.shows_idle else lanes_of(run)
@@ -169,13 +167,10 @@ class _Layout:
         return Arrow(status, flight.text, flight.sent_after, at, x1, y1, x2, y2, bend)
 
     def _changed_cuts(self, moment: Moment) -> Iterator[tuple[str, ...]]:
-        before = self._before(moment)
-        yield from (ends for ends in moment.cuts if before is None or ends not in before.cuts)
-        yield from (ends for ends in (before.cuts if before else ()) if ends not in moment.cuts)
-
-    def _before(self, moment: Moment) -> Moment | None:
-        index = moment.number - self.first - 1
-        return self.moments[index] if index >= 0 else None
+        index = moment.number - self.first
+        before = self.moments[index - 1].cuts if index else ()
+        yield from (ends for ends in moment.cuts if ends not in before)
+        yield from (ends for ends in before if ends not in moment.cuts)
 
     def _isolation_marks(self) -> Iterator[Mark]:
         for moment in self.moments:

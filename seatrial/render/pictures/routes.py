@@ -30,7 +30,7 @@ def draw_routes(routes: Sequence[Route], areas: Mapping[str, Area], rows: Sequen
     `areas` locates the components by id, and `rows` the rows of hosts. A stop without an area is skipped.
     """
     for area in dict.fromkeys(areas[route.actor] for route in routes if route.actor in areas):
-        yield rectangle(area.right - area.left, area.bottom - area.top, "actor", rx=4).at(area.left, area.top)
+        yield _outline(area, "actor")
     hops = skip_missing_stops((route for route in routes if route.number), areas)
     unnumbered = (route for route in routes if not route.number)
     paths = ([areas[stop] for stop in route.stops if stop in areas] for route in (*unnumbered, *hops))
@@ -51,10 +51,11 @@ def _badge(hop: Route, source: Area, target: Area) -> Block:
     kind = "refused" if hop.is_refused else "tip"
     label = text(str(hop.number), 2 * BADGE, SMALL, "bold inverse", centred=True)
     badge = overlay(circle(BADGE, BADGE, BADGE, kind), label).at(left, target.top + 1)
-    if not hop.is_refused:
-        return badge
-    frame = rectangle(target.right - target.left, target.bottom - target.top, "fatal", rx=4)
-    return overlay(frame.at(target.left, target.top), badge)
+    return overlay(_outline(target, "fatal"), badge) if hop.is_refused else badge
+
+
+def _outline(area: Area, kind: str) -> Block:
+    return rectangle(area.right - area.left, area.bottom - area.top, kind, rx=4).at(area.left, area.top)
 
 
 def _is_next_to(source: Area, target: Area) -> bool:

@@ -1,12 +1,12 @@
 """Draw the `Picture` of one state, or a strip of captioned states in the proportions of a slide."""
 
 from collections.abc import Iterable, Iterator, Sequence
-from functools import cache, partial
+from functools import cache
 
 from attrs import evolve, frozen
 
 from seatrial.core.picture import Picture
-from seatrial.render.language import ENGLISH, localize
+from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import (
     MAX_COLUMNS,
     SMALL,
@@ -43,18 +43,6 @@ class Panel:
     kind: str = "frame"
 
 
-def picture_svg(
-    picture: Picture,
-    previous: Picture | None = None,
-    language: str = ENGLISH,
-    *,
-    has_legend: bool = False,
-    width: float = 0,
-) -> str:
-    """Return the picture of one state as an SVG file, with the changes since `previous` marked."""
-    return picture_series([(picture, previous)], language, has_legend=has_legend, width=width)[0]
-
-
 def picture_series(
     changes: Sequence[tuple[Picture, Picture | None]], language: str, *, has_legend: bool, width: float = 0
 ) -> list[str]:
@@ -82,34 +70,20 @@ def picture_series(
     ]
 
 
-def strip_svg(panels: Sequence[tuple[Picture, str]], title: str = "", language: str = ENGLISH) -> str:
-    """Return pictures with their captions, a legend and an optional title as an SVG file."""
-    layouts = strip_layouts([Panel(*panel) for panel in panels], language)
-    entries = list(picture_legend([picture for picture, _ in panels], language))
-    return titled(best_below(title, layouts, entries, language), entries, title, language)
-
-
-def titled(body: Block, entries: Legend, title: str, language: str) -> str:
-    """Return an SVG file with `body` between a title and the legend `entries`, for a page to embed."""
+def titled_svg(layouts: Layouts, entries: Legend, title: str, language: str) -> str:
+    """Return an SVG file for a page to embed: the most legible layout, between a title and a legend."""
     title = localize(title, language)
-    return document(_with_title(title, entries, body), title, language, has_classes=False)
+    legend = list(entries)
+
+    def frame(body: Block) -> Block:
+        return stack((text(title, body.width, TITLE, "bold"), body, draw_legend(legend, body.width)), PADDING)
+
+    return document(frame(best_layout(layouts, frame)), title, language, has_classes=False)
 
 
-def _with_title(title: str, entries: Legend, body: Block) -> Block:
-    return stack((text(title, body.width, TITLE, "bold"), body, draw_legend(entries, body.width)), PADDING)
-
-
-def best_below(title: str, layouts: Layouts, entries: Legend, language: str) -> Block:
-    """Choose the layout that is most legible on a screen once a title and a legend are added.
-
-    The result includes neither of them.
-    """
-    return best_layout(layouts, partial(_with_title, localize(title, language), list(entries)))
-
-
-def draw_strip(panels: Sequence[Panel], language: str, initial: Picture | None = None) -> Block:
+def draw_strip(panels: Sequence[Panel], language: str) -> Block:
     """Arrange whole pictures in the number of columns that is most legible."""
-    return best_below("", [next(strip_layouts(panels, language, initial))], (), language)
+    return best_layout([next(strip_layouts(panels, language))], lambda body: body)
 
 
 def strip_layouts(

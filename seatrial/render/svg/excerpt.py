@@ -4,7 +4,7 @@ from attrs import evolve
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.errors import WrongUsage
-from seatrial.render.pictures.diagram import DiagramRun, lanes_of, violating_step
+from seatrial.render.pictures.diagram import DiagramRun, lanes_of, whole_run
 from seatrial.support.text import plural
 
 StepRange = tuple[int, int | None]
@@ -20,14 +20,7 @@ def excerpt(narrative: Narrative, steps: StepRange | None = None) -> DiagramRun:
         WrongUsage: The trace has no such steps.
     """
     count = len(narrative.steps())
-    whole = DiagramRun(
-        narrative.processes,
-        narrative.moments,
-        narrative.flights,
-        narrative.loop,
-        violating_step(narrative),
-        named=narrative.named,
-    )
+    whole = whole_run(narrative)
     if steps is None:
         return whole
     first, last = steps[0], count if steps[1] is None else steps[1]

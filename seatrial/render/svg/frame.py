@@ -16,7 +16,6 @@ from seatrial.render.pictures.blocks import (
     TITLE,
     Block,
     Legend,
-    document,
     draw_legend,
     markup,
     stack,
@@ -73,16 +72,11 @@ def _reasons(narrative: Narrative) -> Iterator[str]:
         yield say("Why: {}", narrative.explanation)
 
 
-def framed(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> str:
-    """Return an SVG file with `body`, a heading, a legend and a caption.
+def draw_frame(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> Block:
+    """Put the heading above the body of a figure, and the legend and the caption below it.
 
     `extent` is the caption's text on the steps shown, such as "steps 3 to 5 of 9".
     """
-    return document(draw_frame(narrative, body, legend, extent, language), narrative.id, language)
-
-
-def draw_frame(narrative: Narrative, body: Block, legend: Legend, extent: str, language: str) -> Block:
-    """Put the heading above the body of a figure, and the legend and the caption below it."""
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     is_example = narrative.property == SCRIPTED or narrative.property_kind is PropertyKind.SOMETIMES

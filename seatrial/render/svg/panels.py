@@ -37,7 +37,7 @@ from seatrial.render.pictures.detail import essentials
 from seatrial.render.pictures.hosts import picture_legend, picture_width
 from seatrial.render.pictures.links import draw_network, network_legend, networks_of
 from seatrial.render.pictures.states import BOX_STYLES, LogGrid, box_legend, draw_name, draw_note, draw_role
-from seatrial.render.pictures.strip import Layouts, Panel, best_below, strip_layouts, titled
+from seatrial.render.pictures.strip import Layouts, Panel, strip_layouts, titled_svg
 from seatrial.render.summary import heading, notes, number_ranges
 from seatrial.render.svg.frame import MIN_WIDTH, draw_frame, symbol, violation_note
 from seatrial.support.text import Identifier, joined, say
@@ -137,12 +137,11 @@ def moments_svg(
     language: str = ENGLISH,
     *,
     labels: Sequence[str] = (),
-    note: str = "",
     by_epoch: bool = False,
 ) -> str:
     """Return chosen states of a trace, each with a caption, as an SVG file.
 
-    `labels` precede the captions instead of "(a)", "(b)" and so on. `note` is written below the panels.
+    `labels` precede the captions instead of "(a)", "(b)" and so on.
     With `by_epoch`, a box shows only its epoch.
     """
     labels = labels or [f"({chr(ord('a') + index)})" for index in range(len(moments))]
@@ -155,12 +154,10 @@ def moments_svg(
         phases = [evolve(phase, states=tuple(map(_epochs_only, phase.states))) for phase in phases]
     if pictures := [Panel(phase.picture, phase.title) for phase in phases if phase.picture]:
         layouts: Layouts = strip_layouts(pictures, language)
-        legend: Legend = list(picture_legend([panel.picture for panel in pictures], language))
+        legend: Legend = picture_legend([panel.picture for panel in pictures], language)
     else:
         layouts, legend = _processes(narrative, phases, None, language)
-    panels = best_below(title, layouts, legend, language)
-    body = stack((panels, text(note, panels.width, SMALL, "quiet")), PADDING)
-    return titled(body, legend, title, language)
+    return titled_svg(layouts, legend, title, language)
 
 
 def _epochs_only(state: StateView) -> StateView:

@@ -18,6 +18,7 @@ from seatrial.render.pictures.blocks import (
     SMALL,
     Block,
     beside,
+    document,
     draw_legend,
     markup,
     overlay,
@@ -33,7 +34,7 @@ from seatrial.render.pictures.states import LogGrid, box_legend, draw_name, draw
 from seatrial.render.pictures.strip import Panel, draw_strip
 from seatrial.render.steps import DOTS, ChangedField, StepView, steps_of
 from seatrial.render.svg.excerpt import StepRange, excerpt
-from seatrial.render.svg.frame import framed, macros, step_notes, symbol
+from seatrial.render.svg.frame import draw_frame, macros, step_notes, symbol
 from seatrial.support.text import say
 
 FIGURE = Size(lane=68, max_lane=130, row=30, gutter=20, letter=10)
@@ -95,7 +96,8 @@ class _TraceFigure:
         lanes = markup(macros().lanes(diagram), diagram.width, diagram.height).at(lanes_x, 0)
         table = overlay(*shades, lanes, *labels, Block(width))
         body = stack((self._overview(), stack((self._names(diagram).at(lanes_x, 0), table), 4)), 2 * PADDING)
-        return framed(self.narrative, body, self._legend(diagram), self._extent(), self.language)
+        figure = draw_frame(self.narrative, body, self._legend(diagram), self._extent(), self.language)
+        return document(figure, self.narrative.id, self.language)
 
     def _overview(self) -> Block:
         """Draw the whole system before and after the steps, or once if they do not change its picture."""
