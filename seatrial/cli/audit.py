@@ -13,11 +13,10 @@ from seatrial.audit.dump.objects import DUMP_COMMAND
 from seatrial.audit.findings import Findings
 from seatrial.audit.summary import describe_saved
 from seatrial.audit.text import render_text
-from seatrial.checker.search.verdict import Progress
 from seatrial.checker.trace.file import serialize
 from seatrial.cli.options import COUNT, language_option, report_options
 from seatrial.cli.output import save
-from seatrial.cli.screen import print_result, progress_line
+from seatrial.cli.screen import print_result, status_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.render.language import ENGLISH, localize
@@ -147,9 +146,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
     inputs = [Path(name) for name in (*(dumps or "-"), etcd_members) if name]
     if output and output.exists() and any(_is_read(output, path) for path in inputs):
         raise WrongUsage(f"{output} is an input, and would be overwritten; choose another --output")
-    with progress_line(
-        lambda progress: f"{progress.states:,} of {progress.frontier:,} failures"
-    ) as on_progress:
+    with status_line(str) as show:
         findings = audit_cluster(
             *(dumps or ("-",)),
             etcd_members=etcd_members,
@@ -163,7 +160,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
             batch=batch,
             surge=surge,
             fail_on=fail_on,
-            on_progress=lambda done, total: on_progress(Progress(done, 0, 0, total, 0)),
+            on_progress=lambda done, total: show(f"{done:,} of {total:,} failures"),
         ).findings
     render = partial(_render, findings, language=language, is_complete=is_complete)
     print_result(render(on_screen, is_terminal=sys.stdout.isatty()), is_document=on_screen == "html")

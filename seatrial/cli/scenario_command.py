@@ -155,7 +155,8 @@ class ScenarioCommand(click.Command):
             ctx.obj = _named_scenario(reference, parsed.get("real"), parsed.get("real_version"))
             whole = _whole_cluster_for(ctx.obj, words, has_events=isinstance(parsed.get("events"), str))
             ctx.obj = whole or ctx.obj
-        rest = super().parse_args(ctx, _expand_switches(args, _parameters(ctx), reference))
+        parameters = _parameters(ctx)
+        rest = super().parse_args(ctx, _expand_switches(args, parameters, reference))
         real = ctx.params.pop("real", None), ctx.params.pop("real_version", None)
         if whole and not ctx.resilient_parsing:
             if ctx.get_parameter_source("workers") is click.core.ParameterSource.COMMANDLINE:
@@ -167,12 +168,10 @@ class ScenarioCommand(click.Command):
             ctx.params["scenario"] = whole.name
         elif ctx.params.get("scenario"):
             ctx.params["scenario"] = _with_implementation(scenario_name(ctx.params["scenario"]), *real)
-        given = {
-            parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in _parameters(ctx)
-        }
-        given = _with_settings(given, dict(ctx.params.pop("settings", ())), _parameters(ctx))
-        textual = {parameter.name for parameter in _parameters(ctx) if parameter.metavar != "N"}
-        for parameter in _parameters(ctx):
+        given = {parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in parameters}
+        given = _with_settings(given, dict(ctx.params.pop("settings", ())), parameters)
+        textual = {parameter.name for parameter in parameters if parameter.metavar != "N"}
+        for parameter in parameters:
             if parameter.is_switch and (text := given[parameter.name]):
                 given[parameter.name] = _BOOLEANS.get(text.lower(), text)
         ctx.params["given"] = {

@@ -101,8 +101,8 @@ def format_simulation_progress(progress: Progress) -> str:
 def progress_line(
     formatter: Callable[[Progress], str] = format_search_progress,
 ) -> AbstractContextManager[Callable[[Progress], None]]:
-    """Yield a progress callback that updates a status line, or logs periodically without a terminal."""
-    return _status_line(formatter)
+    """Return the `status_line` of a search or a simulation."""
+    return status_line(formatter)
 
 
 @contextmanager
@@ -123,12 +123,8 @@ def search_progress() -> Iterator[tuple[Callable[[Progress], None], Callable[[in
 def counted_progress(total: int, unit: str) -> Iterator[Callable[[], None]]:
     """Yield a function to call after each of `total` items. The status line counts the calls."""
     numbers = count(1)
-
-    def describe(done: int) -> str:
-        return f"{done} of {total} {unit} done"
-
-    with _status_line(describe) as on_progress:
-        yield lambda: on_progress(next(numbers))
+    with status_line(str) as show:
+        yield lambda: show(f"{next(numbers)} of {total} {unit} done")
 
 
 def fit_status(line: str, width: int) -> str:
@@ -139,7 +135,8 @@ def fit_status(line: str, width: int) -> str:
 
 
 @contextmanager
-def _status_line(formatter: Callable[[_Status], str]) -> Iterator[Callable[[_Status], None]]:
+def status_line(formatter: Callable[[_Status], str]) -> Iterator[Callable[[_Status], None]]:
+    """Yield a callback that shows a formatted value in a status line, or logs it periodically in a pipe."""
     if sys.stderr.isatty():  # Rich's own test is also true whenever FORCE_COLOR is set
         from rich.console import Console  # noqa: PLC0415  # slow to import
 

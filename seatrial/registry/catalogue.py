@@ -510,10 +510,8 @@ def find_protocol(name: str) -> type:
         if not isinstance(protocol, type):
             raise WrongUsage(f"{name} is not a mutant; name a class that overrides a rule of a protocol")
         return protocol
-    known = {test.mutant.name: test.mutant for scenario in scenarios() for test in scenario.mutation_tests}
-    if name not in known:
-        raise unknown_name("mutant", name, known, LIST_ALL)
-    return known[name].protocol
+    mutants = (test.mutant for scenario in scenarios() for test in scenario.mutation_tests)
+    return _find("mutant", name, mutants).protocol
 
 
 def _find(noun: str, name: str, items: Iterable[N]) -> N:

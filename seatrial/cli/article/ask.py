@@ -12,6 +12,7 @@ from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
 from seatrial.checker.search.verdict import INTERRUPTED, Verdict
 from seatrial.checker.trace.recent import remember
+from seatrial.cli.article.options import mutant_option
 from seatrial.cli.exit_codes import WRONG_USAGE
 from seatrial.cli.names import related_commands
 from seatrial.cli.options import language_option, report_options
@@ -28,7 +29,7 @@ from seatrial.teaching.logs.question import make_question
 @click.command()
 @click.argument("words", nargs=-1)
 @language_option
-@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
+@mutant_option
 @click.option("--logs", help='Raft logs as terms, such as "1 1 2 / - / ?": - is empty, and ? is any log.')
 @click.option("--term", type=int, help="With --logs, the highest term. [default: the lowest possible]")
 @click.option("--leader", metavar="NAME", help="With --logs, the leader of that term, such as n1.")

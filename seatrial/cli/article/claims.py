@@ -19,7 +19,7 @@ from seatrial.article.render.report import claim_json, claims_json, correction_j
 from seatrial.checker.search.verdict import INTERRUPTED
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.recent import remember
-from seatrial.cli.article.options import plot_option
+from seatrial.cli.article.options import mutant_option, plot_option
 from seatrial.cli.options import Output, language_option, report_options
 from seatrial.cli.output import publish, write_text
 from seatrial.cli.screen import format_search_progress, task_progress
@@ -36,7 +36,7 @@ from seatrial.teaching.gallery import CAPTIONS, load_captions
 @click.command()
 @click.argument("name", required=False)
 @language_option
-@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
+@mutant_option
 @report_options()
 @plot_option
 @click.option(

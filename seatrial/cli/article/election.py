@@ -12,7 +12,7 @@ from seatrial.article.render.plot import draw
 from seatrial.article.render.studies import render_study
 from seatrial.article.studies import elections, heartbeats
 from seatrial.article.studies.study import run_study
-from seatrial.cli.article.options import plot_option, seed_option, trials_option
+from seatrial.cli.article.options import mutant_option, plot_option, seed_option, trials_option
 from seatrial.cli.options import FORMATS, ParsedType, language_option, report_options
 from seatrial.cli.output import publish, write_text
 from seatrial.cli.screen import format_simulation_progress, progress_line
@@ -104,7 +104,7 @@ SERVERS = ParsedType("N", int, "an integer from 3 to 7")
     type=click.Choice(["different", "equal"], case_sensitive=False),
     help="Start with logs of decreasing or equal length. [default: different]",
 )
-@click.option("--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant.")
+@mutant_option
 @trials_option
 @seed_option
 @plot_option

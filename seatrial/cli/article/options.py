@@ -4,6 +4,9 @@ import click
 
 from seatrial.cli.options import SEED, TRIALS, Output
 
+mutant_option = click.option(
+    "--mutant", metavar="NAME", help="Apply a mutant, by name or as my_module:MyMutant."
+)
 trials_option = click.option(
     "--trials", type=TRIALS, default=1000, metavar="N", help="Trials per measured row. [default: 1000]"
 )
