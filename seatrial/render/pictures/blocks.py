@@ -71,20 +71,19 @@ class Block:
         areas = {name: area.at(x, y) for name, area in self.areas.items()}
         return Block(self.width + x, self.height + y, (moved,), areas)
 
-    def grouped(self, kind: str, step: int | None = None) -> "Block":
-        """Wrap the block in an SVG group of the class `kind`. `step` becomes its ``data-at`` attribute."""
-        group = Element("g", {"class": kind} | ({} if step is None else {"data-at": str(step)}))
+    def grouped(self, kind: str, step: int | None = None, *, target: str = "") -> "Block":
+        """Wrap the block in an SVG group of the class `kind`.
+
+        `step` becomes its ``data-at`` attribute. `target` becomes ``data-target``, by which a page makes the
+        group clickable.
+        """
+        group = Element("g", {"class": kind})
+        if step is not None:
+            group.set("data-at", str(step))
+        if target:
+            group.set("data-target", target)
         group.extend(self.elements)
         return evolve(self, elements=(group,))
-
-    def targeted(self, target: str) -> "Block":
-        """Set ``data-target`` on a grouped block, by which a page makes it clickable. Skip an empty name."""
-        if not target:
-            return self
-        (group,) = self.elements
-        named = Element(group.tag, {**group.attrib, "data-target": target})
-        named.extend(group)
-        return evolve(self, elements=(named,))
 
 
 Legend = Iterable[tuple[Block, str]]

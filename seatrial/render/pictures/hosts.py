@@ -72,14 +72,12 @@ def landscape_width(picture: Picture) -> float:
     return width * LANDSCAPE_STRETCH if is_tall and width < 4 * MIN_HOST_WIDTH else 0
 
 
-def draw_pictures(
-    pictures: Sequence[Picture], previous: Picture | None, language: str, width: float = 0
-) -> list[Block]:
+def draw_pictures(pictures: Sequence[Picture], previous: Picture | None, language: str) -> list[Block]:
     """Draw a sequence of pictures with equal row heights, marking what changed in each.
 
     The first is compared with `previous`, and every other with the one before it.
     """
-    width = max([width, *map(picture_width, pictures)])
+    width = max(map(picture_width, pictures))
     return draw_changes(zip(pictures, [previous, *pictures], strict=False), language, width)
 
 
@@ -212,7 +210,7 @@ class _Painter:
         box = rectangle(
             column.width, max(height, name.height + PADDING), "banner" if zone.is_down else "zone"
         )
-        return overlay(box, name.at(PADDING, 2)).grouped("heading").targeted(zone.target)
+        return overlay(box, name.at(PADDING, 2)).grouped("heading", target=zone.target)
 
     def _width(self, row: Sequence[Host]) -> float:
         if row[0].zone:
@@ -251,7 +249,7 @@ class _Painter:
         height = max(height, body.height + INSET)
         kind = "host dead" if host.is_down else "host apart" if host.is_cut_off else "host"
         box = overlay(rectangle(width, height, kind, rx=6), header, body)
-        return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
+        return (_marked(box) if is_changed else box).grouped("machine", target=host.target)
 
     def _label(self, host: Host, width: float, *, is_changed: bool) -> Block:
         """Draw a host without parts on one line."""
@@ -261,7 +259,7 @@ class _Painter:
         box = overlay(rectangle(content.width + GAP, content.height + 3, kind, rx=6), content).named(
             *host.ids
         )
-        return (_marked(box) if is_changed else box).grouped("machine").targeted(host.target)
+        return (_marked(box) if is_changed else box).grouped("machine", target=host.target)
 
     def _header(self, host: Host, width: float) -> Block:
         """Write the name and the status. A host that is down has them in white on black."""
@@ -385,7 +383,7 @@ def _wire(x: float, wire: Wire) -> Block:
 def _handle(x: float, target: str) -> Block:
     """Draw an invisible rectangle that makes a wire clickable."""
     area = rectangle(3 * WIRE, WIRE, "", fill="none", pointer_events="all", rx=4)
-    return area.grouped("handle").targeted(target).at(x - area.width / 2, 0)
+    return area.grouped("handle", target=target).at(x - area.width / 2, 0)
 
 
 def _marked(block: Block) -> Block:

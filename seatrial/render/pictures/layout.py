@@ -168,7 +168,7 @@ class _Layout:
 
     def _changed_cuts(self, moment: Moment) -> Iterator[tuple[str, ...]]:
         index = moment.number - self.first
-        before = self.moments[index - 1].cuts if index else ()
+        before = self.moments[index - 1].cuts if index > 0 else ()
         yield from (ends for ends in moment.cuts if ends not in before)
         yield from (ends for ends in before if ends not in moment.cuts)
 

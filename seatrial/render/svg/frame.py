@@ -80,15 +80,15 @@ def draw_frame(narrative: Narrative, body: Block, legend: Legend, extent: str, l
     width = max(body.width, MIN_WIDTH)
     message = phrases.trace_message(narrative.headline, reproduces=narrative.reproduces)
     is_example = narrative.property == SCRIPTED or narrative.property_kind is PropertyKind.SOMETIMES
-    if narrative.reproduces and not is_example and is_outage(narrative.captions):
+    is_violation = narrative.reproduces and not is_example
+    if is_violation and is_outage(narrative.captions):
         message = what_happened(narrative.captions, message)
-    elif narrative.reproduces and not is_example:
+    elif is_violation:
         message = say("{}: {}", phrases.message_label(narrative.property_kind, narrative.loop), message)
-    heading = text(phrases.sentence(message, language), width, TITLE, "bold")
+    finding = phrases.sentence(message, language)
+    heading = text(finding, width, TITLE, "bold")
     if narrative.title:
-        outcome = (
-            Block() if narrative.property == SCRIPTED else text(phrases.sentence(message, language), width)
-        )
+        outcome = Block() if narrative.property == SCRIPTED else text(finding, width)
         heading = stack((text(localize(as_typed(narrative.title), language), width, TITLE, "bold"), outcome))
     notice = text(localize(phrases.stale_notice(narrative) or "", language), width)
     subject: str = Identifier(re.sub(r"^seatrial\.[\w.]+:", "", narrative.scenario))
