@@ -108,6 +108,11 @@ def paragraph(
     )
 
 
+def coloured(lines: Iterable[str], colour: str | None = None) -> list[Line]:
+    """Pair each line with a colour. None is the terminal's own."""
+    return [(line, colour) for line in lines]
+
+
 def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:
     """Wrap Chinese text. A line can break after any character, but not before closing punctuation."""
     from rich.cells import cell_len  # noqa: PLC0415  # slow to import

@@ -10,7 +10,7 @@ from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
-from seatrial.render.lines import HAN, Line, paragraph
+from seatrial.render.lines import HAN, Line, coloured, paragraph
 from seatrial.support.text import Identifier, Text, say
 
 LABEL_WIDTH = 13
@@ -139,29 +139,28 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     The `exhibits`, such as a trace, and the `statistics` are already wrapped and translated. Without
     statistics, the result is the short form for a terminal.
     """
-    lines: list[Line] = [
-        (line, answer.colour) for line in paragraph(answer.headline, "", "  ", language=language)
-    ]
+    lines = coloured(paragraph(answer.headline, "", "  ", language=language), answer.colour)
     for finding in answer.findings:
-        lines += [(line, None) for line in sentence_lines(finding, language)]
-    lines += [(line, None) for line in (*exhibits, "")]
+        lines += coloured(sentence_lines(finding, language))
+    lines += coloured([*exhibits, ""])
     if statistics and answer.scope_lines:
         # Programs read these labelled lines, so a pipe has them in place of the rows that say the same.
         others = [caveat for caveat in answer.caveats if caveat not in answer.scope_caveats]
-        lines += [(line, None) for text in answer.scope_lines for line in sentence_lines(text, language)]
+        for text in answer.scope_lines:
+            lines += coloured(sentence_lines(text, language))
         lines.append(("", None))
         lines += _rows(evolve(answer, model=None, caveats=others), language)
     else:
         lines += _rows(answer, language)
     for caveat in answer.caveats:
         if LABELS[caveat.kind] is None:
-            lines += [(line, "yellow") for line in sentence_lines(caveat.text, language)]
+            lines += coloured(sentence_lines(caveat.text, language), "yellow")
     if statistics:
-        lines += [(line, None) for line in ("", localize(say("Statistics:"), language), *statistics)]
+        lines += coloured(["", localize(say("Statistics:"), language), *statistics])
     if answer.next_step:
-        lines += [(line, "cyan") for line in sentence_lines(say("next: {}", answer.next_step), language)]
+        lines += coloured(sentence_lines(say("next: {}", answer.next_step), language), "cyan")
     if not statistics:
-        lines += [(line, None) for line in sentence_lines(say("--verbose shows the full report"), language)]
+        lines += coloured(sentence_lines(say("--verbose shows the full report"), language))
     return lines
 
 
@@ -199,5 +198,5 @@ def _row(label: str, items: Sequence[str], colour: str | None, language: str) ->
         if isinstance(item, Identifier):
             yield f"{start}  {item}", colour
         else:
-            yield from ((line, colour) for line in paragraph(item, start, f"{margin}  ", language=language))
+            yield from coloured(paragraph(item, start, f"{margin}  ", language=language), colour)
         start = margin

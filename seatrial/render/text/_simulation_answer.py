@@ -29,11 +29,13 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
         findings.append(describe_survivor(report.rule_calls))
         if exposure := describe_exposure(report.case):
             findings.append(exposure)
-    step = after_simulation(report, is_saved=is_saved)
+    step: str | None
     if report.verdict is Verdict.VACUOUS:
         step = say(
             "run seatrial check to see which bounds may be too small; {}", suggest_never(report.unexercised)
         )
+    else:
+        step = after_simulation(report, is_saved=is_saved)
     return Answer(
         headline=say("{}: {}", subject_of(report.case), _verdict(report)),
         colour="red" if report.verdict is Verdict.VIOLATED else "yellow",

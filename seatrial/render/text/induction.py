@@ -18,7 +18,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.lemma import AbstractStep, Conjunct, Induction
 from seatrial.core.process import Receive
 from seatrial.render import phrases
-from seatrial.render.lines import Line, cited, format_pairs, paragraph
+from seatrial.render.lines import Line, cited, coloured, format_pairs, paragraph
 from seatrial.render.text.report import suggest_bounds
 from seatrial.support.text import plural
 
@@ -32,7 +32,7 @@ def step_after_proof(result: InductionResult) -> list[Line]:
     """Return the coloured lines that end the report of a proof on a terminal."""
     step = "next: the proof is about the steps above. This checks the Python model, within bounds:"
     command = f"    seatrial check {result.induction.scenario}"
-    return [(line, "cyan") for line in (*paragraph(step, "  "), command)]
+    return coloured([*paragraph(step, "  "), command], "cyan")
 
 
 def _lines(result: InductionResult) -> Iterator[str]:

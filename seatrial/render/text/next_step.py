@@ -40,13 +40,13 @@ MORE_RUNS = 400
 def after_check(report: Report, *, is_saved: bool) -> str | None:  # noqa: PLR0911  # one for each outcome
     """Return the advice for the "next:" line of a check's report, or None if there is none to add.
 
-    If `is_saved`, it does not suggest saving the trace.
+    The check must not be vacuous. If `is_saved`, it does not suggest saving the trace.
     """
     case = report.case
     verdict = report.result.verdict
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
-    if verdict is Verdict.VACUOUS or report.deepened:
+    if report.deepened:
         return None
     stop = report.result.stop
     if stop and not report.survival and modes.can_choose(case.scenario, case.parameters):
@@ -120,10 +120,10 @@ def _larger_or_mutant(report: Report) -> str | None:
 
 
 def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | None:
-    """Return the advice for the "next:" line of a simulation's report, or None if there is none to add."""
+    """Return the advice for the "next:" line of a simulation that is not vacuous, if there is any."""
     if report.trace is not None:
         return None if is_saved else SAVE_TRACE
-    if report.verdict is Verdict.VACUOUS or report.simulation.unmet is not None:
+    if report.simulation.unmet is not None:
         return None
     if not report.plan.runs:
         return say("remove --strategy to try random runs, or search every state with seatrial check")

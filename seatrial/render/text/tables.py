@@ -18,7 +18,7 @@ from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import Line, cited, paragraph, render_rich
+from seatrial.render.lines import Line, cited, coloured, paragraph, render_rich
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say
 
@@ -88,8 +88,8 @@ def lemma_caveats(language: str) -> list[Line]:
     """Return the coloured lines that end the report of a lemma on a terminal."""
     gap = say("not checked: whether a program or a real cluster behaves as the statement assumes")
     step = say("next: add --format smt2 for another solver, or omit the name to prove all lemmas")
-    lines: list[Line] = [(line, "yellow") for line in paragraph(gap, "  ", language=language)]
-    return lines + [(line, "cyan") for line in paragraph(step, "  ", language=language)]
+    warning = coloured(paragraph(gap, "  ", language=language), "yellow")
+    return warning + coloured(paragraph(step, "  ", language=language), "cyan")
 
 
 def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ()) -> Json:
