@@ -42,7 +42,12 @@ def format_click_error(error: click.ClickException) -> str:
 
 
 def describe_user_error(error: BaseException) -> str | None:
-    """Describe an exception from user code and its location. Return None for a bug in seatrial."""
+    """Describe a usage error, or an exception from user code and its location.
+
+    Returns None for a bug in seatrial.
+    """
+    if isinstance(error, WrongUsage):
+        return str(error)
     frames = [(frame, line) for frame, line in walk_tb(error.__traceback__) if not _is_rule_wrapper(frame)]
     last = max(
         (index for index, (frame, _) in enumerate(frames) if _package(frame) in TOOLS),

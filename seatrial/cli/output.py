@@ -189,7 +189,7 @@ def _narrative(trace: Trace) -> "Narrative | None":
     try:
         return narrate(replay(trace), has_pictures=False)
     except Exception as error:
-        message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
+        message = describe_user_error(error)
         if message is None:  # a bug in seatrial
             raise
         print_error(f"the trace is shown without explanations: {message}")

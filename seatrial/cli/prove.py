@@ -183,7 +183,7 @@ def _prove_lemmas(
         except MemoryError:
             raise
         except Exception as error:
-            message = str(error) if isinstance(error, WrongUsage) else describe_user_error(error)
+            message = describe_user_error(error)
             if message is None:  # a bug in seatrial
                 raise
             print_error(message)

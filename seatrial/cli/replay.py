@@ -49,9 +49,11 @@ SHOW_SUFFIXES = {
 }
 CITE_SUFFIXES = {".bib": "bibtex", ".json": "json", ".txt": "text"}
 
+_trace_argument = click.argument("trace", type=click.Path(path_type=Path))
+
 
 @click.command("replay")
-@click.argument("trace", type=click.Path(path_type=Path))
+@_trace_argument
 @click.option(
     "--real",
     metavar="NAME",
@@ -160,7 +162,7 @@ def _stale_reason(replayed: Replay) -> str:
 
 
 @click.command()
-@click.argument("trace", type=click.Path(path_type=Path))
+@_trace_argument
 @trace_modules
 @trace_drivers
 @click.option(
@@ -272,7 +274,7 @@ def _show_summary(replayed: Replay, form: str, output: Path | None, language: st
 
 
 @click.command()
-@click.argument("trace", type=click.Path(path_type=Path))
+@_trace_argument
 @click.option(
     "--url",
     metavar="URL",

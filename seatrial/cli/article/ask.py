@@ -10,10 +10,10 @@ from seatrial.article.questions import QUESTIONS, find_question
 from seatrial.article.render.answer import answer_page, ask_command, caption, question_json, questions_page
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.page import on_screen
-from seatrial.checker.search.verdict import INTERRUPTED, Verdict
+from seatrial.checker.search.verdict import INTERRUPTED
 from seatrial.checker.trace.recent import remember
 from seatrial.cli.article.options import mutant_option
-from seatrial.cli.exit_codes import WRONG_USAGE
+from seatrial.cli.exit_codes import INCOMPLETE, WRONG_USAGE
 from seatrial.cli.names import related_commands
 from seatrial.cli.options import language_option, report_options
 from seatrial.cli.output import publish
@@ -136,6 +136,4 @@ def _ask_question(
     )
     if any(result.interrupted for result in results):
         return INTERRUPTED
-    return (
-        Verdict.INCOMPLETE if any(result.is_inconclusive for result in results) else Verdict.HOLDS
-    ).exit_code
+    return INCOMPLETE if any(result.is_inconclusive for result in results) else 0

@@ -6,8 +6,8 @@ from typing import Any
 from seatrial.article.render.formatter import Formatter
 from seatrial.article.render.logs import logs_page
 from seatrial.article.render.page import on_screen
-from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.replay import replay
+from seatrial.cli.exit_codes import INCOMPLETE
 from seatrial.cli.output import format_of, publish
 from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
@@ -64,7 +64,7 @@ def ask_logs(
         is_document=is_document,
         document=panels,
     )
-    return (Verdict.HOLDS if report["complete"] else Verdict.INCOMPLETE).exit_code
+    return 0 if report["complete"] else INCOMPLETE
 
 
 def _find_entry(question: Question, text: str) -> Log:
