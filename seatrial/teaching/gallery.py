@@ -20,7 +20,6 @@ from seatrial.checker.case import make_case, recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
-from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
 from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -66,20 +65,13 @@ class Live:
 NOT_LIVE = Live({}, {})
 
 
-def build_gallery(
-    traces: Path,
-    play_urls: Mapping[str, str] = {},
-    drivers: Collection[str] = (),
-    *,
-    on_page: Callable[[], None] = lambda: None,
-) -> dict[str, str]:
-    """Return the gallery's pages and figures by file name. `play_urls` maps trace ids to play page URLs.
+def build_gallery(traces: Path) -> dict[str, str]:
+    """Return the gallery's pages and figures by file name.
 
-    Calls `on_page` after the page of each trace and lesson. Raises WrongUsage if the directory tree has no
-    traces, or one no longer reproduces.
+    Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
     """
-    courses = load_courses(traces, drivers)
-    return dict(gallery_files(traces, trace_files(traces), courses, play_urls, drivers, on_page=on_page))
+    courses = load_courses(traces)
+    return dict(gallery_files(traces, trace_files(traces), courses, {}, (), on_page=lambda: None))
 
 
 def gallery_files(
@@ -96,11 +88,12 @@ def gallery_files(
 ) -> Iterator[tuple[str, str]]:
     """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index.
 
-    `replays` has the results of `replay` for any paths that the caller has replayed already.
+    `play_urls` maps trace ids to play page URLs. `replays` has the results of `replay` for any paths that the
+    caller has replayed already. Calls `on_page` after the page of each trace and lesson.
     """
     _check_page_names(traces, paths)
     captions = load_captions(traces)
-    files = {_trace_name(path, traces): path for path in paths}
+    files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
@@ -174,13 +167,14 @@ def _check_page_names(traces: Path, paths: Iterable[Path]) -> None:
         raise WrongUsage(
             f"{traces}: the page of {Path(name).stem}.json would replace the index; rename that file"
         )
-    duplicate = next((name for name in names if names.count(name) > 1), None)
-    if duplicate is not None:
-        raise WrongUsage(f"{traces}: two traces would both be written to {duplicate}; rename one of them")
+    for name in names:
+        if names.count(name) > 1:
+            raise WrongUsage(f"{traces}: two traces would both be written to {name}; rename one of them")
 
 
-def _trace_name(path: Path, traces: Path) -> str:
-    return path.relative_to(traces).with_suffix("").as_posix()
+def _files_by_name(traces: Path, paths: Iterable[Path]) -> dict[str, Path]:
+    """Index trace files by the names that courses use: their relative paths without ``.json``."""
+    return {path.relative_to(traces).with_suffix("").as_posix(): path for path in paths}
 
 
 def _require_traces(lesson: Lesson | Lecture, names: Collection[str]) -> None:
@@ -191,7 +185,7 @@ def _require_traces(lesson: Lesson | Lecture, names: Collection[str]) -> None:
 
 def course_trace_files(traces: Path, *courses: Course) -> tuple[Path, ...]:
     """Return the trace files that some courses use."""
-    files = {_trace_name(path, traces): path for path in trace_files(traces)}
+    files = _files_by_name(traces, trace_files(traces))
     used = set[str]()
     for course in courses:
         for part in course.parts:
@@ -216,15 +210,14 @@ def lesson_html(
     lesson: Lesson,
     lessons: Sequence[Lesson],
     entries: Mapping[str, GalleryEntry],
-    course_title: Bilingual | None = None,
+    course_title: Bilingual | None,
     *,
-    is_homework: bool = False,
+    is_homework: bool,
 ) -> str:
     """Render a lesson. `entries` is keyed by relative path. Homework has no answer to the question.
 
-    Raises WrongUsage if one of its traces is missing or does not match the lesson.
+    Raises WrongUsage if one of its traces does not match the lesson.
     """
-    _require_traces(lesson, entries)
     for path in lesson.claims:
         if entries[path].claim is None:
             raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
@@ -256,10 +249,9 @@ def lesson_html(
 
 def build_play_pages(
     traces: Path,
-    on_progress: ProgressCallback = ignore_progress,
-    drivers: Collection[str] = (),
+    drivers: Collection[str],
     *,
-    on_page: Callable[[], None] = lambda: None,
+    on_page: Callable[[], None],
     paths: Sequence[Path] | None = None,
 ) -> tuple[dict[str, str], dict[str, str]]:
     """Return the play pages by file name, and their URLs by trace id.
@@ -267,7 +259,9 @@ def build_play_pages(
     Traces with the same scenario, mutant and parameters share a page. Models that are too large get none.
     Calls `on_page` after each trace. `paths` selects some of the trace files.
     """
-    pages, play_urls, file_names = dict[str, str](), dict[str, str](), dict[tuple[object, ...], str]()
+    pages: dict[str, str] = {}
+    play_urls: dict[str, str] = {}
+    file_names: dict[tuple[object, ...], str] = {}
     for path in trace_files(traces) if paths is None else paths:
         trace = load(path, drivers)
         key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
@@ -275,51 +269,41 @@ def build_play_pages(
             file_names[key] = f"play-{path.stem}.html"
             case = recorded_case(trace)
             with suppress(WrongUsage):
-                pages[file_names[key]] = play_html(case, on_progress=on_progress, max_states=MAX_STATES)
+                pages[file_names[key]] = play_html(case, max_states=MAX_STATES)
         if file_names[key] in pages:
             play_urls[trace.id] = quote(file_names[key])
         on_page()
     return pages, play_urls
 
 
-def exercise_html(
-    lesson: Lesson, on_progress: ProgressCallback = ignore_progress, *, is_homework: bool = False
-) -> str:
+def exercise_html(lesson: Lesson, *, is_homework: bool = False) -> str:
     """Render a lesson's exercise page. Homework has no hints."""
     task = lesson.task
     goal = Goal(task.goal, task.text, lesson.title, lesson.page, is_homework)
     case = make_case(task.scenario, task.parameters, task.mutant)
     if task.events is None:
-        return play_html(case, on_progress=on_progress, goal=goal)
+        return play_html(case, goal=goal)
     return story_html(case, depth=task.events, categories=task.categories or ("host",), goal=goal)
 
 
-def index_html(
-    entries: Iterable[GalleryEntry],
-    lessons: Sequence[Lesson] = (),
-    *,
-    courses: Sequence[Course] = (),
-    live: Live = NOT_LIVE,
-    home: str | None = None,
-) -> str:
-    """Render the list of traces, mutants first, below any courses. `lessons` form one more course."""
+def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> str:
+    """Render the list of traces, mutants first. `home` is the URL of a page to link back to."""
     rank = {mutant.name: number for number, mutant in enumerate(zoo_entries())}
     in_order = sorted(entries, key=lambda entry: (rank.get(entry.name, len(rank)), entry.name))
     sections: dict[str, list[GalleryEntry]] = {}
     for entry in in_order:
         sections.setdefault(entry.topic, []).append(entry)
     title, *introduction = _heading(in_order)
-    count = len(in_order)
     return render(
         "gallery.html.jinja",
         to_bilingual(title),
         assets=("gallery.css", "gallery.js"),
-        courses=[course for course in (Course(tuple(lessons)), *courses) if course.lesson],
-        live=live.pages,
+        courses=(),  # `_front_html` offers the courses and the live pages
+        live={},
         home=home,
         sections=sections,
         introduction=introduction,
-        count=count,
+        count=len(in_order),
         topics=[*sections],
         properties=sorted({entry.narrative.property for entry in in_order if not entry.is_script}),
         sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],
