@@ -32,9 +32,8 @@ from seatrial.teaching._exercises.answer import (
     with_converted_results,
 )
 from seatrial.teaching._exercises.catalogue import EXERCISES, Call, Exercise, Search
-from seatrial.teaching.running.frames import encode_run, encode_stretch
+from seatrial.teaching.running.frames import record
 from seatrial.teaching.running.setup import Setup
-from seatrial.teaching.running.timeline import Timeline
 
 PROPERTIES = tuple(properties_in(safety))
 
@@ -148,8 +147,7 @@ def _describe_bounds(search: Search, states: int) -> str:
 
 def _counterexample(case: Case, search: Search, violation: Violation) -> dict[str, Any]:
     trace = evolve(case.trace_of(violation), captions=(Caption(0, search.description),))
-    timeline = Timeline(Setup.playing(replay_in(case.scenario, case.system, trace)), seed=1)
-    run = {**encode_run(timeline), "recording": encode_stretch(timeline, 0, timeline.last.time)}
+    run = record(Setup.playing(replay_in(case.scenario, case.system, trace)))
     headline = say("Your rule violates {}.", violation.property)
     story = say("{} After {} steps, {}.", search.description, len(violation.actions), violation.message)
     return _verdict("violated", headline, story, run=run)

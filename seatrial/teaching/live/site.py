@@ -20,7 +20,8 @@ from seatrial.teaching.gallery import OUTAGE, Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
 from seatrial.teaching.live.worker import CLUSTERS, EXERCISES, RAFT
-from seatrial.teaching.running.html import HOME, record, site_html
+from seatrial.teaching.running.frames import record
+from seatrial.teaching.running.html import site_html
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.story_page import LiveStory
 
@@ -61,10 +62,12 @@ def write_live(
                 link = encode_link({"trace": shortest_field(replayed.trace), "step": ""})
                 page = PLAYER if is_playable(replayed) else CLUSTER
                 players[replayed.trace.id] = f"{DIRECTORY}/{page}{link}"
-    pages: dict[str, str] = {say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}"}
-    pages[say("Break a Kubernetes cluster")] = f"{DIRECTORY}/{CLUSTER}"
-    pages[say("Watch an outage: a zone is lost")] = f"{DIRECTORY}/{CLUSTER}{encode_link({'trace': OUTAGE})}"
-    pages[say("Edit a rule of Raft")] = f"{DIRECTORY}/{EXERCISES}.html"
+    pages: dict[str, str] = {
+        say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}",
+        say("Break a Kubernetes cluster"): f"{DIRECTORY}/{CLUSTER}",
+        say("Watch an outage: a zone is lost"): f"{DIRECTORY}/{CLUSTER}{encode_link({'trace': OUTAGE})}",
+        say("Edit a rule of Raft"): f"{DIRECTORY}/{EXERCISES}.html",
+    }
     return Live(pages, players)
 
 
@@ -85,12 +88,14 @@ def _files(
     replays = {replayed.trace.id: replayed for replayed in traces.values()}
     for path, replayed in traces.items():
         trace = replayed.trace
-        if is_built_in(trace.as_json()) and is_playable(replayed):
+        if not is_built_in(trace.as_json()):
+            continue
+        if is_playable(replayed):
             previews[trace.id] = f"{trace.id}.json"
             files[previews[trace.id]] = display_json(record(Setup.playing(replayed))).encode()
-        elif is_built_in(trace.as_json()) and is_cluster_trace(replayed):
+        elif is_cluster_trace(replayed):
             outages.append(trace.id)
-        elif is_built_in(trace.as_json()):
+        else:
             previews[trace.id] = f"../{quote(path.stem)}.html"
     for outage in outages:
         previews[outage] = CLUSTER
@@ -100,9 +105,8 @@ def _files(
         "bundle": f"{BUNDLE}?{sha256(bundle).hexdigest()[:8]}",  # a browser must not use an older one
         "bytes": len(bundle),
     }
-    links: dict[str, str] = {HOME: "../index.html"}
     raft = {**site, "scenario": RAFT, "previews": previews, "cluster": CLUSTER}
-    yield PLAYER, site_html(raft, links).encode()
+    yield PLAYER, site_html(raft, "../index.html").encode()
     for scenario in CLUSTERS:
         page = LiveStory.of(scenario).html(site={**site, "scenario": scenario, "previews": outages})
         yield f"{scenario}.html", page.encode()

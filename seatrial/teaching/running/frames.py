@@ -21,8 +21,24 @@ from seatrial.model.raft.transfer.state import TimeoutNow
 from seatrial.registry.catalogue import find_mutant
 from seatrial.render.bilingual import text_pair
 from seatrial.support.text import Identifier, as_typed, say
+from seatrial.teaching.running.address import FIRST_SEED
+from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.running.timeline import STEP, BugEffect, Moment, Timeline
 from seatrial.teaching.running.timers import ELECTION_TIMEOUT, Timer
+from seatrial.teaching.timing.clock import SECOND
+
+RECORDED_TIME = 2 * SECOND
+
+
+def record(setup: Setup) -> dict[str, Any]:
+    """Return precomputed animation data for a page without Python.
+
+    It has the whole trace if `setup` plays one, and otherwise the first `RECORDED_TIME` of a run without
+    moves.
+    """
+    timeline = Timeline(setup, FIRST_SEED)
+    end = RECORDED_TIME if setup.script is None else timeline.last.time
+    return {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end)}
 
 
 def encode_run(timeline: Timeline) -> dict[str, Any]:

@@ -14,11 +14,11 @@ from seatrial.render.html.page import pack_data, render, trace_html
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
 from seatrial.support.text import say
 from seatrial.teaching.running.address import FIRST_SEED
-from seatrial.teaching.running.frames import encode_run, encode_stretch
+from seatrial.teaching.running.frames import encode_run, encode_stretch, record
 from seatrial.teaching.running.moves import make_move
 from seatrial.teaching.running.setup import DEFAULT_SERVERS, Setup
 from seatrial.teaching.running.timeline import Timeline
-from seatrial.teaching.timing.clock import MS, SECOND
+from seatrial.teaching.timing.clock import MS
 
 ASSETS = (
     "unpack.js",
@@ -33,22 +33,6 @@ ASSETS = (
     "running.css",
     "presented.css",
 )
-
-HOME = "seatrial"
-"""The text of the link to a site's index, which begins the header."""
-
-RECORDED_TIME = 2 * SECOND
-
-
-def record(setup: Setup) -> dict[str, Any]:
-    """Return precomputed animation data for a page without Python.
-
-    It has the whole trace if `setup` plays one, and otherwise the first `RECORDED_TIME` of a run without
-    moves.
-    """
-    timeline = Timeline(setup, FIRST_SEED)
-    end = RECORDED_TIME if setup.script is None else timeline.last.time
-    return {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end)}
 
 
 def recording_from(setup: Setup, language: str | None = None) -> str:
@@ -77,13 +61,13 @@ def served_html(language: str | None, steps_url: str, story_url: str, *, is_paus
     return _page({"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links)
 
 
-def site_html(site: Mapping[str, Any], links: Mapping[str, str]) -> str:
+def site_html(site: Mapping[str, Any], home: str) -> str:
     """Render the animation's HTML page for a static site, where Python runs in the browser.
 
-    `site` is the configuration for ``connection.js``.
+    `site` is the configuration for ``connection.js``, and `home` is the URL of the site's index.
     """
     data = {**record(Setup({"servers": DEFAULT_SERVERS})), "isLive": True, "isPaused": False, "site": site}
-    return _page(data, say("Play {}", "Raft"), None, links)
+    return _page(data, say("Play {}", "Raft"), None, {}, home)
 
 
 def linked_page(replayed: Replay, link: str) -> str:
@@ -95,7 +79,13 @@ def linked_page(replayed: Replay, link: str) -> str:
     return trace_html(evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}"))
 
 
-def _page(data: Mapping[str, Any], title: str, language: str | None, links: Mapping[str, str]) -> str:
+def _page(
+    data: Mapping[str, Any],
+    title: str,
+    language: str | None,
+    links: Mapping[str, str],
+    home: str | None = None,
+) -> str:
     is_live = data.get("isLive", False)
     mutants = [test.mutant for test in RAFT_TESTS] if is_live else []
     bugs = [(mutant, traces_in(SHIPPED / "zoo" / f"{mutant.name}.json")[0]["id"]) for mutant in mutants]
@@ -108,7 +98,7 @@ def _page(data: Mapping[str, Any], title: str, language: str | None, links: Mapp
         allow_frames=is_live,
         is_live=is_live,
         bugs=bugs,
-        home=links.get(HOME),
-        links={text: url for text, url in links.items() if url and text != HOME},
+        home=home,
+        links={text: url for text, url in links.items() if url},
         packed=pack_data(data),
     )
