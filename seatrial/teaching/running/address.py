@@ -30,11 +30,11 @@ def link_of(timeline: Timeline, trace: str | None) -> str:
     """
     if trace is None:
         fields = {"start": _checksum(timeline.setup), "mutant": timeline.setup.mutant or ""}
+        model = timeline.setup.model or str(current_model())
+        if model != MODEL_OF_UNNUMBERED_LINKS:
+            fields["rules"] = model
     else:
         fields = {"trace": trace}
-    model = timeline.setup.model or str(current_model())
-    if trace is None and model != MODEL_OF_UNNUMBERED_LINKS:
-        fields["rules"] = model
     if timeline.seed != FIRST_SEED:
         fields["seed"] = str(timeline.seed)
     if timeline.moves:

@@ -64,28 +64,21 @@ def _settings(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
     return settings
 
 
-def story_until(timeline: Timeline, time: int) -> Story:
-    """Return the run up to `time` as a `Story` of ``take`` verbs. It ends at the first violation."""
-    actions = _actions_until(timeline, time)
-    story = Story(timeline.setup.scenario, **_keywords(timeline, actions))
-    return story.after(Call("take", (str(action),)) for action in actions)
-
-
-def _keywords(timeline: Timeline, actions: list[Action]) -> dict[str, Any]:
-    settings = {name.replace("-", "_"): value for name, value in _settings(timeline, actions).items()}
-    return {**settings, "mutant": timeline.setup.mutant}
-
-
 def source_until(timeline: Timeline, time: int) -> str:
     """Return a pytest file that repeats a run, and asserts its violation or its last state.
 
     It is a story, unless the run began as a trace or goes on after a violation.
     """
     actions = _actions_until(timeline, time)
-    story = story_until(timeline, time) if timeline.setup.script is None else None
+    settings = {name.replace("-", "_"): value for name, value in _settings(timeline, actions).items()}
+    keywords = {**settings, "mutant": timeline.setup.mutant}
+    story = None
+    if timeline.setup.script is None:
+        calls = (Call("take", (str(action),)) for action in actions)
+        story = Story(timeline.setup.scenario, **keywords).after(calls)  # it ends at the first violation
     if story is None or len(story.steps) < len(actions):
         return trace_pytest(replay(trace_until(timeline, time)), "story") + "\n"
-    arguments = ", ".join(f"{name}={value!r}" for name, value in _keywords(timeline, actions).items())
+    arguments = ", ".join(f"{name}={value!r}" for name, value in keywords.items())
     lines = [f'cluster = Cluster("{timeline.setup.scenario}", {arguments})']
     lines += statements(Call("take", (step,)) for step in story.steps)
     if story.run.violation is None:

@@ -101,11 +101,6 @@ class Moment:
     def servers(self) -> list[Server]:
         return servers_in(self.state)
 
-    @property
-    def cuts(self) -> frozenset[frozenset[str]]:
-        environment = next(local for local in self.state.locals if isinstance(local, Environment))
-        return frozenset(environment.two_way_cuts)
-
     def later(self, delay: int) -> "Moment":
         """Return a copy of this moment with its time, timers and messages shifted by `delay` microseconds."""
         pending = tuple(Pending(item.start + delay, item.due + delay, item.cause) for item in self.pending)
@@ -172,7 +167,7 @@ class Timeline:
             self.moments += self._next_steps(self.last)
             if self._repeats():
                 self.moments[-1] = evolve(self.last, is_idle=True)
-        return self._index(time)
+        return _index_in(self.moments, time)
 
     def between(self, start: int, end: int) -> list[Moment]:
         """Return the moment that holds at `start`, and those that follow up to `end`."""
@@ -182,16 +177,13 @@ class Timeline:
         moments: list[Moment] = []
         for moment, limit in zip(stored, limits, strict=True):
             moments += self._idle_time(moment, start, limit) if moment.is_idle else [moment]
-        return moments[bisect_right(moments, start, key=lambda moment: moment.time) - 1 :]
-
-    def _index(self, time: int) -> int:
-        return bisect_right(self.moments, time, key=lambda moment: moment.time) - 1
+        return moments[_index_in(moments, start) :]
 
     def _repeats(self) -> bool:
         """Return whether the run is idle: nothing changed for a `PERIOD`, and the same timers are pending."""
         if self.last.time - PERIOD <= self.last.changed_at:
             return False
-        earlier = self.moments[self._index(self.last.time - PERIOD)].later(PERIOD)
+        earlier = self.moments[_index_in(self.moments, self.last.time - PERIOD)].later(PERIOD)
         return (earlier.time, earlier.pending) == (self.last.time, self.last.pending)
 
     def _idle_time(self, idle: Moment, start: int, end: int) -> list[Moment]:
@@ -353,6 +345,11 @@ class Timeline:
             due = next((time for time, action in future if action in timeouts), 0)
             if due and server.volatile and not server.leads():
                 yield Pending(due - ELECTION_TIMEOUT[1], due, Timer("election", server.id))
+
+
+def _index_in(moments: Sequence[Moment], time: int) -> int:
+    """Return the index of the last moment up to `time`."""
+    return bisect_right(moments, time, key=lambda moment: moment.time) - 1
 
 
 def _is_due(moment: Moment, time: int) -> bool:

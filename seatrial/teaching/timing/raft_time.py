@@ -3,6 +3,7 @@
 This module decides when timers are reset and messages arrive. The model defines the effect of each event.
 """
 
+from bisect import bisect_right
 from collections.abc import Iterator
 from fractions import Fraction
 from math import comb
@@ -133,17 +134,17 @@ def transit_ranges(
     `broadcast` is the mean time until *all* peers respond to parallel requests (§5.6). The mean response time
     that produces it is found by bisection.
     """
-    request_range, low, high = around(request, vary), 0, broadcast
-    while low < high:
-        response = (low + high + 1) // 2
-        if expected_maximum(request_range, around(response, vary), peers) <= broadcast:
-            low = response
-        else:
-            high = response - 1
-    return request_range, around(low, vary)
+    request_range = around(request, vary)
+
+    def broadcast_time(response: int) -> Fraction:
+        return expected_maximum(request_range, around(response, vary), peers)
+
+    # The number of response times from 1 up that are short enough is also the longest of them, or 0.
+    response = bisect_right(range(1, broadcast + 1), broadcast, key=broadcast_time)
+    return request_range, around(response, vary)
 
 
-def around(mean: int, vary: tuple[int, int] = DEFAULT_VARIATION) -> Span:
+def around(mean: int, vary: tuple[int, int]) -> Span:
     """Return the range within the fraction `vary` of a mean."""
     deviation = mean * vary[0] // vary[1]
     return mean - deviation, mean + deviation
