@@ -24,16 +24,13 @@ class StringTable:
 
     def __init__(self) -> None:
         self._numbers: dict[str, int] = {}
-        self._texts: list[str] = []
 
     def __call__(self, text: str) -> int:
-        if text not in self._numbers:
-            self._texts.append(text)
         return self._numbers.setdefault(text, len(self._numbers))
 
     def bilingual(self, first: int = 0) -> list[list[str | None]]:
         """Return ``[english, chinese]`` for each string from index `first` on, or ``[english]`` if equal."""
-        texts = map(to_bilingual, self._texts[first:])
+        texts = map(to_bilingual, list(self._numbers)[first:])
         return [
             [text.english]
             if text.chinese == text.english or not text.english
@@ -46,7 +43,8 @@ class TableEncoder:
     """Encodes a transition table for display. Strings are replaced by `StringTable` indices."""
 
     def __init__(self, case: Case, texts: StringTable) -> None:
-        self._case, self._texts = case, texts
+        self._case = case
+        self._texts = texts
         self._describer = Describer(case.scenario)
         self._numbers = {process: number for number, process in enumerate(case.system.processes)}
         self._processes = [self._describer.process(process) for process in case.system.processes]
@@ -73,7 +71,9 @@ class TableEncoder:
 
         `bounds` gives each bound's bit in a mask.
         """
-        case, texts, network = self._case, self._texts, self._case.system.network
+        case = self._case
+        texts = self._texts
+        network = case.system.network
         names = {process.id: process.name for process in self._processes}
         return {
             "processes": [
@@ -140,8 +140,10 @@ class TableEncoder:
 
     def _encode_local(self, number: int, local: Local) -> Json:
         """Encode a local state: its summary, its figure or one figure per host, and its cut links."""
-        process, description = self._case.system.processes[number], self._case.scenario.description
-        state, figure = self._describer.state(process, local, local), description.figure(local)
+        process = self._case.system.processes[number]
+        description = self._case.scenario.description
+        state = self._describer.state(process, local, local)
+        figure = description.figure(local)
         parts: Json = [
             [self._cards[part.host], part.name, self._encode_figure(part.figure), part.is_down]
             for part in description.hosted(process, local)

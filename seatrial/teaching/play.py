@@ -124,7 +124,8 @@ def build_page_data(
     texts = StringTable()
     cases = with_correct_variant(case)
     tables = [_build_table(variant, on_progress, max_states) for variant in cases]
-    models, deltas = [], []
+    models = []
+    deltas = []
     for number, (variant, table) in enumerate(zip(cases, tables, strict=True)):
         encoder = TableEncoder(variant, texts)
         evaluated = (tabulate_property(item, table) for item in _properties(variant))
@@ -140,7 +141,7 @@ def build_page_data(
             delta.classes.append(item.classes)
             delta.results.append({key: text for key, text in item.results.items() if text is not None})
         encoded = encoder.encode_delta(delta, table.message_numbers)
-        if number < len(cases) - 1:  # a mutant: map its ids to those of the correct protocol
+        if variant.mutant is not None:  # map its ids to those of the correct protocol
             encoded["correct"] = {
                 "locals": [tables[1].local_numbers.get(item, -1) for item in delta.locals],
                 "messages": [tables[1].message_numbers.get(item, -1) for item in table.messages],
@@ -202,7 +203,8 @@ class LivePage:
 
     def __init__(self, case: Case) -> None:
         self._texts = StringTable()
-        self._case, cases = case, with_correct_variant(case)
+        self._case = case
+        cases = with_correct_variant(case)
         self._encoders = [TableEncoder(variant, self._texts) for variant in cases]
         self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []

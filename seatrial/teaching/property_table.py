@@ -49,25 +49,25 @@ class PropertyTable:
         if len(self._class_ids) > len(self.representatives):
             self.representatives.append(local)
 
-    def evaluate(self, key: tuple[int, ...], arguments: tuple[Any, ...]) -> str | None:
-        """Evaluate the property on local states or a message, memoizing the result under `key`."""
-        if key not in self.results:
-            inspector = self._inspector
-            match self.prop.shape, len(key):
-                case Shape.MESSAGE, _:
-                    observations = inspector.of_message(*arguments)
-                case Shape.STEP, _:
-                    observations = inspector.of_local_step(*arguments)
-                case Shape.TRANSITION, _:
-                    observations = inspector.of_transition(*arguments)
-                case Shape.ALL, _:
-                    observations = inspector.of_all((self.prop,), arguments)
-                case _, 1:
-                    observations = inspector.of_local(*arguments)
-                case _:
-                    observations = inspector.of_pair(*arguments)
-            self.results[key] = observations[0].message if observations else None
-        return self.results[key]
+    def evaluate(self, key: tuple[int, ...], arguments: tuple[Any, ...]) -> None:
+        """Evaluate the property on local states or a message, unless `results` already has `key`."""
+        if key in self.results:
+            return
+        inspector = self._inspector
+        match self.prop.shape:
+            case Shape.MESSAGE:
+                observations = inspector.of_message(*arguments)
+            case Shape.STEP:
+                observations = inspector.of_local_step(*arguments)
+            case Shape.TRANSITION:
+                observations = inspector.of_transition(*arguments)
+            case Shape.ALL:
+                observations = inspector.of_all((self.prop,), arguments)
+            case _ if len(key) == 1:
+                observations = inspector.of_local(*arguments)
+            case _:
+                observations = inspector.of_pair(*arguments)
+        self.results[key] = observations[0].message if observations else None
 
     @property
     def was_evaluated(self) -> bool:

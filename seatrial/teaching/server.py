@@ -26,8 +26,6 @@ class PageServer(ThreadingHTTPServer):
     DNS rebinding. A request that another site's page makes is refused.
     """
 
-    daemon_threads = True
-
     def __init__(self, page: Callable[[], str], respond: Callable[[Any], Json]) -> None:
         super().__init__(("127.0.0.1", 0), _Handler)
         self.host = f"127.0.0.1:{self.server_port}"

@@ -118,20 +118,16 @@ def given_parameters(case: Case) -> dict[str, Any]:
     return given | {name: case.chosen_parameters[name] for name in case.fixed}
 
 
-def _keywords(case: Case) -> dict[str, Any]:
-    keywords = {name.replace("-", "_"): value for name, value in given_parameters(case).items()}
-    return keywords if case.mutant is None else {"mutant": case.mutant, **keywords}
-
-
 # Source code
 
 
 def story_header(case: Case) -> str:
     """Return the first lines of a pytest test: its ``def``, and the creation of the case's `Cluster`."""
-    arguments = [
-        _literal(case.name),
-        *(f"{name}={_literal(value)}" for name, value in _keywords(case).items()),
-    ]
+    arguments = [_literal(case.name)]
+    if case.mutant is not None:
+        arguments.append(f"mutant={_literal(case.mutant)}")
+    for name, value in given_parameters(case).items():
+        arguments.append(f"{name.replace('-', '_')}={_literal(value)}")
     return f"def test_story():\n    cluster = Cluster({', '.join(arguments)})\n"
 
 
