@@ -69,11 +69,8 @@ def _is_next_change(leader: Server, target: Configuration, plan: Sequence[Config
 def _build(values: Values, protocol: type[Membership] | None = None) -> System:
     """Build the group. To keep the search small, it completes one RPC at a time."""
     servers = servers_of(MembershipBounds(servers=values["servers"], members=1))
-    changes, fails, starts = (
-        int(values["changes"]),
-        servers_in_mask(servers, values["fails"]),
-        values["starts"],
-    )
+    changes = int(values["changes"])
+    fails = servers_in_mask(servers, values["fails"])
     plan = tuple(_plan(servers, values["members"], learners=values["learners"]))[:changes]
     bounds = MembershipBounds(
         servers=len(servers),
@@ -100,12 +97,10 @@ def _build(values: Values, protocol: type[Membership] | None = None) -> System:
             case Crash():
                 return local.id in fails
             case Restart():
-                return bool(starts) and local.id in dead
+                return bool(values["starts"]) and local.id in dead
             case SendAppendEntries(peer) if local.leads():  # no idle heartbeats
-                lagging = (
-                    item for item in local.running().progress if item.match_index < len(local.durable.log)
-                )
-                return any(item.peer == peer for item in lagging)
+                progress = local.progress_of(peer)
+                return progress is not None and progress.match_index < len(local.durable.log)
         return True
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:

@@ -5,10 +5,10 @@ Some are false on purpose: their counterexamples refute a claim. Traces store th
 
 from collections.abc import Iterator
 from itertools import pairwise
-from typing import Any
 
 from attrs import evolve
 
+from seatrial.article.subject import Locals
 from seatrial.core.liveness import GoalResult, leads_to
 from seatrial.core.process import Message
 from seatrial.core.property import PropertyResult, Shape, always, each_step, sometimes
@@ -38,7 +38,7 @@ Pods created later have higher UIDs.
 """
 
 
-def _running(parts: tuple[Any, ...]) -> Iterator[tuple[Kubelet, Sandbox]]:
+def _running(parts: Locals) -> Iterator[tuple[Kubelet, Sandbox]]:
     """Yield each running sandbox with its kubelet."""
     return ((kubelet, sandbox) for kubelet, sandbox in sandboxes_in(parts) if sandbox.is_running)
 
@@ -88,7 +88,7 @@ def service_leads_to_pod(parts: Parts) -> PropertyResult:
 def reached_without_apiserver(parts: Parts) -> PropertyResult:
     """A Service routes to a running pod while no apiserver is up."""
     pod = _routed_pod(parts)
-    if pod is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
+    if pod is None or any(apiserver.is_up for apiserver in instances(Apiserver, parts)):
         return None
     return say("the service leads to {} at {}, and no apiserver is up", *pod)
 
@@ -97,7 +97,7 @@ def reached_without_apiserver(parts: Parts) -> PropertyResult:
 def dead_backend_without_apiserver(parts: Parts) -> PropertyResult:
     """A Service routes to a pod that is gone while no apiserver is up."""
     stale = stale_backend(parts)
-    if stale is None or any(isinstance(part, Apiserver) and part.is_up for part in parts):
+    if stale is None or any(apiserver.is_up for apiserver in instances(Apiserver, parts)):
         return None
     return say("no apiserver is up, and {} sends connections to {}, where nothing runs", *stale)
 
@@ -156,7 +156,8 @@ def _running_stored_pod(parts: Parts) -> tuple[Kubelet, Sandbox] | None:
 @sometimes(Shape.ALL, ProcessState, cites="the article, etcd")
 def runs_again(parts: Parts) -> PropertyResult:
     """A non-static pod runs after everything except etcd has crashed and restarted."""
-    restarted, running = all_but_etcd_restarted(parts), _running_stored_pod(parts)
+    restarted = all_but_etcd_restarted(parts)
+    running = _running_stored_pod(parts)
     if restarted is None or running is None:
         return None
     kubelet, sandbox = running
@@ -182,12 +183,12 @@ def a_key_has_one_value(store: Store) -> PropertyResult:
 # High availability
 
 
-def _dead_hosts(parts: tuple[Any, ...]) -> list[str]:
+def _dead_hosts(parts: Locals) -> list[str]:
     """Return the hosts that are dead."""
     return sorted(host for part in instances(Faults, parts) for host in part.dead)
 
 
-def control_plane_is_up(parts: tuple[Any, ...]) -> GoalResult:
+def control_plane_is_up(parts: Locals) -> GoalResult:
     """Return a message if all hosts are up."""
     return None if _dead_hosts(parts) else say("the master lives")
 
@@ -208,13 +209,13 @@ RECOVERY_FAIRNESS = evolve(
     fairness=RECOVERY_FAIRNESS,
     cites="the article, controller and HA; Kubernetes documentation, ReplicaSet",
 )
-def a_replacement_runs(parts: tuple[Any, ...]) -> GoalResult:
+def a_replacement_runs(parts: Locals) -> GoalResult:
     """Once the control-plane node is up, a replacement for the lost pod eventually runs."""
     is_replaced = any(sandbox.uid > FIRST_UID for _, sandbox in _running(parts))
     return None if is_replaced else say("no pod that was made in place of the lost one runs")
 
 
-def _failed_components(parts: tuple[Any, ...], host: str) -> list[str]:
+def _failed_components(parts: Locals, host: str) -> list[str]:
     """List the components that are down on a host: an apiserver, an etcd member or both."""
     apiservers = (part for part in instances(Apiserver, parts) if part.id == apiserver_on(host))
     members = (process for part in instances(Store, parts) for process in part.members if process.id == host)
@@ -224,7 +225,7 @@ def _failed_components(parts: tuple[Any, ...], host: str) -> list[str]:
 
 
 @always(Shape.ALL, object, cites="the article, topologies")
-def a_dead_host_takes_both(parts: tuple[Any, ...]) -> PropertyResult:
+def a_dead_host_takes_both(parts: Locals) -> PropertyResult:
     """Every host failure takes down both an apiserver and an etcd member."""
     for host in _dead_hosts(parts):
         lost = _failed_components(parts, host)
@@ -234,7 +235,7 @@ def a_dead_host_takes_both(parts: tuple[Any, ...]) -> PropertyResult:
 
 
 @always(Shape.ALL, object, cites="the article, topologies")
-def a_dead_host_takes_one(parts: tuple[Any, ...]) -> PropertyResult:
+def a_dead_host_takes_one(parts: Locals) -> PropertyResult:
     """No host failure takes down both an apiserver and an etcd member."""
     for host in _dead_hosts(parts):
         if len(_failed_components(parts, host)) > 1:

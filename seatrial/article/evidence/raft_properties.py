@@ -59,13 +59,12 @@ def nobody_stands_beside_a_leader(servers: Servers) -> PropertyResult:
     for leader in _leaders(servers)[:1]:
         for server in servers:
             if _role(server) is Role.CANDIDATE:
-                terms = server.durable.current_term, leader.durable.current_term
                 return say(
                     "{} stands in term {}, while {} leads term {}",
                     server.id,
-                    terms[0],
+                    server.durable.current_term,
                     leader.id,
-                    terms[1],
+                    leader.durable.current_term,
                 )
     return None
 
@@ -75,7 +74,8 @@ def nobody_stands_who_has_won(servers: Servers) -> PropertyResult:
     """A candidate with the votes of a majority becomes the leader."""
     for server in servers:
         if _role(server) is Role.CANDIDATE and len(server.running().votes_granted) >= majority(len(servers)):
-            votes, term = ", ".join(sorted(server.running().votes_granted)), server.durable.current_term
+            votes = ", ".join(sorted(server.running().votes_granted))
+            term = server.durable.current_term
             return say("{} has the votes of {} in term {} but is still a candidate", server.id, votes, term)
     return None
 
@@ -88,11 +88,9 @@ def votes_are_given_without_a_leader(servers: Servers) -> PropertyResult:
     """While there is a leader, no server has voted for another server in a later term."""
     for leader in _leaders(servers):
         for voter in servers:
-            vote, term, leader_term = (
-                voter.durable.voted_for,
-                voter.durable.current_term,
-                leader.durable.current_term,
-            )
+            vote = voter.durable.voted_for
+            term = voter.durable.current_term
+            leader_term = leader.durable.current_term
             if term > leader_term and vote not in {None, voter.id}:
                 template = "{} has voted for {} in term {}, and {} leads term {}"
                 return say(template, voter.id, vote, term, leader.id, leader_term)
@@ -102,11 +100,9 @@ def votes_are_given_without_a_leader(servers: Servers) -> PropertyResult:
 @each_step(Server, cites="the article, election 3; Ongaro's dissertation §4.2.3")
 def nobody_in_a_lease_votes(before: Server, after: Server) -> PropertyResult:
     """A leader, or a server that recently heard from one, votes for no other server in a later term."""
-    old_term, new_term, vote = (
-        before.durable.current_term,
-        after.durable.current_term,
-        after.durable.voted_for,
-    )
+    old_term = before.durable.current_term
+    new_term = after.durable.current_term
+    vote = after.durable.voted_for
     if before.volatile is None or new_term <= old_term or vote in {None, after.id}:
         return None
     if before.leads():
@@ -120,7 +116,9 @@ def nobody_in_a_lease_votes(before: Server, after: Server) -> PropertyResult:
 @always(Shape.ALL, Server, cites="the article, election 3")
 def without_a_leader_nobody_is_refused(servers: Servers) -> PropertyResult:
     """While there is no leader, no vote request is rejected."""
-    for server in () if _leaders(servers) else servers:
+    if _leaders(servers):
+        return None
+    for server in servers:
         if server.volatile is not None and server.volatile.votes_refused:
             voter = min(server.volatile.votes_refused)
             return say("no server leads, and {} has refused {} its vote", voter, server.id)
@@ -130,7 +128,8 @@ def without_a_leader_nobody_is_refused(servers: Servers) -> PropertyResult:
 @always(Shape.ONE, Server, cites="the article, election 3")
 def nobody_votes_for_another(server: Server) -> PropertyResult:
     """Servers vote only for themselves."""
-    vote, term = server.durable.voted_for, server.durable.current_term
+    vote = server.durable.voted_for
+    term = server.durable.current_term
     return None if vote in {None, server.id} else say("{} votes for {} in term {}", server.id, vote, term)
 
 
@@ -186,8 +185,13 @@ def one_leader_at_a_time(a: Server, b: Server) -> PropertyResult:
     """No two servers lead at the same time."""
     if a.id == b.id or not a.leads() or not b.leads():
         return None
-    terms = a.durable.current_term, b.durable.current_term
-    return say("{} leads term {} and {} leads term {} at the same time", a.id, terms[0], b.id, terms[1])
+    return say(
+        "{} leads term {} and {} leads term {} at the same time",
+        a.id,
+        a.durable.current_term,
+        b.id,
+        b.durable.current_term,
+    )
 
 
 @always(Shape.ALL, Server, cites="the article, election 4; Raft paper §5.2")
@@ -211,7 +215,8 @@ def a_leader_had_a_majority(servers: Servers) -> PropertyResult:
 @each_step(Server, cites="Raft paper §5.1, Figure 2 (all servers)")
 def a_leader_gives_way(before: Server, after: Server) -> PropertyResult:
     """A leader that learns of a later term steps down."""
-    old_term, new_term = before.durable.current_term, after.durable.current_term
+    old_term = before.durable.current_term
+    new_term = after.durable.current_term
     if not before.leads() or not after.leads() or new_term <= old_term:
         return None
     return say("{} led term {} and remains leader in term {}", after.id, old_term, new_term)
@@ -245,7 +250,8 @@ def a_failed_leader_is_replaced(servers: Servers) -> GoalResult:
 def a_leader_has_what_is_of_its_term(servers: Servers) -> PropertyResult:
     """A leader has every entry of its own term that any server has, at the same index."""
     for leader in _leaders(servers):
-        term, leader_log = leader.durable.current_term, leader.durable.log
+        term = leader.durable.current_term
+        leader_log = leader.durable.log
         for server in servers:
             for index, entry in enumerate(server.durable.log):
                 if entry.term == term and leader_log[index : index + 1] != (entry,):

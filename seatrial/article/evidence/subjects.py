@@ -14,6 +14,8 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.events import ChangeRequest
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Configuration, Server, ServerId
+from seatrial.properties.kubernetes.pods import stored_pods
+from seatrial.properties.kubernetes.store import instances
 
 
 def _action(name: str, *kinds: str, matches: Callable[[Transition], bool] | None = None) -> Subject:
@@ -33,14 +35,12 @@ def _failure(name: str, holds: Callable[[Locals], bool]) -> Subject:
 
 def _members_up(states: Locals) -> list[bool]:
     """Return whether each Raft server or etcd member is up."""
-    servers = [state.volatile is not None for state in states if isinstance(state, Server)]
-    return servers or [
-        member.is_up for state in states if isinstance(state, Store) for member in state.members
-    ]
+    servers = [server.volatile is not None for server in instances(Server, states)]
+    return servers or [member.is_up for store in instances(Store, states) for member in store.members]
 
 
 def _apiservers_up(states: Locals) -> list[bool]:
-    return [state.is_up for state in states if isinstance(state, Apiserver)]
+    return [apiserver.is_up for apiserver in instances(Apiserver, states)]
 
 
 def _lacks_quorum(states: Locals) -> bool:
@@ -49,14 +49,14 @@ def _lacks_quorum(states: Locals) -> bool:
 
 
 def _is_node_down(states: Locals) -> bool:
-    dead = {host for state in states if isinstance(state, Faults) for host in state.dead}
-    return any(isinstance(state, Kubelet) and state.node in dead for state in states)
+    dead = {host for faults in instances(Faults, states) for host in faults.dead}
+    return any(kubelet.node in dead for kubelet in instances(Kubelet, states))
 
 
 def _leaders(states: Locals) -> set[str]:
     """Return the Raft servers and etcd members that lead."""
-    members = [state.leading for state in states if isinstance(state, Store)]
-    servers = {state.id for state in states if isinstance(state, Server) and state.leads()}
+    members = [store.leading for store in instances(Store, states)]
+    servers = {server.id for server in instances(Server, states) if server.leads()}
     return servers | {member.id for member in members if member is not None and member.is_up}
 
 
@@ -111,7 +111,7 @@ def _change(
 
     def matches(step: Transition) -> bool:
         process, request = next(part for part in step.action.parts if isinstance(part[1], ChangeRequest))
-        leader = next(state for state in step.before if isinstance(state, Server) and state.id == process)
+        leader = next(server for server in instances(Server, step.before) if server.id == process)
         members = {leader.id, *(progress.peer for progress in leader.running().progress)}
         earlier = [entry.value for entry in leader.durable.log if isinstance(entry.value, Configuration)]
         return bool(test(members, earlier[-1].learners if earlier else frozenset(), request.target))
@@ -140,17 +140,13 @@ def _request(name: str, test: Callable[[object], bool]) -> Subject:
     return _action(name, "admit", matches=lambda step: test(_request_in(step)))
 
 
-def _pods(states: Locals) -> list[Pod]:
-    return [pod for state in states if isinstance(state, Store) for pod in state.members[0].data.values(Pod)]
-
-
 def _has_silent_node(case: Case) -> bool:
     """Return whether a node with a lease has no kubelet that can renew it."""
     states = case.system.initial_locals
-    cut = {client for state in states if isinstance(state, Faults) for client in state.cut}
-    kubelets = (state for state in states if isinstance(state, Kubelet))
+    cut = {client for faults in instances(Faults, states) for client in faults.cut}
+    kubelets = instances(Kubelet, states)
     heard = {kubelet.node for kubelet in kubelets if kubelet.memory is not None and kubelet.id not in cut}
-    data = next(state for state in states if isinstance(state, Store)).members[0].data
+    data = instances(Store, states)[0].members[0].data
     leased = {lease.name for lease in data.values(Lease)}
     return any(node.name in leased - heard for node in data.values(Node))
 
@@ -166,7 +162,7 @@ def _is_node_controller(step: Transition) -> bool:
 
 
 def _has_pending_pod(case: Case) -> bool:
-    return any(pod.node is None for pod in _pods(case.system.initial_locals))
+    return any(pod.node is None for pod in stored_pods(case.system.initial_locals))
 
 
 POD_CREATION = _request(
