@@ -6,6 +6,7 @@ from functools import cache
 from seatrial.article.claim import Count, ValueTable
 from seatrial.article.evidence.kubernetes_scenarios import NODE, STORE_ON_RAFT
 from seatrial.article.evidence.outages import DOOR
+from seatrial.article.studies.study import column
 from seatrial.checker.search.reachable import reachable_steps
 from seatrial.core.process import Message, ProcessId
 from seatrial.core.scenario import Scenario
@@ -77,7 +78,7 @@ CHANNELS = Count(
             "Message senders and receivers (a kube-apiserver request and its etcd access are modelled as "
             "one step)"
         ),
-        {"sender": lambda row: str(row["sender"]), "receiver": lambda row: str(row["receiver"])},
+        {"sender": column("sender"), "receiver": column("receiver")},
         lambda mutant: [{"sender": sender, "receiver": receiver} for sender, receiver in channels(mutant)],
     ),
     protocols=(Kubernetes, Raft),

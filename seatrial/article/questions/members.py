@@ -7,7 +7,7 @@ from seatrial.article.evidence.growth import GROWTH, quorum_is_up, write_after_c
 from seatrial.article.evidence.outages import SURVIVOR
 from seatrial.article.evidence.readings import ChangeOnCommit, NewClusterOfOne, WipedDisk
 from seatrial.article.question import Question, line
-from seatrial.article.studies.study import Row
+from seatrial.article.studies.study import Row, column
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.kubernetes.store import acknowledged_survives
@@ -37,10 +37,10 @@ def _growth_rows(_: type | None) -> tuple[Row, ...]:
 GROWTH_TABLE = ValueTable(
     "From three members to five: how many may fail at each step",
     {
-        "step": lambda row: row["step"],
-        "voters": lambda row: str(row["voters"]),
-        "must be up": lambda row: str(row["needed"]),
-        "may fail": lambda row: str(row["spare"]),
+        "step": column("step"),
+        "voters": column("voters"),
+        "must be up": column("needed"),
+        "may fail": column("spare"),
     },
     _growth_rows,
 )

@@ -5,7 +5,7 @@ leader is elected, which server timed out first, and whether that server won.
 """
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from math import ceil
 from typing import Any
@@ -13,7 +13,7 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.study import Row, Study
+from seatrial.article.studies.study import Cell, Row, Study, column
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.events import Crash, ElectionTimeout
 from seatrial.model.raft.state import Server, ServerId
@@ -175,12 +175,12 @@ def _has_new_leader(state: GlobalState) -> bool:
     return first.volatile is None and any(server.leads() for server in others)
 
 
-def _time(name: str) -> Callable[[Row], str]:
+def _time(name: str) -> Cell:
     """Return a cell formatter for a time."""
     return lambda row: f"> {TIME_LIMIT / MS:,.0f}" if row[name] is None else f"{row[name]:,.0f}"
 
 
-def _ratio(name: str, total: str) -> Callable[[Row], str]:
+def _ratio(name: str, total: str) -> Cell:
     """Return a cell formatter for ``count/total``."""
     return lambda row: f"{row[name]}/{row[total]}" if row[total] else "-"
 
@@ -235,14 +235,14 @@ STUDY = Study(
         ),
     ),
     columns={
-        "timeouts": lambda row: row["timeouts"],
+        "timeouts": column("timeouts"),
         "mean": _time("mean_ms"),
         "median": _time("median_ms"),
         "99 %": _time("p99_ms"),
         "worst": _time("worst_ms"),
         "no leader": _ratio("without_leader", "trials"),
         "elections": lambda row: f"{row['elections'] / row['trials']:.1f}",
-        "split votes": lambda row: str(row["split_votes"]),
+        "split votes": column("split_votes"),
         "first wins": _ratio("first_can_win_and_wins", "first_can_win"),
         "behind wins": _ratio("first_is_behind_and_wins", "first_is_behind"),
     },

@@ -11,7 +11,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.article.studies.led_group import LedGroup, led_group
-from seatrial.article.studies.study import Row, Study
+from seatrial.article.studies.study import Row, Study, column
 from seatrial.core.process import Message
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.events import ElectionTimeout, SendHeartbeat
@@ -195,7 +195,7 @@ STUDY = Study(
     columns={
         "interval, ms": lambda row: f"{row['every_ms']:g}",
         "duration, ms": lambda row: f"{row['for_ms']:,g}",
-        "heartbeat fault": lambda row: row["wrong"],
+        "heartbeat fault": column("wrong"),
         "elections": lambda row: f"{row['stood']}/{row['trials']}",
         "measured": lambda row: f"{100 * row['share']:.1f} %",
         "exact value": lambda row: f"{100 * row['expected']:.1f} %",

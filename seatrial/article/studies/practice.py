@@ -10,7 +10,7 @@ from fractions import Fraction
 
 from attrs import field, frozen
 
-from seatrial.article.studies.study import Columns, Row
+from seatrial.article.studies.study import Cell, Columns, Row, column
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.properties.lemmas.availability import available
@@ -93,7 +93,7 @@ def cost(hosts: int, price: Fraction, up: Fraction) -> Fraction:
 
 def cheapest(price: Fraction, up: Fraction) -> int:
     """Return the number of stacked hosts with the lowest `cost`, preferring the smaller in a tie."""
-    return min(range(1, MAX_SIZE + 1), key=lambda hosts: (cost(hosts, price, up), hosts))
+    return min(range(1, MAX_SIZE + 1), key=lambda hosts: cost(hosts, price, up))
 
 
 def prices(up: Fraction) -> tuple[Row, ...]:
@@ -172,15 +172,11 @@ def format_price(years: Fraction) -> str:
     )
 
 
-def _column(name: str) -> Callable[[Row], str]:
-    return lambda row: str(row[name])
-
-
-def _time(name: str) -> Callable[[Row], str]:
+def _time(name: str) -> Cell:
     return lambda row: _hours(row[name])
 
 
-def _number(name: str) -> Callable[[Row], str]:
+def _number(name: str) -> Cell:
     return lambda row: f"{float(row[name]):.3f}"
 
 
@@ -207,9 +203,9 @@ EXACT_TABLES = {
         "Hosts fail independently of each other; a year has 365 days.",
         groups,
         {
-            "control-plane nodes": _column("masters"),
-            "quorum": _column("quorum"),
-            "tolerated": _column("tolerated"),
+            "control-plane nodes": column("masters"),
+            "quorum": column("quorum"),
+            "tolerated": column("tolerated"),
             "unavailable": lambda row: f"{float(1 - row['availability']):.2e}",
             "downtime/year": _time("downtime_hours"),
             "saved per extra host": _saved,
@@ -220,10 +216,10 @@ EXACT_TABLES = {
         "All hosts cost the same.",
         placements,
         {
-            "tolerated": _column("tolerated"),
-            "stacked": _column("stacked_hosts"),
+            "tolerated": column("tolerated"),
+            "stacked": column("stacked_hosts"),
             "external": lambda row: f"{row['external_control_planes']} + {row['external_members']}",
-            "hosts": _column("external_hosts"),
+            "hosts": column("external_hosts"),
             "host ratio": lambda row: f"{float(row['times_the_hosts']):.2f}",
             "stacked, downtime/year": _time("stacked_downtime_hours"),
             "external, downtime/year": _time("external_downtime_hours"),
@@ -237,7 +233,7 @@ EXACT_TABLES = {
         ),
         prices,
         {
-            "control-plane nodes": _column("masters"),
+            "control-plane nodes": column("masters"),
             "cheapest from": lambda row: format_price(row["from_host_years"]),
             "up to": lambda row: format_price(row["to_host_years"]) if row["to_host_years"] else "any price",
         },
@@ -250,9 +246,9 @@ EXACT_TABLES = {
         ),
         waits,
         {
-            "control-plane nodes": _column("masters"),
+            "control-plane nodes": column("masters"),
             "waits for": lambda row: f"{row['waits_for']}/{row['followers']}",
-            "messages per write": _column("messages"),
+            "messages per write": column("messages"),
             "if exponential": _number("exponential"),
             "if uniform": _number("uniform"),
         },

@@ -10,7 +10,7 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.checker.search.verdict import Progress
+from seatrial.checker.search.verdict import Progress, ProgressCallback, ignore_progress
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
@@ -19,8 +19,15 @@ from seatrial.teaching.timing.clock import Experiment, Scheduler, trial_random
 Row = Mapping[str, Any]
 """The values of one table row, by name."""
 
-Columns = Mapping[str, Callable[[Row], str]]
+Cell = Callable[[Row], str]
+"""Formats one cell of a row."""
+Columns = Mapping[str, Cell]
 """Cell formatters by column heading."""
+
+
+def column(name: str) -> Cell:
+    """Return the cell formatter that shows a row's value as it is."""
+    return lambda row: str(row[name])
 
 
 @frozen
@@ -39,11 +46,11 @@ class Study:
     defaults: Mapping[str, Any]
     rows: Callable[[Mapping[str, Any], type], tuple[Experiment, ...]] = field(eq=False)
     summary: Callable[[Experiment, Sequence[Any]], Row] = field(eq=False)
-    description: str = ""
-    columns: Columns = field(eq=False, factory=dict)
-    assumptions: tuple[str, ...] = ()
+    description: str
+    columns: Columns = field(eq=False)
+    assumptions: tuple[str, ...]
+    notes: tuple[str, ...]
     departures: tuple[str, ...] = ()
-    notes: tuple[str, ...] = ()
 
 
 @frozen
@@ -89,7 +96,7 @@ def run_study(
     settings: Mapping[str, Any],
     trials: int,
     seed: int = 0,
-    on_progress: Callable[[Progress], None] = lambda _: None,
+    on_progress: ProgressCallback = ignore_progress,
     *,
     mutant: type | None = None,
 ) -> StudyResult:
@@ -105,13 +112,18 @@ def run_study(
     try:
         experiments = study.rows(settings, mutant or Raft)
         counts = [min(trials, experiment.trials or trials) for experiment in experiments]
-        start, done, steps, rows = monotonic(), 0, 0, list[ExperimentResult]()
+        start = monotonic()
+        done = 0
+        steps = 0
+        rows = []
         for experiment, count in zip(experiments, counts, strict=True):
-            scheduler, observations = Scheduler(experiment), list[Any]()
+            scheduler = Scheduler(experiment)
+            observations = []
             for trial in range(count):
                 trace = scheduler.run(trial_random(seed, experiment, trial))
                 observations.append(experiment.observe(trace))
-                done, steps = done + 1, steps + len(trace)
+                done += 1
+                steps += len(trace)
                 on_progress(Progress(done, steps, 0, sum(counts), monotonic() - start))
             rows.append(
                 ExperimentResult(experiment, tuple(observations), study.summary(experiment, observations))

@@ -7,7 +7,7 @@ from statistics import fmean, pstdev
 from typing import Any
 
 from seatrial.article.studies.led_group import led_group
-from seatrial.article.studies.study import Row, Study
+from seatrial.article.studies.study import Row, Study, column
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.state import Value
@@ -69,7 +69,7 @@ STUDY = Study(
     rows=rows,
     summary=summary,
     columns={
-        "control-plane nodes": lambda row: str(row["masters"]),
+        "control-plane nodes": column("masters"),
         "measured": lambda row: f"{row['mean_ms']:.2f} ± {row['error_ms']:.2f}",
         "exact value": lambda row: f"{row['expected_ms']:.2f}",
     },
