@@ -16,6 +16,8 @@ from seatrial.checker.trace.file import Trace
 from seatrial.core.lemma import Lemma
 from seatrial.core.scenario import AnyProperty, Scenario
 
+ParameterValues = Mapping[str, int | str | None]
+
 
 @frozen
 class Search:
@@ -27,7 +29,7 @@ class Search:
 
     scenario: Scenario
     prop: AnyProperty
-    parameters: Mapping[str, int | str | None]
+    parameters: ParameterValues
     should_hold: bool
     protocol: type | None = None
 
@@ -115,7 +117,6 @@ class Claim:
         return (*self.as_said, *self.under_condition, *self.as_corrected)
 
 
-ParameterValues = Mapping[str, int | str | None]
 NONE: ParameterValues = {}
 
 

@@ -32,8 +32,8 @@ class AnswerLine:
     yes: str
     no: str
     evidence: tuple[Evidence, ...] = field(validator=min_len(1))
-    arguments: Callable[[], Sequence[object]] = field(default=tuple, eq=False)
-    about: tuple[Subject, ...] = ()
+    arguments: Callable[[], Sequence[object]] = field(eq=False)
+    about: tuple[Subject, ...]
 
 
 def line(

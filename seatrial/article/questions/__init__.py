@@ -15,6 +15,7 @@ from seatrial.article.claims import CLAIMS
 from seatrial.article.question import Question
 from seatrial.article.questions import _components, _replacement, cluster, members, store
 from seatrial.article.questions.nearest import STOP_WORDS, Entry, nearest
+from seatrial.article.render.formatter import Formatter
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import instances_in
 from seatrial.locale import LANGUAGES, spaced, translated
@@ -48,11 +49,11 @@ def find_question(words: Sequence[str], language: str = "en") -> Question:
     if matches:
         names = ", ".join(question.id for question in matches)
         raise WrongUsage(f"{len(matches)} questions match {' and '.join(keywords)}. Choose one of {names}.")
-    suggestions = get_close_matches(query, by_id, n=1, cutoff=0.8)
-    hint = f"; did you mean {suggestions[0]}?" if suggestions else f": `seatrial ask` lists all {len(QUESTIONS)}"
-    offer = [] if suggestions else [*_offer(query, language)]
+    if suggestions := get_close_matches(query, by_id, n=1, cutoff=0.8):
+        raise WrongUsage(f"no question matches {query!r}; did you mean {suggestions[0]}?")
+    offer = [*_offer(query, language)]
     if not offer:
-        raise WrongUsage(f"no question matches {query!r}{hint}")
+        raise WrongUsage(f"no question matches {query!r}: `seatrial ask` lists all {len(QUESTIONS)}")
     error = WrongUsage(_local(say("no question matches {}.", repr(query)), language))
     for line in offer:
         error.add_note(line)
@@ -73,11 +74,10 @@ def _offer(query: str, language: str) -> Iterator[str]:
     claim_entries = [_entry(claim.id, claim.statement, "", [claim.reason, claim.correction]) for claim in CLAIMS]
 
     def offered(heading: str, command: str, names: Sequence[str], texts: dict[str, str]) -> Iterator[str]:
-        option = "" if language == "en" else f" --lang {language}"
         yield ""
         yield _local(heading, language)
         for name in names:
-            yield f"  seatrial {command} {name}{option}"
+            yield f"  {Formatter(language).command(command, name)}"
             yield f"      {_local(texts[name], language)}"
 
     if names := nearest(query, question_entries, 3):

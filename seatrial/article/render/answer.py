@@ -31,14 +31,15 @@ def questions_page(results: Sequence[AnsweredQuestion], formatter: Formatter) ->
         for number, result in enumerate(results, start=1)
     ]
     for result in results:
-        name, page = result.question.id, answer_page(result, formatter, is_long=False)
+        name = result.question.id
+        page = answer_page(result, formatter, is_long=False)
         lines += [f"\n## {name}\n", page, f"`{ask_command(name, formatter)}`"]
     return "\n".join([*lines, ""])
 
 
 def ask_command(name: str, formatter: Formatter) -> str:
     """Return the command that asks a question."""
-    return f"seatrial ask {name}{'' if formatter.language == 'en' else f' --lang {formatter.language}'}"
+    return formatter.command("ask", name)
 
 
 def answer_page(result: AnsweredQuestion, formatter: Formatter, *, is_long: bool = True) -> str:
@@ -67,7 +68,8 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     yield ""
     yield from _citation_lines(result, formatter)
     if result.trace is not None:
-        yield from trace_lines(result.trace, formatter) if is_long else ()
+        if is_long:
+            yield from trace_lines(result.trace, formatter)
         yield (
             formatter(
                 "To view the trace: {}", f"`{ask_command(question.id, formatter)} --format html -o run.html`"

@@ -60,6 +60,11 @@ class Formatter:
         """Prefix facts that no evidence tests with "Quoted, not computed:". Return "" for None."""
         return "" if facts is None else self("Quoted, not computed: {}", facts)
 
+    def command(self, verb: str, name: str) -> str:
+        """Return the command that shows a claim or a question in this language."""
+        option = "" if self.language == "en" else f" --lang {self.language}"
+        return f"seatrial {verb} {name}{option}"
+
     def steps(self, count: int) -> str:
         return self("{} step" if count == 1 else "{} steps", count)
 

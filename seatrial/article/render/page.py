@@ -35,12 +35,10 @@ def claims_page(results: Sequence[ClaimResult], formatter: Formatter) -> str:
     by_id = {result.claim.id: result for result in results}
     for title, claims in SECTIONS.items():
         section = [by_id[claim.id] for claim in claims if claim.id in by_id]
-        lines += [f"## {formatter(title)}\n"] if section else []
+        if section:
+            lines.append(f"## {formatter(title)}\n")
         for result in section:
-            command = (
-                "seatrial claims "
-                f"{result.claim.id}{'' if formatter.language == 'en' else f' --lang {formatter.language}'}"
-            )
+            command = formatter.command("claims", result.claim.id)
             lines.append(f"### {result.claim.id}\n\n{claim_page(result, formatter)}\n`{command}`\n")
     return "\n".join(lines)
 

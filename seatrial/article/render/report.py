@@ -73,7 +73,8 @@ def correction_json(result: ClaimResult) -> Json:
 
 def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
     """Return the result of one piece of evidence as a JSON object."""
-    subject = item.evidence.prop if isinstance(item.evidence, Search) else item.evidence
+    evidence = item.evidence
+    subject = evidence.prop if isinstance(evidence, Search) else evidence
     common: dict[str, Json] = {
         "asked": formatter(subject.description),
         "finding": item.message and formatter(item.message),
@@ -81,7 +82,7 @@ def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
         "speaks": {True: "for", False: "against", None: "open"}[item.supports_claim],
         "unmoved": item.mutant_skipped,
     }
-    evidence, mutant = item.evidence, item.mutant
+    mutant = item.mutant
     mutant_path = mutant and f"{mutant.__module__}:{mutant.__qualname__}"
     match evidence:
         case Search():
@@ -100,13 +101,14 @@ def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
                 "steps": item.trace and len(item.trace.actions),
             }
         case Trials():
-            study = {
+            return {
+                "kind": "trials",
+                **common,
                 "study": evidence.study.name,
                 "trials": evidence.trial_count,
                 "seed": 0,
                 "mutant": mutant_path,
             }
-            return {"kind": "trials", **common, **study}
         case Count():
             return {
                 "kind": "count",
