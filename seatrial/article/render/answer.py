@@ -68,8 +68,7 @@ def _answer_lines(result: AnsweredQuestion, formatter: Formatter, *, is_long: bo
     yield ""
     yield from _citation_lines(result, formatter)
     if result.trace is not None:
-        if is_long:
-            yield from trace_lines(result.trace, formatter)
+        yield from trace_lines(result.trace, formatter) if is_long else ()
         yield (
             formatter(
                 "To view the trace: {}", f"`{ask_command(question.id, formatter)} --format html -o run.html`"
