@@ -4,6 +4,9 @@ import json
 from collections.abc import Callable
 from typing import Any
 
+from seatrial.checker.trace.file import read
+from seatrial.checker.trace.link import linked_trace
+from seatrial.checker.trace.replay import Replay, replay_stored
 from seatrial.core.errors import WrongUsage
 from seatrial.render.bilingual import text_pair
 from seatrial.support.text import say
@@ -23,6 +26,13 @@ def reply_to(request: str | bytes, respond: Responder) -> dict[str, Any]:
         return _error(reason, is_malformed=False)
     except (LookupError, TypeError, ValueError, RecursionError):  # the last: deeply nested JSON
         return _error(say("That move is not possible here."), is_malformed=True)
+
+
+def replay_linked(field: str, opened: Replay | None) -> Replay:
+    """Replay the ``trace`` field of a link. It may be the id of the trace that the page was `opened` with."""
+    if opened is not None and opened.trace.id == field:
+        return opened
+    return replay_stored(read(linked_trace(field), "the link"), "the link")
 
 
 def _error(reason: str, *, is_malformed: bool) -> dict[str, Any]:

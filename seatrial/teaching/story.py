@@ -98,10 +98,15 @@ class Story(Cluster):
         try:
             return self.after(calls), None
         except NotPossible:
-            refusal = require_console(self.run.case)(self.view, self.run.locals).refusal(calls)
+            refusal = console_in(self).refusal(calls)
             if refusal is None:
                 raise
             return self, refusal
+
+
+def console_in(story: Story) -> Console:
+    """Return the console for the current state of a story."""
+    return require_console(story.run.case)(story.view, story.run.locals)
 
 
 def given_parameters(case: Case) -> dict[str, Any]:

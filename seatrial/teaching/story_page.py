@@ -15,9 +15,9 @@ from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
-from seatrial.checker.trace.file import read, serialize
-from seatrial.checker.trace.link import damaged_link, decode_link, linked_trace
-from seatrial.checker.trace.replay import Replay, replay_stored
+from seatrial.checker.trace.file import serialize
+from seatrial.checker.trace.link import damaged_link, decode_link
+from seatrial.checker.trace.replay import Replay
 from seatrial.core.console import SETTLE, Call, Console, Control, Refusal
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Incident
@@ -25,11 +25,13 @@ from seatrial.core.picture import Route, requests_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.support.text import Identifier, joined, say
+from seatrial.teaching._answers import replay_linked
 from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_scene
 from seatrial.teaching.picture_table import draw_bilingual
 from seatrial.teaching.story import (
     Story,
+    console_in,
     encode_move,
     given_parameters,
     require_console,
@@ -124,7 +126,7 @@ class LiveStory:
             case "steps":
                 return {"controls": [_encode_control(control) for control in self._steps(story)]}
             case "picture":  # for the programs of earlier releases
-                picture = draw_bilingual(_console_in(story).picture())
+                picture = draw_bilingual(console_in(story).picture())
                 return {**_encode_place(place, is_start=not moves), "picture": picture}
             case "scene":
                 state = _encode_place(place, is_start=not moves and not earlier)
@@ -139,9 +141,7 @@ class LiveStory:
             return Origin.healthy(self._case if cluster is None else with_shape(self._case, cluster), model)
         if cluster is not None:
             raise damaged_link()
-        if self._trace is not None and self._trace.trace.id == trace:
-            return Origin.citing(self._trace, model)
-        return Origin.citing(replay_stored(read(linked_trace(str(trace)), "the link"), "the link"), model)
+        return Origin.citing(replay_linked(str(trace), self._trace), model)
 
     def _after(self, story: Story, move: str) -> _Place:
         if (story, move) not in self._places:
@@ -150,7 +150,7 @@ class LiveStory:
         return self._places[story, move]
 
     def _find(self, story: Story, move: str) -> Control:
-        for controls in (_console_in(story).controls(), self._steps(story)):
+        for controls in (console_in(story).controls(), self._steps(story)):
             for control in controls:
                 if encode_move(control.calls) == move:
                     return control
@@ -163,14 +163,10 @@ class LiveStory:
             yield Control(label, (Call("take", (text,)),), group=Identifier(action.kind))
 
 
-def _console_in(story: Story) -> Console:
-    return require_console(story.run.case)(story.view, story.run.locals)
-
-
 def _encode_place(place: _Place, *, is_start: bool) -> dict[str, Any]:
     """Describe a state. At the start, the cluster's own work of settling is left out."""
     run = place.story.run
-    console = _console_in(place.story)
+    console = console_in(place.story)
     describer = Describer(run.case.scenario)
     start = place.before.run.length
     state = place.before.run.state

@@ -40,7 +40,7 @@ def recording_from(setup: Setup, language: str | None = None) -> str:
     return _page({**record(setup), "isPaused": True}, say("Play {}", "Raft"), language, {})
 
 
-def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
+def lesson_recording(name: str, lesson_url: str) -> str:
     """Render the offline animation ``election`` or ``failover``, with a link back to its lesson."""
     title, moves, end = {
         "election": (say("An election"), {}, 450),
@@ -52,7 +52,7 @@ def lesson_recording(name: str, language: str | None, lesson_url: str) -> str:
     for kind, time in moves.items():
         make_move(timeline, time * MS, [kind, leader])
     data = {**encode_run(timeline), "recording": encode_stretch(timeline, 0, end * MS), "isPaused": True}
-    return _page(data, title, language, {say("Back to the lesson"): lesson_url})
+    return _page(data, title, None, {say("Back to the lesson"): lesson_url})
 
 
 def served_html(language: str | None, steps_url: str, story_url: str, *, is_paused: bool) -> str:

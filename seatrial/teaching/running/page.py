@@ -5,12 +5,13 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.trace.file import read, serialize
-from seatrial.checker.trace.link import FIELDS, damaged_link, decode_link, linked_trace
-from seatrial.checker.trace.replay import Replay, replay_stored
+from seatrial.checker.trace.file import serialize
+from seatrial.checker.trace.link import FIELDS, damaged_link, decode_link
+from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.bilingual import text_pair
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
+from seatrial.teaching._answers import replay_linked
 from seatrial.teaching.running.address import FIRST_SEED, follow_link, link_of
 from seatrial.teaching.running.frames import encode_run, encode_stretch
 from seatrial.teaching.running.moves import make_move, possible_steps
@@ -100,7 +101,7 @@ class RunningPage:
         elif "mutant" in fields:
             raise damaged_link()
         else:
-            replayed = self._replay(field)
+            replayed = replay_linked(field, self._trace)
             if not is_playable(replayed):
                 from seatrial.teaching._origin import is_cluster_trace  # noqa: PLC0415
                 from seatrial.teaching.running.html import linked_page  # noqa: PLC0415
@@ -112,11 +113,6 @@ class RunningPage:
         timeline, time = follow_link(setup, fields)
         details = {"link": link_of(timeline, field), "time": time, **encode_run(timeline)}
         return {"run": self._add(timeline, field), **details}
-
-    def _replay(self, field: str) -> Replay:
-        if self._trace is not None and self._trace.trace.id == field:
-            return self._trace
-        return replay_stored(read(linked_trace(field), "the link"), "the link")
 
     def _add(self, timeline: Timeline, field: str | None) -> int:
         number = next(self._numbers)
