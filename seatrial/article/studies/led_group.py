@@ -12,9 +12,9 @@ from seatrial.core.process import Event
 from seatrial.core.system import GlobalState, System
 from seatrial.model.raft.events import ClientRequest, SendAppendEntries
 from seatrial.model.raft.group import RaftBounds, group_from_rules, servers_of
-from seatrial.model.raft.initial_states import with_leader
+from seatrial.model.raft.initial_states import apply_event, with_leader
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Server, ServerId
+from seatrial.model.raft.state import Server, ServerId, Value
 from seatrial.support.text import say
 
 UNBOUNDED = 10**9
@@ -83,9 +83,9 @@ def led_group(servers: int, protocol: type, *, logs_differ: bool) -> LedGroup:
     system = _elect(group_from_rules(rules, bounds), leader)
     state = system.initial()
     for number in range(1, entries + 1):
-        state = _apply(system, state, ClientRequest, leader)
+        state = _apply(system, state, leader, ClientRequest(Value(f"v{number}")))
         for peer in rules.servers[1 : servers - number]:
-            state = _apply(system, state, SendAppendEntries, leader, peer)
+            state = _apply(system, state, leader, SendAppendEntries(peer))
             state = _deliver_all(system, state)
     return LedGroup(evolve(system, initial_locals=state.locals), rules)
 
@@ -101,19 +101,13 @@ def _elect(system: System, leader: ServerId) -> System:
     return elected
 
 
-def _apply(
-    system: System,
-    state: GlobalState,
-    event_type: type[Event],
-    server: ServerId,
-    peer: ServerId | None = None,
-) -> GlobalState:
-    """Apply the first enabled action that matches the event type, server and peer."""
-    for action, successor, _ in system.actions(state):
-        process, event = action.parts[-1]
-        if process == server and isinstance(event, event_type) and getattr(event, "peer", peer) == peer:
-            return successor
-    raise ValueError(say("this protocol does not let {} handle {} during setup", server, event_type.__name__))
+def _apply(system: System, state: GlobalState, server: ServerId, event: Event) -> GlobalState:
+    """Let a server handle an event. Raises ValueError if a mutant prevents that."""
+    try:
+        return apply_event(system, state, server, event)
+    except StopIteration:
+        message = say("this protocol does not let {} handle {} during setup", server, type(event).__name__)
+        raise ValueError(message) from None
 
 
 def _deliver_all(system: System, state: GlobalState) -> GlobalState:
