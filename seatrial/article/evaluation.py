@@ -231,7 +231,8 @@ class ClaimEvaluator:
 
     def _search(self, search: Search, mutant: type | None, on_progress: ProgressCallback) -> EvidenceResult:
         """Run a search. An incomplete search is inconclusive."""
-        scenario, protocol = search.scenario, mutant or search.protocol
+        scenario = search.scenario
+        protocol = mutant or search.protocol
         parameters = scenario.complete(search.parameters)
         key = (scenario.name, tuple(parameters.items()), search.prop.name, protocol)
         if key not in self._cache:
@@ -239,7 +240,8 @@ class ClaimEvaluator:
                 scenario, parameters, _mutant_name(protocol, scenario), search.prop.name, name=scenario.name
             )
             result = search_case(case, self.limits, Engine(), on_progress)
-            violation, trace = result.violation, None
+            violation = result.violation
+            trace = None
             if violation is not None and result.verdict is Verdict.VIOLATED:
                 trace = make_trace(case.name, case.parameters, case.mutant, case.system, violation)
             holds = {Verdict.HOLDS: True, Verdict.VIOLATED: False}.get(result.verdict)

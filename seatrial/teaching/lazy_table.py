@@ -61,7 +61,8 @@ class LazyTable(ReactionTable):
     def _record_action(self, state: GlobalState, action: Action) -> bool:
         """Record an action's reactions, and return whether it is enabled."""
         self._number_action(action)
-        after, passed = list(state.locals), None
+        after = list(state.locals)
+        passed = None
         for process, event in action.parts:
             index = self._indices[process]
             event = passed if isinstance(event, Passed) else event  # noqa: PLW2901  # fill the placeholder
@@ -70,7 +71,8 @@ class LazyTable(ReactionTable):
             if reaction is None:
                 return False
             outcome, _ = reaction
-            after[index], passed = outcome.local, outcome.passes
+            after[index] = outcome.local
+            passed = outcome.passes
         return True
 
     def _evaluate(self, before: GlobalState, state: GlobalState) -> None:

@@ -27,7 +27,9 @@ def _describe_stacked(values: Assignment) -> str:
 
 
 def _describe_external(values: Assignment) -> str:
-    planes, members, failures = values["m"], values["n"], values.get("f", 1)
+    planes = values["m"]
+    members = values["n"]
+    failures = values.get("f", 1)
     tolerates = tolerated_by(Kind.EXTERNAL, planes, members)
     failed = say("any {} failures", failures) if failures != 1 else "any one failure"
     verb = "tolerate" if tolerates >= failures else "do not tolerate"

@@ -96,7 +96,8 @@ def _survivor(_: Values, protocol: type[Kubernetes]) -> System:
     """Build three etcd members of which two fail while a user writes. No election precedes the failures."""
     lost = ("db1", "db2")
     spec = Spec(topology=external(1, 3), plan=(A,), mortal=lost, budgets=Budgets(revisions=1, deaths=2))
-    system, guards = cluster(spec, protocol), [(FAULTS, IsDead(host)) for host in lost]
+    system = cluster(spec, protocol)
+    guards = [(FAULTS, IsDead(host)) for host in lost]
     kinds = (
         evolve(kind, static=tuple(evolve(action, parts=(*action.parts, *guards)) for action in kind.static))
         if kind.name == "elect"

@@ -121,7 +121,8 @@ def unsynced(parameters: Mapping[str, Any], protocol: type | None = None) -> Sys
     values = dict(parameters)
     loses = {True: values.pop("leader-loses"), False: values.pop("follower-loses")}  # by whether it leads
     bounds = make_bounds(values)
-    system, without_fsync = raft_group(bounds, protocol or Raft), raft_group(bounds, AckBeforeFsync)
+    system = raft_group(bounds, protocol or Raft)
+    without_fsync = raft_group(bounds, AckBeforeFsync)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         is_lost = isinstance(event, Crash) and isinstance(local, Server) and loses[local.leads()]

@@ -77,7 +77,8 @@ class Formatter:
         The claim's own reason describes the correct protocol, so a mutated or unsettled claim gets a generic
         reason and the message of the decisive evidence.
         """
-        verdict, message = result.verdict, result.message
+        verdict = result.verdict
+        message = result.message
         if result.claim.reason and result.mutant is None and verdict is not ClaimVerdict.UNSETTLED:
             return self(result.claim.reason)
         if message is None or verdict is ClaimVerdict.TRUE:
@@ -114,7 +115,8 @@ class Formatter:
 
     def outcome(self, item: EvidenceResult) -> str:
         """Describe a result: the statement that was established, or the counterexample."""
-        evidence, message = item.evidence, item.message or ""
+        evidence = item.evidence
+        message = item.message or ""
         if isinstance(evidence, Search):
             if item.trace is not None:
                 return self("Possible: {}", message)
@@ -123,7 +125,8 @@ class Formatter:
                 template = "Undecided: {}"
             text = evidence.prop.description
         else:
-            template, text = "{}", evidence.description if item.supports_claim else message
+            template = "{}"
+            text = evidence.description if item.supports_claim else message
         return self(template, self(text).rstrip(".。"))
 
     def evidence(self, item: EvidenceResult) -> str:
@@ -150,7 +153,8 @@ class Formatter:
     def _search(self, search: Search, item: EvidenceResult) -> str:
         assert item.case is not None, "a search has a case"
         assert item.result is not None, "a search has a result"
-        scenario, values = item.case.name, item.case.scenario.display_values(item.case.parameters)
+        scenario = item.case.name
+        values = item.case.scenario.display_values(item.case.parameters)
         if search.parameters:
             parameters = (
                 self("{} {}", name, "none" if values[name] is None else values[name])

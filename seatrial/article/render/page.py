@@ -95,7 +95,8 @@ def _wrap_chinese(line: str, width: int) -> str:
 
 
 def _claim_lines(result: ClaimResult, formatter: Formatter) -> Iterator[str]:
-    claim, verdict = result.claim, formatter.verdict(result)
+    claim = result.claim
+    verdict = formatter.verdict(result)
     if result.mutant is not None:
         verdict = formatter("{}, with the mutant {}", verdict, result.mutant.__qualname__)
     yield f"> {formatter(claim.statement)}\n"

@@ -55,7 +55,8 @@ def correction_json(result: ClaimResult) -> Json:
     ``correct_holds`` is null if the evidence is inconclusive, or the mutant was not applied to all of it.
     ``correct_by`` says for which rules it was shown: the unmutated ones, or those that include the mutant.
     """
-    holds, rules = None, None
+    holds = None
+    rules = None
     if not result.interrupted and result.missing is None:
         baseline = result if result.mutant is None else ClaimEvaluator().evaluate(result.claim)
         is_true = baseline.verdict is ClaimVerdict.TRUE

@@ -71,7 +71,8 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
         logs_differ: Whether each server's log is shorter than the previous server's.
     """
     group = led_group(settings["servers"], protocol, logs_differ=settings["logs_differ"])
-    broadcast, request = settings["broadcast"], settings["request"]
+    broadcast = settings["broadcast"]
+    request = settings["request"]
     if expected_maximum(around(request, settings["vary"]), (0, 0), len(group.followers)) > broadcast:
         raise ValueError(
             f"invalid --request: {request / MS:g}. All requests must arrive within --broadcast "
@@ -82,7 +83,8 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
 
 def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) -> Experiment:
     low, high = timeouts
-    apart, peers = settings["apart"], settings["servers"] - 1
+    apart = settings["apart"]
+    peers = settings["servers"] - 1
     request, response = transit_ranges(settings["broadcast"], settings["request"], peers, settings["vary"])
     clock = RaftClock(group.system, timeouts, request, response, apart=apart)
     crash = clock.action(group.leader, Crash())
@@ -108,7 +110,9 @@ def _experiment(group: LedGroup, timeouts: Span, settings: Mapping[str, Any]) ->
 
 def observe(group: LedGroup, trace: TimedTrace) -> ElectionTrial:
     """Extract a trial's measurements from its trace."""
-    crash_time, first, first_can_win = 0, None, False
+    crash_time = 0
+    first = None
+    first_can_win = False
     by_term: dict[int, list[ServerId]] = {}
     for time, action, state in trace:
         server, event = action.parts[-1]
@@ -117,7 +121,8 @@ def observe(group: LedGroup, trace: TimedTrace) -> ElectionTrial:
         elif isinstance(event, ElectionTimeout):
             candidate = ServerId(server)
             if first is None:
-                first, first_can_win = candidate, group.can_win(state, candidate)
+                first = candidate
+                first_can_win = group.can_win(state, candidate)
             by_term.setdefault(group.server(state, candidate).durable.current_term, []).append(candidate)
     end_time, _, last = trace[-1]
     winner = next((local for local in last.locals if isinstance(local, Server) and local.leads()), None)

@@ -32,7 +32,8 @@ def rows(settings: Mapping[str, Any], protocol: type) -> tuple[Experiment, ...]:
     """
     if len(settings["timeouts"]) != 1:
         raise ValueError("--study heartbeats takes one range of timeouts. Give --timeouts only once.")
-    (timeouts,), transit = settings["timeouts"], settings["request"]
+    (timeouts,) = settings["timeouts"]
+    transit = settings["request"]
     for interval in settings["every"]:
         if not transit < interval < timeouts[0]:
             raise ValueError(
@@ -117,7 +118,8 @@ class FaultExperiments:
     def _experiment(
         self, fault: str, schedule: Iterable[ScheduledAction], duration: int, exact: Fraction
     ) -> Experiment:
-        (low, high), transit = self.clock.timeouts, self.clock.request[0]
+        (low, high) = self.clock.timeouts
+        transit = self.clock.request[0]
         timers = (  # as if a heartbeat had been sent at time 0
             ScheduledAction(
                 self.clock.action(peer, ElectionTimeout()),
@@ -146,7 +148,8 @@ class FaultExperiments:
         return ScheduledAction(self.clock.action(self.group.leader, SendHeartbeat(peer)), (time, time))
 
     def _heartbeat(self, peer: ServerId) -> Message:
-        system, leader = self.group.system, self.group.leader
+        system = self.group.system
+        leader = self.group.leader
         reaction = system.reaction(leader, self.group.server(system.initial(), leader), SendHeartbeat(peer))
         assert reaction is not None, "a leader sends heartbeats"
         return reaction[0].sends[0]

@@ -102,7 +102,9 @@ def prices(up: Fraction) -> tuple[Row, ...]:
     `cost` is linear in the price, so this is the lower envelope of one line per size.
     """
     down = {hosts: downtime(stacked(hosts), up) for hosts in range(1, MAX_SIZE + 1)}
-    rows, size, price = [], 1, Fraction(0)
+    rows = []
+    size = 1
+    price = Fraction(0)
     while True:
         crossovers = {
             larger: (larger - size) / (down[size] - down[larger])
@@ -113,7 +115,8 @@ def prices(up: Fraction) -> tuple[Row, ...]:
         rows.append({"masters": size, "from_host_years": price, "to_host_years": upper})
         if upper is None:
             return tuple(rows)
-        size, price = max(larger for larger, crossover in crossovers.items() if crossover == upper), upper
+        size = max(larger for larger, crossover in crossovers.items() if crossover == upper)
+        price = upper
 
 
 def waits(up: Fraction) -> tuple[Row, ...]:  # `up` is unused: every table takes it
@@ -181,7 +184,8 @@ def _number(name: str) -> Cell:
 
 
 def _saved(row: Row) -> str:
-    saved, smaller = row["saved_hours_a_host"], row["best_smaller"]
+    saved = row["saved_hours_a_host"]
+    smaller = row["best_smaller"]
     if saved is None:
         return "-"
     return say("{}, compared with {}", _hours(saved) if saved > 0 else "nothing", smaller)

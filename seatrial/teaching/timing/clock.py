@@ -85,7 +85,9 @@ class Scheduler:
         timers: dict[Hashable, int] = {}
         numbers = count()
         trace: list[tuple[int, Action, GlobalState]] = []
-        state, now, random = self._system.initial(), 0, rng.random
+        state = self._system.initial()
+        now = 0
+        random = rng.random
         scheduled: Iterable[ScheduledAction] = self.experiment.initial_schedule
         while True:
             for entry in scheduled:
@@ -107,7 +109,8 @@ class Scheduler:
             )
             if transition is not None:
                 action, successor = transition
-                now, scheduled = time, self._schedule_after(state, action)
+                now = time
+                scheduled = self._schedule_after(state, action)
                 state = successor
                 trace.append((now, action, state))
                 if self.experiment.is_over(state):

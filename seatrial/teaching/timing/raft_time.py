@@ -157,7 +157,8 @@ def expected_maximum(first: Span, second: Span, n: int) -> Fraction:
     Time is treated as continuous.
     """
     narrow, wide = sorted((first[1] - first[0], second[1] - second[0]))
-    begin, end = first[0] + second[0], first[1] + second[1]
+    begin = first[0] + second[0]
+    end = first[1] + second[1]
     if wide == 0:
         return Fraction(begin)
     share = Fraction(narrow, 2 * wide)  # probability mass of each quadratic part
