@@ -118,7 +118,7 @@ class FaultExperiments:
     def _experiment(
         self, fault: str, schedule: Iterable[ScheduledAction], duration: int, exact: Fraction
     ) -> Experiment:
-        (low, high) = self.clock.timeouts
+        low, high = self.clock.timeouts
         transit = self.clock.request[0]
         timers = (  # as if a heartbeat had been sent at time 0
             ScheduledAction(
