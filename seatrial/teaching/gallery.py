@@ -298,8 +298,6 @@ def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> s
         "gallery.html.jinja",
         to_bilingual(title),
         assets=("gallery.css", "gallery.js"),
-        courses=(),  # `_front_html` offers the courses and the live pages
-        live={},
         home=home,
         sections=sections,
         introduction=introduction,
