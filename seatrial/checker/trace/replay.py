@@ -303,7 +303,7 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
         scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario, system)))
     candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
-        replays = [_replay(evolve(trace, property=prop.name)) for prop in candidates if prop]
+        replays = [_replay(evolve(trace, property=prop.name), variant) for prop in candidates if prop]
         return max(
             replays, key=lambda replayed: (replayed.finding == trace.finding, replayed.finding is not None)
         )
