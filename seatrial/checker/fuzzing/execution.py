@@ -99,6 +99,11 @@ class Execution:
         """Describe the current violation. This repeats the run on the `System`, which confirms it."""
         return self.table.inspector.violation_of(self._system, [move.action for move in self.moves()])
 
+    def raise_if_violated(self) -> None:
+        """Raise `Violated` if the moves so far have violated a property."""
+        if self.is_violated:
+            raise Violated(self.violation())
+
     def candidates(self, kind: int) -> list[Move]:
         """Return the moves of one kind that may be enabled."""
         if self._system.kinds[kind].for_message is None:

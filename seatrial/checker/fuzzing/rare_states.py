@@ -10,7 +10,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from random import Random
 
-from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
+from seatrial.checker.fuzzing.execution import Execution, Snapshot
 from seatrial.checker.fuzzing.table import Move, Table
 
 EFFORT = 0.5
@@ -52,5 +52,4 @@ def search_rare_states(
             execution.restore(random.choice(groups[rarest]))
         elif resolved := execution.resolve(random.choice(enabled), random.random):
             execution.apply(*resolved)
-            if execution.is_violated:
-                raise Violated(execution.violation())
+            execution.raise_if_violated()

@@ -124,8 +124,7 @@ class _Recovery:
         resolved = execution.resolve(move, self._random.random)
         if resolved is not None and execution.apply(*resolved) is None:
             self._is_pruned = True
-        if execution.is_violated:
-            raise Violated(execution.violation())
+        execution.raise_if_violated()
 
     def judge(self, properties: Sequence[LivenessProperty]) -> list[Finding]:
         """Return a finding for each liveness property whose goal is unmet at the end of the schedule.

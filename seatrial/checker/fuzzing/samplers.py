@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from itertools import accumulate, count
 from random import Random
 
-from seatrial.checker.fuzzing.execution import Execution, Violated
+from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
 from seatrial.checker.fuzzing.plan import Plan, Strategy, default_weights
 from seatrial.checker.fuzzing.table import Move, Packet, Table
@@ -73,8 +73,7 @@ class Sampler:
         draws = (_fraction(_mix(state)) for state in count(first + GOLDEN, GOLDEN))
         while execution.depth < plan.steps and (move := self._choose(weights, draws)) is not None:
             execution.take(move)
-            if execution.is_violated:
-                raise Violated(execution.violation())
+            execution.raise_if_violated()
 
     def _choose(self, weights: list[float], draws: Iterator[float]) -> Move | None:
         """Draw an enabled move within the bounds, or return None if there is none."""

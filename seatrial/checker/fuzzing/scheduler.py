@@ -6,7 +6,7 @@ from math import floor
 from random import Random
 from typing import Any
 
-from seatrial.checker.fuzzing.execution import Effect, Execution, Violated
+from seatrial.checker.fuzzing.execution import Effect, Execution
 from seatrial.checker.fuzzing.table import Move, Packet
 from seatrial.core.recovery import OutOfStepsError
 
@@ -40,7 +40,7 @@ class Scheduler:
         self.delay_rate = self.duplicate_rate = 0.0
         self.delays_stale = False
         self.delayed: set[Packet] = set()
-        self._raise_if_violated()
+        execution.raise_if_violated()
 
     def begin_run(self, weights: list[float]) -> None:
         self.weights, self.delay_rate, self.duplicate_rate, self.delayed = weights, 0.0, 0.0, set()
@@ -158,12 +158,8 @@ class Scheduler:
             self.delayed.add(move.packet)
             return None
         sent = execution.apply(move, effect)
-        if execution.is_violated:
-            self._raise_if_violated()
+        if execution.is_violated:  # this saves a call in every step
+            execution.raise_if_violated()
         if sent and self.delay_rate:
             self.delayed.update([packet for packet in sent if self._random() < self.delay_rate])
         return None if sent is None else (move, sent)
-
-    def _raise_if_violated(self) -> None:
-        if self._execution.is_violated:
-            raise Violated(self._execution.violation())

@@ -239,8 +239,7 @@ class SteeredMachine(DrawingMachine):
                 if self.target.weights[action.kind]:
                     execution.take(execution.table.move_of(action))
                     snapshots.append(execution.snapshot())
-                if execution.is_violated:
-                    raise Violated(execution.violation())
+                execution.raise_if_violated()
             execution.restore(snapshots[self.random.randrange(len(snapshots) // 2, len(snapshots))])
         self.explorer.start_here()
         failure()
