@@ -16,7 +16,6 @@ from seatrial.checker._finding import FindingKind
 from seatrial.checker.fuzzing._runs import shrunk
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
-from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered, failure_of
 from seatrial.checker.search.inspection import Inspector
@@ -112,8 +111,8 @@ class _SizeShrinker:
                 for index in range(RULES_PER_EXAMPLE):
                     before = execution.steps
                     getattr(explorer, random.choice(RUNS))()
-                    is_checked = is_due(index, target.liveness, target.recovery)
-                    if is_checked and (outcome := target.check_recovery(execution, random)) and outcome.unmet:
+                    outcome = target.check_recovery(index, execution, random)
+                    if outcome and outcome.unmet:
                         found = failure_of(outcome.unmet)
                         return found if type(found) is type(self.failure) else None
                     self._steps_left -= max(10, execution.steps - before)  # a tiny model may take no step

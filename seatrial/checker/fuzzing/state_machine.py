@@ -11,7 +11,7 @@ from functools import partial
 from random import Random
 from typing import Any, ClassVar
 
-from attrs import Factory, frozen
+from attrs import frozen
 from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
@@ -70,8 +70,8 @@ class Run:
 
     actions: tuple[Action, ...]
     witnesses: frozenset[str]
-    taken: Counter[str] = Factory(lambda self: self.kinds(), takes_self=True)
-    recoveries: tuple[bool, ...] = ()
+    taken: Counter[str]
+    recoveries: tuple[bool, ...]
 
     def kinds(self) -> Counter[str]:
         """Count the `actions` by their kind."""
@@ -92,10 +92,11 @@ class Target:
     known: Violation | None = None
     recovery: RecoveryCheck | None = None
 
-    def check_recovery(self, execution: Execution, random: Random) -> Outcome | None:
-        """Run a recovery check, if there are any."""
-        steps = self.recovery_steps
-        return check_recovery(execution, self.liveness, random, steps, self.recovery) if steps else None
+    def check_recovery(self, run: int, execution: Execution, random: Random) -> Outcome | None:
+        """Check the recovery from the run with this index, or return None if no check is due."""
+        if not self.recovery_steps or not is_due(run, self.liveness, self.recovery):
+            return None
+        return check_recovery(execution, self.liveness, random, self.recovery_steps, self.recovery)
 
 
 class Machine(RuleBasedStateMachine):
@@ -174,9 +175,9 @@ class Machine(RuleBasedStateMachine):
     def _run(self, failure: Callable[[], None], seed: bytes) -> None:
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
-        is_checked = is_due(self.runs, self.target.liveness, self.target.recovery)
+        outcome = self.target.check_recovery(self.runs, self.execution, self.random)
         self.runs += 1
-        if is_checked and (outcome := self.target.check_recovery(self.execution, self.random)):
+        if outcome:
             self.recoveries.append(not outcome.is_inconclusive)
             if outcome.unmet is not None:
                 raise failure_of(outcome.unmet)
