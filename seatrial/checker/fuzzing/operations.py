@@ -54,7 +54,7 @@ class Operations:
         self._weights = [1.0] * len(self._types)
         self._work = [move for kind in background for move in table.static[kind]]
         self._workers = [process for process, own in enumerate(table.owned) if own.keys() & background]
-        self._minority: list[int] = []
+        self._minority: set[int] = set()
 
     @property
     def has_background_work(self) -> bool:
@@ -63,14 +63,14 @@ class Operations:
     def reset(self) -> None:
         """Draw new weights, and end the partition."""
         self._weights = [self._random.choice(WEIGHTS) for _ in self._types]
-        self._minority = []
+        self._minority = set()
 
     def turn(self) -> None:
         """Perform a few operations. The two sides of a partition work separately."""
         random = self._random
         if random.random() < REPARTITION_RATE:
             self._repartition()
-            if self._minority and self._busy() <= {*self._minority} and random.random() < 0.6:
+            if self._minority and self._busy() <= self._minority and random.random() < 0.6:
                 self._fail_over()
         for _ in range(random.randint(1, MAX_OPERATIONS)):
             before = self._execution.snapshot()
@@ -83,15 +83,14 @@ class Operations:
             self._settle(random.choice(ROUNDS))
             if len(self._busy()) < len(busy) and random.random() < UNDO_RATE:
                 self._execution.restore(before)
-        if self._minority and random.random() < PROBE_RATE and self._busy() - {*self._minority}:
+        if self._minority and random.random() < PROBE_RATE and self._busy() - self._minority:
             self._probe()
 
     def _probe(self) -> None:
         """Try each type of operation on the majority, followed by each on the minority, and undo them all."""
         before = self._execution.snapshot()
-        minority = {*self._minority}
         for moves in self._weighted_order():
-            if self._take([move for move in moves if minority.isdisjoint(dict(move.parts))]):
+            if self._take([move for move in moves if self._minority.isdisjoint(dict(move.parts))]):
                 unsettled = self._execution.nodes
                 self._settle(max(ROUNDS))
                 if self._execution.nodes != unsettled:
@@ -101,23 +100,22 @@ class Operations:
     def _probe_minority(self) -> None:
         """Try each type of operation on the minority. While it has work, they build on each other."""
         execution = self._execution
-        minority = {*self._minority}
         for moves in self._weighted_order():
             before = execution.snapshot()
-            if not self._take([move for move in moves if not minority.isdisjoint(dict(move.parts))]):
+            if not self._take([move for move in moves if not self._minority.isdisjoint(dict(move.parts))]):
                 continue
             if sent := [packet for packet in execution.in_flight if packet not in before.in_flight]:
                 self._reconnect(sent)
                 execution.restore(before)
             else:
                 self._settle(1)
-                if not self._busy() & minority:
+                if not self._busy() & self._minority:
                     execution.restore(before)
 
     def _reconnect(self, packets: Collection[Packet]) -> None:
         """Deliver messages across the partition, and settle with each kind of work held back in turn."""
         minority = self._minority
-        self._minority = []
+        self._minority = set()
         self._deliver(packets)
         delivered = self._execution.snapshot()
         for kind in sorted({move.kind for move in self._work if self._execution.effect(move)}):
@@ -131,13 +129,12 @@ class Operations:
         Operations that do not achieve this are undone.
         """
         before = self._execution.snapshot()
-        minority = {*self._minority}
         for moves in self._weighted_order():
-            outside = [move for move in moves if minority.isdisjoint(dict(move.parts))]
+            outside = [move for move in moves if self._minority.isdisjoint(dict(move.parts))]
             for _ in range(len(self._workers) + 1):
                 if not self._take(outside):
                     break
-                if self._busy() - minority:
+                if self._busy() - self._minority:
                     self._settle(self._random.choice(ROUNDS))
                     return
             self._execution.restore(before)
@@ -173,7 +170,7 @@ class Operations:
             busy = self._busy()
             order.sort(key=lambda process: process not in busy)
         size = 0 if random.random() < 0.25 else random.randint(1, max(1, len(order) // 2))
-        self._minority = order[:size]
+        self._minority = set(order[:size])
         if random.random() < 0.2:
             self._deliver(self._execution.in_flight)
 
