@@ -34,15 +34,17 @@ def simulate_with_related(
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
     options.update(open_checkpoint=None, asked=scenario)
     remarks: list[str] = []
-    others = try_related(
-        first,
-        lambda other: simulate(other.scenario, given, short, properties=other.properties, **options),
-        remarks.append,
-    )
-    while not _is_final(report) and (other := next(others, None)):
-        if _is_final(other):
-            report = other
-        else:
+    if not _is_final(report):
+        for other in try_related(
+            first,
+            lambda related: simulate(
+                related.scenario, given, short, properties=related.properties, **options
+            ),
+            remarks.append,
+        ):
+            if _is_final(other):
+                report = other
+                break
             remarks.append(other.case.survival_remark(other.simulation.runs))
     if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
         remarks = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
