@@ -120,7 +120,7 @@ class _Search:
             [prop for prop in properties if not prop.is_witness], raise_model_errors=True, has_messages=False
         )
         self.tables = Tables(system, properties, renamings(system, symmetric=False))
-        processes, parts = len(system.processes), MAX_PARTS
+        processes = len(system.processes)
         history_size = HISTORY_HEADER + MAX_ACTIONS
         self.width = processes + late
         self.visited, self.successors = KeySet(), KeySet(self.width + history_size)
@@ -129,7 +129,7 @@ class _Search:
             row=np.zeros((1, processes + CAPACITY), np.int32),
             current=np.zeros(processes, np.int32),
             sends=np.zeros(MAX_SENDS, np.int32),
-            used=np.zeros(parts, np.int32),
+            used=np.zeros(MAX_PARTS, np.int32),
             result=np.zeros(3, np.int64),
             classes=np.zeros(processes, np.uint64),
             reached=np.zeros(processes, np.int64),

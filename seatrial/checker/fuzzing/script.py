@@ -48,8 +48,8 @@ class ScriptedExecution(ABC):
     def _load(self, case: Case) -> None:
         """Go to the initial state of a case."""
         self.case = case
-        self.system: System = without_bounds(self.case.system)
-        self._begin(Table(self.system, self.case.checked))
+        self.system: System = without_bounds(case.system)
+        self._begin(Table(self.system, case.checked))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}
@@ -58,7 +58,7 @@ class ScriptedExecution(ABC):
         for action in self._static:
             for _, event in action.parts:
                 self._by_event.setdefault(event, []).append(action)
-        project = self.case.scenario.description.cluster_view.project
+        project = case.scenario.description.cluster_view.project
         memoize = lru_cache(2 * len(self.system.processes))  # the states before and after a step
         self._project: Callable[[Node], Any] = memoize(lambda node: project(node.value))
 

@@ -234,10 +234,16 @@ class _Walker:
         ):
             return
         self.has_searched = True
-        search = partial(search_rare_states, self.sampler.table, plan.weights, sum(self.kinds))
         reserved = 0.0 if self.runs == plan.runs else budget.seconds_left / 2  # for the remaining runs
+        search = partial(
+            search_rare_states,
+            self.sampler.table,
+            plan.weights,
+            sum(self.kinds),
+            is_over=lambda: budget.seconds_left <= reserved,
+        )
         try:
-            budget.call(partial(search, lambda: budget.seconds_left <= reserved))
+            budget.call(search)
         except Violated as failure:
             self.violation = failure.violation
 
