@@ -4,7 +4,7 @@ The *statistics* of a `Fuzz` test are the dictionary that `Coverage.statistics` 
 `FuzzAsyncio` test are text. A *group* holds the statistics of all tests of one scenario.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, KeysView, Mapping, Sequence
 from math import inf
 from textwrap import wrap
 from typing import Any, TypedDict
@@ -21,6 +21,10 @@ MAX_GAPS = 2
 
 MAX_LISTED = 10
 """The summary gives only the range of a parameter that took more values than this."""
+
+
+Statistics = Mapping[str, Any]
+Group = Sequence[Statistics]
 
 
 class Row(TypedDict):
@@ -45,16 +49,16 @@ ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
 """The latest row of each `FuzzAsyncio` class, whose ``fuzzed`` is only text."""
 
 
-def row_of(stats: Mapping[str, Any]) -> Row:
+def row_of(stats: Statistics) -> Row:
     """Return the row for the statistics of a `Fuzz` test."""
     series = [stats, *(stats[key] for key in ("wide", "steered") if key in stats)]
     notes = [*_describe_recoveries([stats]), *filter(None, [stats.get("mutated rule")])]
     if stats.get("inconclusive"):
-        notes.append(f"recovery checks: {stats['recoveries']:,} ({stats['inconclusive']:,} inconclusive)")
+        notes.append(_count_recoveries([stats]))
     unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
     return Row(
-        runs=sum(item["runs"] for item in series),
-        steps=sum(item["steps"] for item in series),
+        runs=_total(series, "runs"),
+        steps=_total(series, "steps"),
         situations=[len(stats["reached"]), len(stats["reached"]) + len(stats["not reached"])],
         gaps=[
             *(f"goal {name}" for name in unchecked),
@@ -125,49 +129,61 @@ def _with_repeated_label(line: str) -> list[str]:
     return lines
 
 
-def summary(fuzzed: Iterable[Mapping[str, Any]]) -> Iterable[str]:
+def summary(fuzzed: Iterable[Statistics]) -> Iterable[str]:
     """Yield one line of merged statistics for each scenario, each followed by indented lines of details."""
-    by_scenario: dict[str, list[Mapping[str, Any]]] = {}
+    by_scenario: dict[str, list[Statistics]] = {}
     for stats in fuzzed:
         by_scenario.setdefault(stats["scenario"], []).append(stats)
     for scenario, group in by_scenario.items():
-        runs, steps = (sum(stats[key] for stats in group) for key in ("runs", "steps"))
-        reached, taken = ({name for stats in group for name in stats[key]} for key in ("reached", "taken"))
-        missed = {name for stats in group for name in stats["not reached"]} - reached
-        never_taken = {name for stats in group for name in stats["never taken"]} - taken
+        runs = _total(group, "runs")
+        steps = _total(group, "steps")
         parts = [f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"]
         parts += _describe_sizes(group)
-        own = dict.fromkeys(name for stats in group for name in stats.get("own properties", ()))
         lists = {
-            "own properties": list(own),
-            "witnesses reached": sorted(reached),
-            "not reached": sorted(missed),
-            "never taken": sorted(never_taken),
+            "own properties": list(_names(group, "own properties")),
+            "witnesses reached": sorted(_names(group, "reached")),
+            "not reached": sorted(_names(group, "not reached") - _names(group, "reached")),
+            "never taken": sorted(_names(group, "never taken") - _names(group, "taken")),
         }
         parts += [f"{label}: {', '.join(names)}" for label, names in lists.items() if names]
-        checks, unclear = (
-            sum(stats.get(key, 0) for stats in group) for key in ("recoveries", "inconclusive")
-        )
-        parts += [f"recovery checks: {checks:,} ({unclear:,} inconclusive)"] if checks else []
-        if unchecked := [] if checks else group[0].get("not checked"):
+        if _total(group, "recoveries"):
+            parts.append(_count_recoveries(group))
+        elif unchecked := group[0].get("not checked"):
             parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
         yield "; ".join(parts)
         yield from (f"  {line}" for line in _describe_scope(group))
 
 
-def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def _total(group: Group, key: str) -> int:
+    """Return the sum of the counts that a group's statistics have under a key."""
+    return sum(stats.get(key, 0) for stats in group)
+
+
+def _names(group: Group, key: str) -> KeysView[str]:
+    """Return the names that a group's statistics list under a key, as a set that keeps their order."""
+    return dict.fromkeys(name for stats in group for name in stats.get(key, ())).keys()
+
+
+def _count_recoveries(group: Group) -> str:
+    return (
+        f"recovery checks: {_total(group, 'recoveries'):,} ({_total(group, 'inconclusive'):,} inconclusive)"
+    )
+
+
+def _describe_scope(group: Group) -> Iterator[str]:
     """Yield lines on the limits of a group's runs: bounds, faults that were off, and other caveats."""
     if bounds := _describe_bounds(group):
         yield f"bounds: {bounds}"
     for key, label in (("wide", "wide bounds"), ("steered", "steered to deep states")):
         if series := [stats[key] for stats in group if key in stats]:
-            runs = plural(sum(stats["runs"] for stats in series), "more run")
-            steps = plural(sum(stats["steps"] for stats in series), "step")
+            runs = plural(_total(series, "runs"), "more run")
+            steps = plural(_total(series, "steps"), "step")
             yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
     if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
-        runs, recoveries = (sum(item[key] for item in samples) for key in ("runs", "recoveries"))
+        runs = _total(samples, "runs")
+        recoveries = _total(samples, "recoveries")
         yield f"sampled with the built-in properties: {runs} more runs, {recoveries} with a recovery"
-    if others := dict.fromkeys(name for stats in group for name in stats.get("also sampled", ())):
+    if others := _names(group, "also sampled"):
         yield f"also sampled, for the mutant's features: {', '.join(others)}"
     faults = [stats.get("faults off", ()) for stats in group]
     if off := [name for name in faults[0] if all(name in names for names in faults)]:
@@ -176,24 +192,21 @@ def _describe_scope(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
 
 
-def _describe_recoveries(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def _describe_recoveries(group: Group) -> Iterator[str]:
     """Yield a line for each finding of a sampled search, and for each caveat of the recovery checks."""
-    failed = {name for stats in group for name in stats.get("violated", ())}
-
-    def names(key: str) -> set[str]:
-        return {name for stats in group for name in stats.get("recovery goals", {}).get(key, ())} - failed
-
+    failed = _names(group, "violated")
+    goals = [stats.get("recovery goals", {}) for stats in group]
     for finding in filter(None, (stats.get("sampled", {}).get("finding") for stats in group)):
         yield f"a sampled search found a {finding['kind']}: {finding['property']}"
-    if unchecked := names("never_owed") - names("met") - names("triggered"):
+    if unchecked := _names(goals, "never_owed") - _names(goals, "met") - _names(goals, "triggered") - failed:
         yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
-    if violated := names("violated_beyond_bounds"):
+    if violated := _names(goals, "violated_beyond_bounds") - failed:
         yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
     if group[0].get("allows outages") and not failed:
         yield "outages that end with the repair are accepted. To find them, call check with events=1."
 
 
-def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
+def _describe_bounds(group: Group) -> str:
     """Return the value or range of each bound in a group's runs, as in ``terms 2 to 5, entries 3``."""
     bounds: dict[str, list[float]] = {}
     for stats in group:
@@ -206,7 +219,7 @@ def _describe_bounds(group: Sequence[Mapping[str, Any]]) -> str:
     return ", ".join(texts)
 
 
-def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
+def _describe_sizes(group: Group) -> Iterator[str]:
     """Yield a phrase with the values of the drawn parameters, and one with the number of invalid draws."""
     sizes: dict[str, list[Any]] = {}
     for stats in group:
@@ -223,5 +236,4 @@ def _describe_sizes(group: Sequence[Mapping[str, Any]]) -> Iterator[str]:
     if texts:
         yield f"sizes tried: {' and '.join(texts)}"
     if rejected := [stats for stats in group if stats.get("rejected")]:
-        count = sum(stats["rejected"] for stats in rejected)
-        yield f"draws rejected: {count:,}, such as {rejected[0]['first rejected']}"
+        yield f"draws rejected: {_total(rejected, 'rejected'):,}, such as {rejected[0]['first rejected']}"
