@@ -30,17 +30,18 @@ def _problems(tree: ast.Module) -> list[tuple[int, str]]:
     for parent in ast.walk(tree):
         if not isinstance(parent, ast.Module | ast.ClassDef | Function):
             continue
+        is_class = isinstance(parent, ast.ClassDef)
         # In a class, the branches of an `if` may rightly define a name twice.
-        statements = parent.body if isinstance(parent, ast.ClassDef) else _statements(parent)
+        statements = parent.body if is_class else _statements(parent)
         functions = [node for node in statements if isinstance(node, Function)]
         last = {function.name: function for function in functions}
         for function in filter(_is_check, functions):
             name = function.name
-            if not isinstance(parent, ast.ClassDef) and name not in used:
+            if not is_class and name not in used:
                 problems.append(
                     (function.lineno, f"{name} is in no class, so no test runs it; indent it as a method")
                 )
-            elif isinstance(parent, ast.ClassDef) and last[name] is not function:
+            elif is_class and last[name] is not function:
                 problems.append((function.lineno, f"a later method replaces {name}; rename one of them"))
     return problems
 

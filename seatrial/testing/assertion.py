@@ -222,14 +222,11 @@ def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any])
 def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
     """Raise WrongUsage for ``parameters=``, or if a parameter is named like an argument of `check`."""
     __tracebackhide__ = True
-    for parameter in resolved.parameters:
-        if parameter.name in RESERVED_ARGUMENTS:
-            raise WrongUsage(
-                f"{parameter.name} is a parameter of {resolved.name} and an argument of check; rename it"
-            )
-    if "parameters" in parameters and "parameters" not in [
-        parameter.name for parameter in resolved.parameters
-    ]:
+    names = [parameter.name for parameter in resolved.parameters]
+    for name in names:
+        if name in RESERVED_ARGUMENTS:
+            raise WrongUsage(f"{name} is a parameter of {resolved.name} and an argument of check; rename it")
+    if "parameters" in parameters and "parameters" not in names:
         raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
 
 

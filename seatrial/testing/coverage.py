@@ -190,15 +190,14 @@ class Coverage:
             name += f" after {case.start.trace.id}"
         if case.is_outdated:
             name += " on its older model"
-        values: dict[str, list[Json]] = {}
-        for key, value in sorted(
-            {item for size in self.sizes for item in size}, key=lambda item: rank(item[1])
-        ):
-            values.setdefault(key, []).append(value)
+        drawn: dict[str, set[Json]] = {}
+        for size in self.sizes:
+            for key, value in size:
+                drawn.setdefault(key, set()).add(value)
         optional: dict[str, Json] = {
             "own properties": [name for name in case.added if name in models.evaluated | self._violated],
             "violated": sorted(self._violated),
-            "sizes": {key: values[key] for size in self.sizes for key, _ in size},
+            "sizes": {key: sorted(values, key=rank) for key, values in drawn.items()},
             "rejected": models.rejected.total(),
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,

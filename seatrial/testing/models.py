@@ -146,7 +146,7 @@ class Models:
         )
 
     def _check_fits(self, case: Case) -> None:
-        """Check that the names in ``never``, ``reaches`` and ``weights`` exist in a case.
+        """Check that the names in ``never`` and ``reaches`` exist in a case. `build` checks the weights.
 
         With drawn parameters, it is enough that one size has them, so the error is kept for `check_fitted`.
         """

@@ -44,7 +44,7 @@ class Sizes:
     """Holds a test's fixed parameters and strategies, and builds the case for each set of drawn values.
 
     Attributes:
-        settings: The scenario and the mutant, with the scenarios that the mutant selects.
+        settings: The scenario, the mutant and ``start_from``, with the scenarios that the mutant selects.
         start: The trace that every run continues, or None.
         strategy: Draws a dictionary of the values that are not fixed, or is None if all are fixed.
     """
@@ -58,8 +58,6 @@ class Sizes:
         start: Any = None,
     ) -> None:
         self.settings = follow_mutant(CaseSettings(scenario, {}, mutant, start_from=start, is_random=True))
-        self._mutant = mutant
-        self._origin = start
         self._properties = properties
         self.start = None if start is None else recorded_run(start).trace
         self.scenario = resolve_scenario(self.settings.scenario)
@@ -101,7 +99,7 @@ class Sizes:
 
     def wide_values(self, size: Size, case: Case) -> dict[str, int | None]:
         """Return wide values for the bounds of a size's `case` that are neither fixed nor drawn."""
-        return wide_values(case, {*self.given(size), *given_parameters(self._origin)})
+        return wide_values(case, {*self.given(size), *given_parameters(self.settings.start_from)})
 
     def wide_case(self, size: Size) -> Case:
         """Build the case for a size, with wide values for the bounds that the user did not set."""
@@ -118,7 +116,7 @@ class Sizes:
             if self.strategy is not None:
                 self._check_values(values)
             try:
-                return self.build(values, self._origin)
+                return self.build(values, self.settings.start_from)
             except WrongUsage as error:
                 if self.strategy is None or self.start is None:
                     raise
@@ -136,7 +134,9 @@ class Sizes:
             # The ranges of other kinds of parameter depend on the preceding values.
             if parameter.name in values and type(parameter).validate is Parameter.validate:
                 parameter.validate(values[parameter.name], {})
-        mutant = reference_name(self._mutant) if isinstance(self._mutant, str) else self._mutant
+        mutant = self.settings.mutant
+        if isinstance(mutant, str):
+            mutant = reference_name(mutant)
         tests = (t for t in self.scenario.mutation_tests if mutant in {t.mutant.name, t.mutant.protocol})
         defaults: Mapping[str, Any] = next((test.parameters for test in tests), {})
         if self.start is not None:
