@@ -12,11 +12,10 @@ from seatrial.checker.changes import FieldChange
 from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
-from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.step import Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
-from seatrial.core.picture import Picture, Route, main_routes
+from seatrial.core.picture import Picture, Route
 from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
@@ -36,12 +35,8 @@ def parts_of(
     if monitor is not None:
         monitor.take_deviations()  # discard deviations from before this action
     for part in system.parts(state, action):
-        deviations = (
-            ()
-            if monitor is None
-            else (evolve(deviation, process=part.process) for deviation in monitor.take_deviations())
-        )
-        yield part, tuple(deviations)
+        deviations = () if monitor is None else monitor.take_deviations()
+        yield part, tuple(evolve(deviation, process=part.process) for deviation in deviations)
 
 
 class Describer:
@@ -143,13 +138,6 @@ class Describer:
         """Return the `Route` that a request takes through the picture in a step, or an empty tuple."""
         route = hook(self._description, "request_route")(before.locals, after.locals, action)
         return (route,) if isinstance(route, Route) else ()
-
-    def routes_since(self, system: System, run: Sequence[Action], start: int) -> tuple[Route, ...]:
-        """Return the request routes to draw for ``run[start:]``: for several steps, the `main_routes`."""
-        states = states_of(system, run)
-        steps = zip(states[start:], states[start + 1 :], run[start:], strict=False)
-        routes = tuple(route for step in steps for route in self.routes(*step))
-        return routes if len(run) == start + 1 else main_routes(routes)
 
     def message_status(self, action: Action) -> str | None:
         """Return the effect of an action on its message, or None if it has no message.
