@@ -21,7 +21,7 @@ from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.replay import Replay, observations_at
 from seatrial.core.encoding import contains_value
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.process import Message, ProcessId
@@ -251,10 +251,7 @@ class Narrator:
         }
         for number, state in enumerate(states):
             messages = dict[str, str]()
-            for observation in (
-                *inspector.of_step(states[max(number - 1, 0)], state),
-                *inspector.of_state(state),
-            ):
+            for observation in observations_at(inspector, states, number):
                 messages.setdefault(observation.prop.name, self.describer.reword(observation.message))
             for name, message in messages.items():
                 old = by_name[name]

@@ -20,7 +20,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.runs import normalizer, states_of
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.replay import Replay
+from seatrial.checker.trace.replay import Replay, observations_at
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System
@@ -216,8 +216,8 @@ def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
     def violated(states: Sequence[GlobalState]) -> set[str]:
         return {
             observation.prop.name
-            for before, after in pairwise([states[0], *states])
-            for observation in (*safety.of_step(before, after), *safety.of_state(after))
+            for number in range(len(states))
+            for observation in observations_at(safety, states, number)
         }
 
     def highlights(states: Sequence[GlobalState]) -> set[str]:
@@ -239,8 +239,7 @@ def _same_message(replayed: Replay, prop: Property, original: Sequence[GlobalSta
     inspector = Inspector([prop])
 
     def messages(states: Sequence[GlobalState], number: int) -> set[str]:
-        before, after = states[max(number - 1, 0)], states[number]
-        return {found.message for found in (*inspector.of_step(before, after), *inspector.of_state(after))}
+        return {found.message for found in observations_at(inspector, states, number)}
 
     def earlier(states: Sequence[GlobalState]) -> set[str]:
         return {message for number in range(len(states) - 1) for message in messages(states, number)}

@@ -20,7 +20,7 @@ from seatrial.checker.added import (
     with_properties,
 )
 from seatrial.checker.monitoring.monitor import build_system
-from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.captions import with_built_in_captions, with_generated_captions
@@ -462,6 +462,12 @@ def _find_action(
     return None
 
 
+def observations_at(inspector: Inspector, states: Sequence[GlobalState], number: int) -> Observations:
+    """Evaluate the properties on the step that leads to ``states[number]``, and then on that state."""
+    state = states[number]
+    return inspector.of_step(states[max(number - 1, 0)], state) + inspector.of_state(state)
+
+
 def _first_violation(
     system: System, states: Sequence[GlobalState], prop: Property | None, recorded: str | None = None
 ) -> tuple[int, str] | tuple[None, None]:
@@ -477,11 +483,8 @@ def _first_violation(
     inspector = Inspector([prop])
 
     def violations(start: int) -> Iterator[tuple[int, str]]:
-        for number, state in enumerate(states[start:], start):
-            for observation in (
-                *inspector.of_step(states[max(number - 1, 0)], state),
-                *inspector.of_state(state),
-            ):
+        for number in range(start, len(states)):
+            for observation in observations_at(inspector, states, number):
                 yield number, observation.message
 
     first = next(violations(0), None)
