@@ -47,9 +47,12 @@ if TYPE_CHECKING:
 FORMAT_VERSION = 7
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 
-SINCE_VERSION_4 = ("title", "captions", "property_source", "unbounded")
-SINCE_VERSION_5 = ("abridged", "settled")
-OPTIONAL_FIELDS = {4: SINCE_VERSION_4, 5: SINCE_VERSION_5, 6: ("fixed",), 7: ("defaults",)}
+OPTIONAL_FIELDS = {
+    4: ("title", "captions", "property_source", "unbounded"),
+    5: ("abridged", "settled"),
+    6: ("fixed",),
+    7: ("defaults",),
+}
 """A trace is written as the oldest version from 3 on that has its fields, so that more readers accept it."""
 
 MAX_UNABRIDGED_STEPS = 200

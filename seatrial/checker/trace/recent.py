@@ -40,10 +40,10 @@ def remember(report: Json) -> None:
     """
     with suppress(OSError):
         traces = {}
-        for identifier, trace in _traces_in(report):
-            file = recent_file(identifier, is_fixed=bool(trace.get("fixed")))
+        for trace in _traces_in(report):
+            file = recent_file(trace["id"], is_fixed=bool(trace.get("fixed")))
             traces[file] = trace
-            earlier = recall(identifier)
+            earlier = recall(trace["id"])
             if earlier and not (earlier.get("defaults") or earlier.get("fixed") or trace.get("fixed")):
                 # The id may also mean the story of an earlier release, so it must keep that story's warning.
                 traces[file] = {key: value for key, value in trace.items() if key != "defaults"}
@@ -63,9 +63,9 @@ def _is_whole(content: Json) -> bool:
     return False
 
 
-def _traces_in(content: Json) -> Iterator[tuple[str, Json]]:
+def _traces_in(content: Json) -> Iterator[Json]:
     if _is_whole(content):
-        yield content["id"], content
+        yield content
         return
     if isinstance(content, dict):
         content = list(content.values())

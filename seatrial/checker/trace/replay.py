@@ -301,14 +301,16 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
         trace = evolve(trace, property=next((prop.name for prop in added), trace.property))
     elif trace.settled:
         scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario, system)))
-    candidates = (None,) if trace.property == DEADLOCK else find_properties(scenario, trace.property)
+    if trace.property == DEADLOCK:
+        return _replay_system(trace, scenario, system, None)
+    candidates = find_properties(scenario, trace.property)
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
-        replays = [_replay(evolve(trace, property=prop.name), variant) for prop in candidates if prop]
+        replays = [_replay(evolve(trace, property=prop.name), variant) for prop in candidates]
         return max(
             replays, key=lambda replayed: (replayed.finding == trace.finding, replayed.finding is not None)
         )
     prop = candidates[0]
-    trace = evolve(trace, property=DEADLOCK if prop is None else prop.name)  # as the scenario spells it
+    trace = evolve(trace, property=prop.name)  # as the scenario spells it
     return _replay_system(trace, scenario, system, prop)
 
 
@@ -379,9 +381,7 @@ def _replay_system(
 ) -> Replay:
     """Take a trace's actions on a system that is already built, and check `prop`, or deadlock if None."""
     try:
-        run, states = _decode_run(
-            scenario, system, trace.actions, trace.steps, is_bounded=not trace.unbounded
-        )
+        run, states = _decode_run(trace, scenario, system)
     except NotPossible:
         check_known(scenario, system, trace.actions)
         raise
@@ -391,8 +391,10 @@ def _replay_system(
         others = [other for other in scenario.properties if other.name != prop.name]
         scenario = evolve(scenario, properties=(*others, prop))
     steps = steps_of(system, run, abridge=trace.abridged)
-    replayed = Replay(evolve(trace, steps=steps), scenario, system, run, None, None)
-    replayed = evolve(replayed, is_earlier_model=scenario.is_outdated(scenario.from_stored(trace.parameters)))
+    is_outdated = scenario.is_outdated(scenario.from_stored(trace.parameters))
+    replayed = Replay(
+        evolve(trace, steps=steps), scenario, system, run, None, None, is_earlier_model=is_outdated
+    )
     if isinstance(prop, LivenessProperty):
         return _replay_liveness(replayed, prop)
     if trace.loop is not None:
@@ -405,26 +407,23 @@ def _replay_system(
 
 
 def _decode_run(
-    scenario: Scenario,
-    system: System,
-    actions: Sequence[Mapping[str, Any]],
-    steps: Sequence[Step] = (),
-    *,
-    is_bounded: bool = True,
+    trace: Trace, scenario: Scenario, system: System
 ) -> tuple[tuple[Action, ...], list[GlobalState]]:
-    """Return the actions that a trace names, and the states between them. Errors quote its `steps`."""
+    """Return the actions that a trace names, and the states between them. Errors quote its steps."""
     run, states = [], [system.initial()]
     static_actions = cache(partial(_static_actions, system))
-    for number, encoded in enumerate(actions, start=1):
+    for number, encoded in enumerate(trace.actions, start=1):
         static = static_actions(str(encoded.get("kind"))).get(canonical(encoded))
         action = static or _find_action(scenario, system, states[-1], encoded)
         result = None if action is None else system.step(states[-1], action)
         after, exceeded_bounds = result or (None, ())
-        if action is None or after is None or (exceeded_bounds and is_bounded):
+        if action is None or after is None or (exceeded_bounds and not trace.unbounded):
             if action is None and "choices" in encoded:
                 reason = f"it cannot choose {canonical(encoded['choices'])} now"
             elif action is None:
-                sentence = steps[number - 1].sentence if len(steps) == len(actions) else None
+                sentence = (
+                    trace.steps[number - 1].sentence if len(trace.steps) == len(trace.actions) else None
+                )
                 recorded = (
                     f'the step was recorded as "{sentence}"'
                     if sentence

@@ -33,7 +33,8 @@ def check_names(
     """
     model = scenario.partition("@")[0]
     references = [split_reference(current_reference(name)) for name in (model, mutant or "") if ":" in name]
-    references += [_outermost(current_reference(name)) for name in (added,) if name is not None]
+    if added is not None:
+        references.append(_outermost(current_reference(added)))
     for module, attribute in references:
         if is_path(module) or not module or not attribute:
             raise WrongUsage(
