@@ -131,7 +131,7 @@ class _Slicer:
         oracle: Oracle,
         max_effort: int,
         *,
-        pinned: Collection[int] = (),
+        pinned: Collection[int],
     ) -> None:
         self._pinned = pinned
         self._system, self._run, self._fixed, self._oracle = system, run, fixed, oracle

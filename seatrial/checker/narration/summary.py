@@ -18,7 +18,7 @@ from seatrial.checker.narration.description import Describer
 from seatrial.checker.narration.folding import captioned_spans, chapter_label
 from seatrial.checker.narration.narrative import Chapter, Moment, ProcessView, StateView, picture_after
 from seatrial.checker.narration.narrator import Narrator, chapters_of, explanations
-from seatrial.checker.narration.slicing import Slice, slice_of, take_unbounded
+from seatrial.checker.narration.slicing import Slice, slice_of
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.picture import Picture
@@ -36,6 +36,10 @@ MAX_TITLE_LENGTH = 64
 
 LONG_PHASE, LONG_PHASE_WITH_MILESTONES = 4, 10
 """A phase with more steps is split, even if no key step suggests where."""
+
+
+Panels = Mapping[int, tuple[str, str]]
+"""The label and the title of each panel of a published figure, by the panel's last step."""
 
 
 @frozen
@@ -162,7 +166,7 @@ def summarize(replayed: Replay) -> Summary:
         is_folded=_is_folded(events),
         length=len(replayed.run),
         kept=reduced.numbers,
-        omitted=tuple(sorted({*range(1, len(replayed.run) + 1)} - {*reduced.numbers})),
+        omitted=tuple(sorted({*whole.numbers} - {*reduced.numbers})),
         exceeded=reduced.exceeded,
         is_verified=reduced.is_verified,
         is_minimal=reduced.is_minimal,
@@ -177,11 +181,10 @@ class _Event:
     """A kept step with the information that places and titles phases."""
 
     step: KeptStep
-    kind: str
     milestone: str | None
     is_key: bool
     moment: Moment
-    is_highlight: bool = False
+    is_highlight: bool
 
     @property
     def headline(self) -> str:
@@ -210,21 +213,19 @@ def _chapters(replayed: Replay, events: Sequence[_Event], loop: int | None) -> S
     ]
 
 
-def _figure_panels(replayed: Replay) -> Mapping[int, tuple[str, str]]:
-    """If the run matches a published figure, map each panel's last step to the panel's label and title."""
+def _figure_panels(replayed: Replay) -> Panels:
+    """Return the panels of the published figure that the run matches, if any."""
     if replayed.trace.captions or replayed.trace.loop is not None:
         return {}
     run = [state.locals for state in states_of(replayed.system, replayed.run)]
     return dict(hook(replayed.scenario.description, "figure_panels")(run))
 
 
-def _figure_chapters(
-    events: Sequence[_Event], panels: Mapping[int, tuple[str, str]]
-) -> Iterator[tuple[str, Chapter]]:
+def _figure_chapters(events: Sequence[_Event], panels: Panels) -> Iterator[tuple[str, Chapter]]:
     """Yield the labelled panels of a published figure, and then the rest of the run without a label."""
     for start, end in pairwise([0, *sorted({*panels, len(events)})]):
         label, title = panels.get(end) or ("", _title(events[start:end]))
-        yield label, Chapter(start, end, title, (), repeats=False)
+        yield label, Chapter(start, end, title)
 
 
 def _phases(
@@ -232,7 +233,7 @@ def _phases(
     events: Sequence[_Event],
     states: Sequence[GlobalState],
     loop: int | None,
-    panels: Mapping[int, tuple[str, str]],
+    panels: Panels,
 ) -> Iterator[Phase]:
     describer = Describer(replayed.scenario)
     if panels:
@@ -243,16 +244,16 @@ def _phases(
     for label, chapter in labelled:
         local_states = states[chapter.end].locals
         compared = zip(replayed.system.processes, local_states, states[chapter.start].locals, strict=True)
-        moments = [event.moment for event in events[chapter.start : chapter.end]]
+        in_phase = events[chapter.start : chapter.end]
         yield Phase(
             label=label,
             title=chapter.title,
-            steps=tuple(event.step for event in events[chapter.start : chapter.end]),
+            steps=tuple(event.step for event in in_phase),
             states=tuple(describer.state(*local) for local in compared),
             local_states=local_states,
             cuts=describer.cuts(local_states),
             repeats=chapter.repeats,
-            picture=picture_after(moments) or describer.picture(local_states),
+            picture=picture_after([event.moment for event in in_phase]) or describer.picture(local_states),
             details=chapter.details,
         )
 
@@ -277,7 +278,7 @@ def _events(
         milestone = highlights.get(index + 1) or _milestone(replayed, states[index], states[index + 1])
         is_fault = system.is_fault(action) or action.kind in repairs or _fails(moments[index], moment)
         is_key = milestone is not None or is_fault or is_faulty or index == len(run) - 1
-        yield _Event(step, action.kind, milestone, is_key, moment, index + 1 in highlights)
+        yield _Event(step, milestone, is_key, moment, index + 1 in highlights)
 
 
 def _first_difference(correct: System, run: Sequence[Action], states: Sequence[GlobalState]) -> int | None:
@@ -285,7 +286,7 @@ def _first_difference(correct: System, run: Sequence[Action], states: Sequence[G
     if correct.initial() != states[0]:
         return None
     for index, (action, (before, after)) in enumerate(zip(run, pairwise(states), strict=True)):
-        result = take_unbounded(correct, before, action) if action in correct.candidates(before) else None
+        result = correct.step(before, action) if action in correct.candidates(before) else None
         if result is None or result[0] != after:
             return index
     return None
@@ -321,7 +322,7 @@ def _routine_split(last: _Event, following: _Event) -> _Split:
     """Return the priority of splitting a long phase between two steps, where no key step suggests a split."""
     if last.step.actors != following.step.actors:
         return _Split.NEW_ACTOR
-    return _Split.NEW_ACTION_KIND if last.kind != following.kind else _Split.ANYWHERE
+    return _Split.NEW_ACTION_KIND if last.moment.kind != following.moment.kind else _Split.ANYWHERE
 
 
 def _boundaries(events: Sequence[_Event], loop_start: int) -> list[int]:
