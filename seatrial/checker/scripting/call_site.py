@@ -3,7 +3,6 @@
 import ast
 import builtins
 import inspect
-import linecache
 from collections import ChainMap
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
@@ -13,6 +12,8 @@ from types import FrameType
 from typing import Any
 
 from attrs import frozen
+
+from seatrial.support._syntax import syntax_of
 
 _COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 
@@ -94,7 +95,7 @@ def find_call_site() -> CallSite | None:
             return None
         if package == "seatrial":
             continue
-        positions = _positions("".join(linecache.getlines(file)))
+        positions = _positions(syntax_of(file))
         if line not in positions:
             return CallSite(file, line, depth, {})
         block, index = positions[line]
@@ -111,12 +112,8 @@ def _variables(frame: FrameType) -> ChainMap[str, Any]:
 
 
 @lru_cache(16)
-def _positions(source: str) -> dict[int, tuple[list[ast.stmt], int]]:
+def _positions(tree: ast.Module) -> dict[int, tuple[list[ast.stmt], int]]:
     """Map each line number to its innermost statement, as the enclosing block and an index into it."""
-    try:
-        tree = ast.parse(source)
-    except SyntaxError:  # the file has changed
-        return {}
     by_line = {}
     for parent in ast.walk(tree):
         for _, block in ast.iter_fields(parent):
