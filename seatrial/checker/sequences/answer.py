@@ -3,25 +3,20 @@
 from collections.abc import Collection, Iterator, Sequence
 
 from seatrial.checker.search.verdict import Verdict
-from seatrial.checker.sequences.graph import Graph, Settled, failure_model_of
+from seatrial.checker.sequences.graph import Graph, Path, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Row, Survival, in_order
 from seatrial.core._caveat import Caveat, CaveatKind
 from seatrial.support.text import Identifier, joined, say
 
 
-def survival_of(
-    graph: Graph, events: int, goals: Sequence[str], verdict: Verdict, covered: int | None = None
-) -> Survival:
+def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -> Survival:
     """Return what the system survives, judged by `goals`, after a search of up to `events` incidents.
 
-    `covered` is the length up to which every sequence was searched. It is computed from the graph by default,
-    and must be given if the graph also has findings of another search.
+    `covered` is the length up to which every sequence was searched.
     """
     case = graph.case
     model = failure_model_of(case)
-    if covered is None:
-        covered = covered_events(graph, events, verdict)
     statuses = dict.fromkeys(model.goals, "unchecked")
     for goal in goals:
         is_met = first_outage(graph, [goal]) is None
@@ -45,13 +40,13 @@ def survival_of(
     return Survival(
         covered,
         _tolerated(graph, covered, goals) if goals else {},
-        None if outage is None else _incidents(outage),
+        None if outage is None else _incidents(outage.run),
         None if outage is None else outage.outage,
         statuses,
         table=table,
         tolerated_by_goal={goal: _tolerated(graph, covered, [goal]) for goal in goals},
         left_out=tuple(goal for goal in model.goals if goal not in goals),
-        interruption=_interruption(graph, model.interim_goal.name),
+        interruption=_interruption(interrupted, model.interim_goal.name) if interrupted else None,
         violation=_violation(graph),
         assumptions=tuple(model.assumptions(values, is_new=is_new)),
         remarks=tuple(remarks),
@@ -69,7 +64,7 @@ def _lapses(graph: Graph, table: Sequence[Row]) -> Iterator[str]:
     for name, (run, message) in graph.lapses.items():
         if name in violated:
             continue
-        events = [incident.text for _, incident in run.incidents]
+        events = _incidents(run)
         rows = [row for row in table if len(events) == 1 and events[0] in row.events]  # of single failures
         effects = (effect for row in rows for effect in row.effects.values() if effect.seconds)
         waits = [say("{}: {}", effect.heading, effect.text) for effect in effects]
@@ -94,20 +89,19 @@ def _fails(state: Settled | None, goals: Collection[str]) -> bool:
     return state is not None and any(goal in state.failures for goal in goals)
 
 
-def _incidents(state: Settled) -> tuple[str, ...]:
-    return tuple(incident.text for _, incident in state.run.incidents)
+def _incidents(run: Path) -> tuple[str, ...]:
+    return tuple(incident.text for _, incident in run.incidents)
 
 
-def _interruption(graph: Graph, goal: str) -> Finding | None:
-    state = first_outage(graph, [goal])
-    return None if state is None else Finding(goal, _incidents(state), state.failures[goal].message)
+def _interruption(state: Settled, goal: str) -> Finding:
+    return Finding(goal, _incidents(state.run), state.failures[goal].message)
 
 
 def _violation(graph: Graph) -> Finding | None:
-    state = next((state for state in graph.states if state.violation), None)
-    if state is None or state.violation is None:
-        return None
-    return Finding(state.violation.property, _incidents(state), state.violation.message)
+    for state in graph.states:
+        if state.violation:
+            return Finding(state.violation.property, _incidents(state.run), state.violation.message)
+    return None
 
 
 def covered_events(graph: Graph, events: int, verdict: Verdict) -> int:

@@ -339,9 +339,8 @@ def _report(search: _Search, events: int, goals: Sequence[str], never: Collectio
         covered = min(covered, covered_events(graph, events, result.verdict))
     if result.verdict is Verdict.HOLDS and not graph.edges:
         raise WrongUsage("--events has no failure to try in this cluster; allow more kinds of failure")
-    survival = survival_of(graph, events, goals, result.verdict, covered)
+    survival = survival_of(graph, events, goals, covered)
     failed = [goal for goal, status in survival.goals.items() if status == "violated"]
-    is_complete = result.verdict is Verdict.HOLDS
     primary_verdict = result.verdict
     result = evolve(
         result, evaluated=frozenset(graph.inspector.evaluated), witnesses=dict.fromkeys(graph.witnesses, "")
@@ -355,7 +354,7 @@ def _report(search: _Search, events: int, goals: Sequence[str], never: Collectio
         )
         violated = tuple(dict.fromkeys((violation.property, *failed)))
         result = evolve(result, verdict=Verdict.VIOLATED, violation=violation, violated=violated)
-    elif is_complete and unexercised:
+    elif primary_verdict is Verdict.HOLDS and unexercised:
         result = evolve(result, verdict=Verdict.VACUOUS)
     return Report(
         case,
