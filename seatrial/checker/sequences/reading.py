@@ -14,6 +14,7 @@ from types import CodeType, FunctionType
 
 from seatrial.core.incidents import FieldKind
 from seatrial.objects.inspection.bytecode import enclosing_variables
+from seatrial.support._syntax import syntax_of
 from seatrial.support.platform import predates_process
 
 Scope = dict[str, FieldKind]
@@ -40,8 +41,8 @@ def fields_read(function: object, kinds: Mapping[str, FieldKind]) -> set[str] | 
         return None
     code = function.__code__
     linecache.checkcache(code.co_filename)
+    module = syntax_of(code.co_filename)
     try:
-        module = ast.parse("".join(linecache.getlines(code.co_filename)))
         compiled = compile(module, code.co_filename, "exec", dont_inherit=True)
     except SyntaxError:
         return None
