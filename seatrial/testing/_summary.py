@@ -180,9 +180,9 @@ def _describe_scope(group: Group) -> Iterator[str]:
             steps = plural(_total(series, "steps"), "step")
             yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
     if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
-        runs = _total(samples, "runs")
+        more_runs = _total(samples, "runs")
         recoveries = _total(samples, "recoveries")
-        yield f"sampled with the built-in properties: {runs} more runs, {recoveries} with a recovery"
+        yield f"sampled with the built-in properties: {more_runs} more runs, {recoveries} with a recovery"
     if others := _names(group, "also sampled"):
         yield f"also sampled, for the mutant's features: {', '.join(others)}"
     faults = [stats.get("faults off", ()) for stats in group]

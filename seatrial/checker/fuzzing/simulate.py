@@ -265,7 +265,7 @@ def simulate(
     _check_goals(case, selected_goals, never)
     check_weights(case.system, plan.weights, case.name)
     never = {*never, *disabled_kinds(plan.weights), *other_goals}
-    shortened = None
+    shortened, trace = None, None
     identity: dict[str, Json] = {
         "scenario": case.name,
         "mutant": case.mutant,
