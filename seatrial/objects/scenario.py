@@ -320,7 +320,7 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         source=source,
         scope=system.scope,
         is_ordered=system.ordered,
-        classes={name: type(process) for name, process in system.participants.items()},
+        classes=system.classes,
         action_kinds=frozenset(kind_names(system).values()),
         impossible_kinds=impossible_kinds,
         peerless_kinds=kinds_without_peers(system),
@@ -392,7 +392,7 @@ class _Compiled(CoreScenario):
 
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)
-        classes = {type(process) for process in objects.participants.values() if isinstance(process, Process)}
+        classes = {cls for cls in objects.classes.values() if issubclass(cls, Process)}
         handlers = {
             (cls, name): label for cls in classes for name, label in remote_only_handlers(cls).items()
         }

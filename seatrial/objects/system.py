@@ -213,6 +213,8 @@ class System:
             self._add(name, given)
         if not self.participants:
             raise WrongUsage("the system has no process; pass at least one, as in System(lock=Lock())")
+        self.classes: dict[str, type] = {name: type(process) for name, process in self.participants.items()}
+        """The class of each process, by name."""
         self.budgets = Budgets(budgets, self._owners())
         self.faults = self.budgets.totals
         self.environment = ENVIRONMENT
@@ -230,10 +232,8 @@ class System:
         """The shared objects that each process can reach."""
         self._aliased_fields = self._find_aliased_fields()
         if self.faults["crashes"]:
-            check_durable_syntax(list(dict.fromkeys(map(type, self.participants.values()))))
-        self.optional = {
-            name: tuple(optional_fields(type(process))) for name, process in self.participants.items()
-        }
+            check_durable_syntax(list(dict.fromkeys(self.classes.values())))
+        self.optional = {name: tuple(optional_fields(cls)) for name, cls in self.classes.items()}
         self.field_order = {name: self._field_order(name) for name in self.participants}
         """The order of the fields in ``vars(process)``, unless a step changes it."""
         self.resets: dict[str, Reset] = {}
@@ -291,9 +291,9 @@ class System:
     def _owners(self) -> dict[str, list[str]]:
         """Return the processes that each name of a process, list or class stands for."""
         owners: dict[str, list[str]] = {}
-        for name, process in self.participants.items():
-            if not isinstance(process, Shared):
-                classes = [base.__name__ for base in type(process).__mro__ if base not in Participant.__mro__]
+        for name, cls in self.classes.items():
+            if not issubclass(cls, Shared):
+                classes = [base.__name__ for base in cls.__mro__ if base not in Participant.__mro__]
                 for owner in dict.fromkeys([name, *classes]):
                     owners.setdefault(owner, []).append(name)
         groups = {group: [*names] for group, names in self.groups.items() if {*names} <= owners.keys()}
@@ -335,7 +335,7 @@ class System:
                 try:
                     freezer.freeze(value, f"{current}.{field}")
                 except ModelError as error:
-                    raise WrongUsage(f"{error}{class_location(type(self.participants[current]))}") from None
+                    raise WrongUsage(f"{error}{class_location(self.classes[current])}") from None
             reached = {other for other in freezer.names if isinstance(self.participants.get(other), Shared)}
             pending += reached - found
             found |= reached
@@ -362,7 +362,7 @@ class System:
         return common
 
     def _initial_state(self, name: str) -> State:
-        cls = type(self.participants[name])
+        cls = self.classes[name]
         values = {
             field: value for field, value in self._initial[name].items() if field not in self.wired[name]
         }
@@ -384,14 +384,12 @@ class System:
         return state_class(ProcessId(name), False, (), borrowed, self, freezer.has_aliases, *snapshots)  # noqa: FBT003  # a record
 
     def _find_handlers(self) -> dict[str, set[str]]:
-        is_sent = any(
-            "restart" in usage_of(type(process)).read_from_others for process in self.participants.values()
-        )
+        is_sent = any("restart" in usage_of(cls).read_from_others for cls in self.classes.values())
         # Unless a process sends it, ``restart`` is only the hook that runs after a crash.
         hooks = set() if is_sent else {"restart"}
         return {
-            name: set() if isinstance(process, Shared) else {*handler_names(type(process))} - hooks
-            for name, process in self.participants.items()
+            name: set() if issubclass(cls, Shared) else {*handler_names(cls)} - hooks
+            for name, cls in self.classes.items()
         }
 
     def _reference(self, name: str) -> Reference:
@@ -515,7 +513,7 @@ class System:
         for field in values:
             if field not in declared:
                 return ModelError(
-                    f"{name} sets {field}, which {type(self.participants[name]).__name__} does not declare "
+                    f"{name} sets {field}, which {self.classes[name].__name__} does not declare "
                     f"({suggest_name(field, declared)}); give it an initial value in the class or in __init__"
                 )
         deleted = next(field for field in declared if field not in values)
@@ -523,7 +521,7 @@ class System:
 
     def has_plain_fields(self, name: str) -> bool:
         """Return whether the fields of a process are plain items of its instance dictionary."""
-        cls, fields = type(self.participants[name]), (*self.start[name].names_, *self.wired[name])
+        cls, fields = self.classes[name], (*self.start[name].names_, *self.wired[name])
         return not any(hasattr(type(class_attribute(cls, field)), "__set__") for field in fields) and all(
             _HOOKS.isdisjoint(vars(base)) for base in user_bases(cls)
         )
@@ -581,8 +579,7 @@ class System:
         """
         by_name: dict[str, State] = {state.place_: state for state in states}
         views = {
-            name: _view(type(self.participants[name]), name, reads, keys[name] if keys else name)
-            for name in by_name
+            name: _view(self.classes[name], name, reads, keys[name] if keys else name) for name in by_name
         }
         processes = self.references | views if linked else self.references
         for name, view in views.items():

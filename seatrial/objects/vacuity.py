@@ -28,9 +28,9 @@ def kinds_without_arguments(system: System) -> list[str]:
     """Return the action kinds that no process can take, such as those that need a peer where it has none."""
     names = kind_names(system)
     possible = {
-        names[type(process), method]
-        for name, process in system.participants.items()
-        for method in step_methods(type(process))
+        names[cls, method]
+        for name, cls in system.classes.items()
+        for method in step_methods(cls)
         if next(choices_of(system, name, method), None) is not None
     }
     return sorted({*names.values()} - possible)
@@ -39,18 +39,18 @@ def kinds_without_arguments(system: System) -> list[str]:
 def kinds_without_peers(system: System) -> set[str]:
     """Return the action kinds that, in every process, use a field for which `System` found no process."""
     names, kinds = kind_names(system), defaultdict[str, list[bool]](list)
-    for name, process in system.participants.items():
+    for name, cls in system.classes.items():
         empty = {field for field, peers in system.wired_peers[name].items() if not peers}
-        for method in step_methods(type(process)):
-            function = unwrap(class_attribute(type(process), method))
+        for method in step_methods(cls):
+            function = unwrap(class_attribute(cls, method))
             fields = attributes_read(function)[0] if isinstance(function, FunctionType) else set()
-            kinds[names[type(process), method]].append(not empty.isdisjoint(fields))
+            kinds[names[cls, method]].append(not empty.isdisjoint(fields))
     return {kind for kind, uses in kinds.items() if all(uses)}
 
 
 def expects_messages(system: System, observers: Iterable[Callable[..., object]]) -> bool:
     """Return whether some method looks like a message handler. `observers` are the properties."""
-    classes = {type(process) for process in system.participants.values()}
+    classes = set(system.classes.values())
     methods = {function for cls in classes for _, function in functions_of(cls)}
     impossible = kinds_without_arguments(system)
     idle = {unwrap(class_attribute(*key)) for key, kind in kind_names(system).items() if kind in impossible}
@@ -72,7 +72,7 @@ def expects_messages(system: System, observers: Iterable[Callable[..., object]])
     known = _known_to_others(system)
 
     def is_handler(process: str, name: str) -> bool:
-        results = _results(class_attribute(type(system.participants[process]), name))
+        results = _results(class_attribute(system.classes[process], name))
         if name not in sent:
             return not results and name not in used
         if results - {"call"}:  # a call may be the sending of another message

@@ -28,7 +28,7 @@ def wire(name: str, field: str, processes: Mapping[str, Participant]) -> Any:
     """
     cls = type(processes[name])
     hint, owner, _ = fields_of(cls)[field]
-    classes = classes_by_name([*processes.values(), processes[name]])
+    classes = classes_by_name([*map(type, processes.values()), cls])
     scope = ChainMap(classes, dict(scope_of(owner)))
     remedy = f"give it a default or pass {cls.__name__}({field}=…){class_location(cls)}"
 

@@ -93,9 +93,9 @@ def user_bases(cls: type) -> list[type]:
     return [base for base in reversed(cls.__mro__[:-1]) if not is_internal(base.__module__)]
 
 
-def classes_by_name(processes: Iterable[object]) -> dict[str, type]:
-    """Return the classes and bases of some processes. The user's hide seatrial's, and later ones earlier."""
-    bases = [base for process in processes for base in type(process).__mro__]
+def classes_by_name(classes: Iterable[type]) -> dict[str, type]:
+    """Return some classes and their bases by name. The user's hide seatrial's, and later ones earlier."""
+    bases = [base for cls in classes for base in cls.__mro__]
     return {base.__name__: base for base in sorted(bases, key=lambda base: not is_internal(base.__module__))}
 
 

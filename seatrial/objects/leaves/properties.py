@@ -227,7 +227,7 @@ class _Fields(dict[str, Any]):
         self._wired = dict(zip(system.wired[name], columns.wired[name], strict=True))
         self._copies: dict[str, Any] = {}
         self._optional = system.optional[name]
-        self.view: Participant = object.__new__(type(system.participants[name]))
+        self.view: Participant = object.__new__(system.classes[name])
         object.__setattr__(self.view, "name_", str(name))
         set_fields(self.view, self)
         set_role(self.view, VIEW, self._read, learner.abandon)

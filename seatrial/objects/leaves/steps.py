@@ -81,7 +81,7 @@ class StepLearner:
             lesson = self._in_general(parts, event, choices, row)
         columns.check_cells()
         if lesson.patches and isinstance(event, Receive):
-            self._system.received.add((type(self._system.participants[process]), call_of(event).method))
+            self._system.received.add((self._system.classes[process], call_of(event).method))
         return lesson._replace(reads=reads + lesson.reads)
 
     def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:

@@ -264,8 +264,8 @@ class Binder:
         return [argument]
 
     def _user_classes(self, names: Collection[Argument]) -> set[type]:
-        processes = (process for name, process in self._system.participants.items() if name in names)
-        return {cls for process in processes for cls in type(process).__mro__} - {*Process.__mro__, Shared}
+        classes = (cls for name, cls in self._system.classes.items() if name in names)
+        return {base for cls in classes for base in cls.__mro__} - {*Process.__mro__, Shared}
 
     def _candidates(self, name: str) -> Sequence[Argument]:
         """Return the values that a parameter takes."""
@@ -366,12 +366,12 @@ class Binder:
             return None
         functions = layers(self._function)
         namespace = functions[-1].__globals__ if functions else {}
-        processes = self._system.participants.values()
-        classes = [cls for process in processes for cls in type(process).__mro__]
+        classes = self._system.classes.values()
+        bases = [base for cls in classes for base in cls.__mro__]
         local = {
             name: cls
-            for name, cls in classes_by_name(processes).items()
-            if not any(namespace.get(name) is other for other in classes)
+            for name, cls in classes_by_name(classes).items()
+            if not any(namespace.get(name) is base for base in bases)
         }
         # These may have been imported inside a function, or only for type checkers.
         fallback = {"InFlight": InFlight, "System": System, **vars(sys.modules[Sequence.__module__])}

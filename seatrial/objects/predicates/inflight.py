@@ -135,7 +135,7 @@ def _template(message: Message, system: System) -> InFlight | None:
 def _named(system: System, name: str) -> str:
     process = _ProcessName(name)
     process.name_ = str(name)
-    process.class_ = type(system.participants[name])
+    process.class_ = system.classes[name]
     hidden = {*system.field_order[name], *dir(process.class_)}.difference(dir(_ProcessName))
     process.__dict__ = SealedFields(dict.fromkeys(hidden), process.__getattr__)
     return process

@@ -49,16 +49,12 @@ class Preflight:
     def validate(self, processes: Collection[str]) -> None:
         """Raise ModelError if the property, applied to these processes, would not check what it seems to."""
         check_runs_as_written(self.bodies, self._reachable)
-        participants = self._system.participants
+        classes = self._system.classes
         labels = [
-            thread_labels(type(participants[name]))
-            for name in processes
-            if "at" in self._system.start[name].names_
+            thread_labels(classes[name]) for name in processes if "at" in self._system.start[name].names_
         ]
         if labels and all(labels):  # otherwise `at` may be an ordinary field
-            known = sorted(
-                {label for process in participants.values() for label in thread_labels(type(process))}
-            )
+            known = sorted({label for cls in classes.values() for label in thread_labels(cls)})
             for label in sorted({label for body in self._reachable for label in _labels_tested(body)}):
                 if label not in known:
                     raise ModelError(f"no thread is ever at {label!r} ({suggest_name(label, known)})")
@@ -79,7 +75,7 @@ class Preflight:
                     reached.update(
                         other
                         for other, state in system.start.items()
-                        if following in state.names_ or hasattr(type(system.participants[other]), following)
+                        if following in state.names_ or hasattr(system.classes[other], following)
                     )
             found.extend([other for other in system.participants if other in reached and other not in found])
         return tuple(found)

@@ -145,7 +145,7 @@ class _Fields(dict[str, Any]):
 
     def __init__(self, views: CachedViews, key: Hashable, name: str) -> None:
         system, self._views, self.key, self._name = views.system, views, key, name
-        self.view: Participant = object.__new__(type(system.participants[name]))
+        self.view: Participant = object.__new__(system.classes[name])
         object.__setattr__(self.view, "name_", str(name))
         self._bits = {field: views.footprint.bit((key, field)) for field in system.start[name].names_}
         self._members = dict(item for base in type(self.view).__mro__[::-1] for item in vars(base).items())

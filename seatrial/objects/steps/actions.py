@@ -78,8 +78,7 @@ def compile_system(system: System) -> core.System:
 def fairness_of(system: System) -> Fairness:
     """Return the fairness of a system. Each action carries its own, as a subclass or mutant may change it."""
     description = "enabled @will and @timeout actions are eventually taken"
-    classes = {type(process) for process in system.participants.values()}
-    if any(is_strong(cls, method) for cls in classes for method in action_methods(cls)):
+    if any(is_strong(cls, method) for cls in system.classes.values() for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
     description += "; a @may action need never be taken"
     prefix = "messages arrive, and "
@@ -99,7 +98,7 @@ def kind_names(system: System) -> Mapping[tuple[type, str], str]:
 
     The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
     """
-    classes = {type(process) for process in system.participants.values()}
+    classes = set(system.classes.values())
     origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in step_methods(cls)}
     names = {}
     for (cls, method), origin in origins.items():
@@ -121,9 +120,9 @@ def _method_kinds(
     names = kind_names(system)
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
-    for process, instance in system.participants.items():
-        for method in step_methods(type(instance)):
-            kind = names[type(instance), method]
+    for process, cls in system.classes.items():
+        for method in step_methods(cls):
+            kind = names[cls, method]
             kinds[kind] += _actions(system, reactions, process, method, kind, stutters)
     for kind, actions in kinds.items():
         description = f"a process: {kind.replace('-', ' ')}"
@@ -139,7 +138,7 @@ def _actions(  # noqa: PLR0917  # private
     stutters: dict[Hashable, Stutter],
 ) -> Iterator[Action]:
     """Yield an action for each choice of arguments and, for a thread, each position."""
-    cls = type(system.participants[process])
+    cls = system.classes[process]
     positions = getattr(action_methods(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
     strong = is_strong(cls, method)
@@ -221,7 +220,7 @@ def _interchangeable(system: System) -> tuple[tuple[ProcessId, ...], ...]:
     def are_alike(group: tuple[str, ...]) -> bool:
         variants = {
             (
-                type(system.participants[name]),
+                system.classes[name],
                 starts[name],
                 system.shared_objects[name],
                 system.budgets.signature(name),

@@ -30,7 +30,7 @@ class Argument:
 
 def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argument, ...]]:
     """Return every combination of arguments. Raises WrongUsage if they cannot be enumerated."""
-    cls = type(system.participants[process])
+    cls = system.classes[process]
     if any(
         isinstance(layer, staticmethod | classmethod | property) for _, layer in definitions_of(cls, method)
     ):
@@ -74,7 +74,7 @@ def _is_default(value: object, parameter: Parameter) -> bool:
 
 def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any, Mapping[str, Any]]:
     """Return the nearest annotation of a parameter, and the namespace in which to evaluate it."""
-    classes = classes_by_name(system.participants.values())
+    classes = classes_by_name(system.classes.values())
     for owner, layer in definitions_of(cls, method):
         if isinstance(layer, FunctionType):
             parameter = signature(layer, follow_wrapped=False).parameters.get(name)

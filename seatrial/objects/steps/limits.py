@@ -47,8 +47,8 @@ def _target(system: System, name: str) -> tuple[list[str], list[str]]:
     owner, *path = str(name).split(".")
     processes = system.groups.get(owner) or [
         process
-        for process, instance in system.participants.items()
-        if owner in {process, *(base.__name__ for base in type(instance).__mro__)}
+        for process, cls in system.classes.items()
+        if owner in {process, *(base.__name__ for base in cls.__mro__)}
     ]
     if not processes and owner not in system.groups:
         hint = suggest_name(owner, (*system.groups, "messages", "link", "copies"))

@@ -72,10 +72,10 @@ class Reactions:
 
     def __init__(self, system: System) -> None:
         self._system = system
-        for process in system.participants.values():
-            for name, method in action_methods(type(process)).items():
+        for cls in system.classes.values():
+            for name, method in action_methods(cls).items():
                 if iscoroutinefunction(method) or isasyncgenfunction(method):
-                    raise WrongUsage(f"{type(process).__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
+                    raise WrongUsage(f"{cls.__name__}.{name}: {NOT_PLAIN}{location_of(method)}")
         self._steppers = {name: Stepper(system, name) for name in system.participants}
         self._kept: list[dict[tuple[StepStates, Event], dict[Choices, Result]]] = [{}, {}]
         self._kept_size = 0
@@ -218,7 +218,7 @@ class Reactions:
         if result is None:
             return None
         if is_message:
-            system.received.add((type(system.participants[local.place_]), event.message.payload.method))
+            system.received.add((system.classes[local.place_], event.message.payload.method))
         if type(result) is not StepEffect:
             return self._passing((result, *states[1:]), (), owner)
         if is_action and result.is_idle:

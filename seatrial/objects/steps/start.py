@@ -116,8 +116,8 @@ class _Starts:
         self.constructed = compiled.initial_locals
         self.calls = [
             (ProcessId(name), [*map(partial(_call_of, method), choices_of(system, name, method))])
-            for name, process in system.participants.items()
-            for method in initial_methods(type(process))
+            for name, cls in system.classes.items()
+            for method in initial_methods(cls)
         ]
         parts = ((compiled.processes[0], Start()),)
         self.action = Action(KIND, parts, description="the system starts", fair=True, starts=True)
