@@ -8,7 +8,7 @@ from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
-from attrs import field, frozen
+from attrs import frozen
 
 from seatrial.core import system as core
 from seatrial.core._argument import Argument
@@ -328,19 +328,22 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
     )
 
 
-@frozen(repr=False)
+@frozen(repr=False, eq=False, kw_only=True)
 class _Compiled(CoreScenario):
-    """A compiled Python model. Any subclass of one of its process or shared classes can be a mutant."""
+    """A compiled Python model. Any subclass of one of its process or shared classes can be a mutant.
 
-    source: Any = field(default=None, eq=False)
-    scope: Scope | None = field(default=None, eq=False)
-    is_ordered: bool = field(default=False, eq=False)
-    classes: Mapping[str, type] = field(factory=dict, eq=False)
+    It is compared only by the fields of its base class.
+    """
+
+    source: Scenario
+    scope: Scope
+    is_ordered: bool
+    classes: Mapping[str, type]
     """The class of each process, by name."""
-    action_kinds: Collection[str] = field(default=(), eq=False)
-    impossible_kinds: tuple[str, ...] = field(default=(), eq=False)
-    peerless_kinds: Collection[str] = field(default=(), eq=False)
-    expects_messages: Callable[[], bool] = field(default=bool, eq=False)
+    action_kinds: Collection[str]
+    impossible_kinds: tuple[str, ...]
+    peerless_kinds: Collection[str]
+    expects_messages: Callable[[], bool]
 
     def not_required(self, values: Mapping[str, Any]) -> set[str]:
         unexpected = set() if self.expects_messages() else {"deliver"}
@@ -407,8 +410,7 @@ class _Compiled(CoreScenario):
 
         A property may observe the order of attributes, which must then be part of the state.
         """
-        if self.scope is not None:
-            self.scope.properties.extend(added)
+        self.scope.properties.extend(added)
 
     def adopt_mutant(self, protocol: type) -> type | None:
         if not issubclass(protocol, Participant):
