@@ -8,7 +8,7 @@ from typing import Any, TypeVar, overload
 from weakref import WeakKeyDictionary
 
 from seatrial.core.errors import WrongUsage
-from seatrial.objects.inspection.bytecode import enclosing_variables
+from seatrial.objects.inspection.bytecode import default_values, enclosing_variables
 from seatrial.objects.state.scope import per_check
 from seatrial.support.annotations import signature
 
@@ -180,7 +180,7 @@ def _layers(method: Any, name: str, seen: tuple[Any, ...] = ()) -> list[Any]:
     # Without functools.wraps, the original is in the wrapper's closure, defaults or attributes.
     held = [*attributes.values()]
     if isinstance(method, FunctionType):
-        held += [*(method.__defaults__ or ()), *(method.__kwdefaults__ or {}).values()]
+        held += default_values(method)
         held += enclosing_variables(method).values()
     seen = (*seen, method)
     for value in held:

@@ -33,6 +33,7 @@ from types import (
 from typing import Any, get_args
 
 from seatrial.objects.guard.memo_dicts import are_memo_entries, is_memo_of, may_rebind
+from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import facts_of
 from seatrial.objects.inspection.origin import (
     is_internal,
@@ -325,7 +326,7 @@ class ExternalState:
 
     def _visit_function(self, function: FunctionType) -> None:
         name = function.__name__
-        cells = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
+        cells = closure_cells(function)
         if not is_user_code(function.__code__, function.__globals__):
             wrapped = [*gc.get_referents(*cells.values()), getattr(function, "__wrapped__", None)]
             self._follow([value for value in wrapped if type(value) in {FunctionType, _CACHE}], name)

@@ -29,7 +29,7 @@ from types import (
 )
 from typing import Any, ForwardRef, Literal, Protocol
 
-from seatrial.objects.inspection.bytecode import enclosing_variables
+from seatrial.objects.inspection.bytecode import default_values, enclosing_variables
 from seatrial.objects.inspection.instructions import (
     ATTRIBUTE_LOADS,
     Instruction,
@@ -261,8 +261,7 @@ class Proof:
         code = original_code(function.__code__)
         namespace = function.__globals__
         module = str(namespace.get("__name__"))
-        held = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
-        held += enclosing_variables(function).values()
+        held = [*default_values(function), *enclosing_variables(function).values()]
         if _is_ours(module) and "__wrapped__" in vars(function):
             return [vars(function)["__wrapped__"]]
         if _is_ours(module) or _is_pure(module, code.co_name):

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from functools import cached_property, partial
-from types import CodeType, FunctionType, MethodType, ModuleType
+from types import CellType, CodeType, FunctionType, MethodType, ModuleType
 from typing import Any
 
 from attrs import field, frozen
@@ -27,10 +27,20 @@ def layers(value: Any) -> list[FunctionType]:
     return [own, *wrapped] if isinstance(own, FunctionType) else wrapped
 
 
+def closure_cells(function: FunctionType) -> dict[str, CellType]:
+    """Return the cells in the closure of a function, by the name of their variable."""
+    return dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
+
+
+def default_values(function: FunctionType) -> list[Any]:
+    """Return the defaults of a function's positional parameters, and then of its keyword-only ones."""
+    return [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
+
+
 def enclosing_variables(function: FunctionType) -> dict[str, Any]:
     """Return the values in the closure of a function, by name."""
     found = {}
-    for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
+    for name, cell in closure_cells(function).items():
         with suppress(ValueError):  # not assigned yet
             found[name] = cell.cell_contents
     return found

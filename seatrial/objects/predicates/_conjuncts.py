@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping
 from types import CodeType, FunctionType
 from typing import Any
 
+from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import nested_code
 from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.runtime.instrument import instrument
@@ -69,7 +70,7 @@ def _definition(module: ast.Module, code: CodeType) -> ast.FunctionDef | None:
 
 def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
     """Return a copy of a function that runs the split `code`, and checks only the conjunct with a number."""
-    cells = dict(zip(function.__code__.co_freevars, function.__closure__ or (), strict=True))
+    cells = closure_cells(function)
     closure = tuple(cells[name] for name in code.co_freevars)
     part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
     added = {_PART: number, _FRAGILE: (Iterator, defaultdict)}

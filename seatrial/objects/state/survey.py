@@ -22,7 +22,7 @@ from seatrial.objects.inspection.attribute_order import (
     may_format,
     may_observe_order,
 )
-from seatrial.objects.inspection.bytecode import enclosing_variables
+from seatrial.objects.inspection.bytecode import default_values, enclosing_variables
 from seatrial.objects.inspection.instructions import CONSTRUCTORS, facts_of
 from seatrial.objects.inspection.origin import is_generated, original_code
 from seatrial.objects.runtime.sets import original
@@ -232,8 +232,7 @@ class ModelSurvey:
                 modules.add(value)
                 used = sorted(facts.names & vars(value).keys())
                 variables.extend((attribute, vars(value)[attribute], level) for attribute in used)
-        defaults = (*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values())
-        self._queue.extend((value, reach, "default") for value in defaults)
+        self._queue.extend((value, reach, "default") for value in default_values(function))
 
 
 def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:

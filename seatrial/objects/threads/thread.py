@@ -15,6 +15,7 @@ from typing import Any
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.declarations.marks import definitions_of, mode_of
+from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import Op, instructions_of, results_of
 from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.state.survey import ModelSurvey
@@ -167,7 +168,7 @@ def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], li
     """
     code = original_code(method.__code__)
     resumable = Resumable(code, method.__globals__, is_thread=True)
-    closure = dict(zip(code.co_freevars, method.__closure__ or (), strict=True))
+    closure = closure_cells(method)
     positions: dict[str, int] = {}
     for position, stop in enumerate(resumable.stops, 1):
         if stop.label == DONE or positions.setdefault(stop.label, position) != position:
