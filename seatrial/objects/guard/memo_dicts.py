@@ -14,6 +14,7 @@ from enum import Enum
 from pathlib import Path
 from types import CodeType, FunctionType
 
+from seatrial.objects.inspection._source import variables_in
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_user_module
@@ -98,24 +99,22 @@ def _definitions(module: ast.Module) -> Iterator[tuple[Scope, ast.FunctionDef]]:
             )
 
 
-def _words(nodes: Iterable[ast.AST], context: type = ast.AST) -> list[str]:
-    """Return the variable names in some syntax trees, optionally only those in a context like `ast.Store`."""
-    names = (node for root in nodes for node in ast.walk(root) if isinstance(node, ast.Name))
-    return [node.id for node in names if isinstance(node.ctx, context)]
-
-
 def _is_private(name: str, definition: ast.FunctionDef, owner: Scope, module: ast.Module) -> bool:
     """Return whether a variable starts as a new dict, and only one function mentions it."""
     attributes = [node.attr for node in ast.walk(module) if isinstance(node, ast.Attribute)]
     strings = [node.value for node in ast.walk(module) if isinstance(node, ast.Constant)]
-    if name in attributes or name in strings or not _REFLECTION.isdisjoint([*_words([module]), *attributes]):
+    if (
+        name in attributes
+        or name in strings
+        or not _REFLECTION.isdisjoint([*variables_in([module]), *attributes])
+    ):
         return False
     if owner is definition:
         defaults = [*definition.args.defaults, *definition.args.kw_defaults]
         return all(isinstance(default, ast.Dict | ast.Constant | None) for default in defaults)
     created = re.compile(rf"{name}(: [^=]*)? = (\{{.*\}}|dict\(\))")
     assignments = [node for node in owner.body if isinstance(node, ast.Assign | ast.AnnAssign)]
-    outside = _words([owner]).count(name) - _words(definition.body).count(name)
+    outside = variables_in([owner]).count(name) - variables_in(definition.body).count(name)
     return outside == 1 and any(created.fullmatch(ast.unparse(node)) for node in assignments)
 
 
@@ -136,13 +135,13 @@ def _memoizes(definition: ast.FunctionDef, name: str, varying: Iterable[str]) ->
     `varying` names the variables besides its parameters that may differ between calls. The result must not
     depend on them.
     """
-    start = next((index for index, node in enumerate(definition.body) if name in _words([node])), 0)
+    start = next((index for index, node in enumerate(definition.body) if name in variables_in([node])), 0)
     before, parts = definition.body[:start], _lookup(definition.body[start:], name)
     if parts is None:
         return False
     key, computation = parts
     parameters = {node.arg for node in ast.walk(definition.args) if isinstance(node, ast.arg)}
-    assigned = _words(definition.body, ast.Store)
+    assigned = variables_in(definition.body, ast.Store)
     determined = _elements(key)
     for statement in before:  # as in ``key = (a, b)``
         match statement:
@@ -153,9 +152,9 @@ def _memoizes(definition: ast.FunctionDef, name: str, varying: Iterable[str]) ->
         bool(determined)
         and all(assigned.count(variable) == (variable not in parameters) for variable in determined)
         and {*determined}.isdisjoint(_bound(computation))
-        and inputs.intersection(_words(computation, ast.Load)) <= {*determined}
+        and inputs.intersection(variables_in(computation, ast.Load)) <= {*determined}
         and inputs.isdisjoint(_bound(computation))
-        and name not in _words(computation)
+        and name not in variables_in(computation)
         and not any(
             isinstance(node, ast.Yield | ast.YieldFrom | ast.Nonlocal) for node in ast.walk(definition)
         )
@@ -166,13 +165,13 @@ def _bound(statements: Sequence[ast.AST]) -> set[str]:
     """Return the variables that some statements assign, also by ``def``, ``except`` or a pattern."""
     nodes = (node for statement in statements for node in ast.walk(statement))
     names = (getattr(node, field, None) for node in nodes for field in ("name", "asname", "rest"))
-    return {*_words(statements, ast.Store), *filter(None, names)}
+    return {*variables_in(statements, ast.Store), *filter(None, names)}
 
 
 def _elements(key: ast.expr) -> list[str]:
     """Return the variables of a key that is one variable or a tuple of them; nothing for any other key."""
     elements = key.elts if isinstance(key, ast.Tuple) else [key]
-    return _words(elements) if all(isinstance(element, ast.Name) for element in elements) else []
+    return variables_in(elements) if all(isinstance(element, ast.Name) for element in elements) else []
 
 
 def _lookup(body: Sequence[ast.stmt], name: str) -> tuple[ast.expr, list[ast.AST]] | None:

@@ -16,6 +16,7 @@ from collections.abc import Iterator, Mapping
 from types import CodeType, FunctionType
 from typing import Any
 
+from seatrial.objects.inspection._source import find_definition, variables_in
 from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import nested_code
 from seatrial.objects.inspection.origin import original_code
@@ -40,7 +41,7 @@ def conjuncts_of(function: object) -> list[FunctionType]:
         is_current = _compiled(module, code) == code
     except SyntaxError:
         return []
-    definition = _definition(module, code) if is_current else None
+    definition = find_definition(module, code) if is_current else None
     if definition is None or not _are_independent(definition, function.__globals__):
         return []
     splitter = _Splitter()
@@ -59,15 +60,6 @@ def _compiled(module: ast.Module, code: CodeType) -> CodeType | None:
     return next((other for other in found if (other.co_name, other.co_firstlineno) == place), None)
 
 
-def _definition(module: ast.Module, code: CodeType) -> ast.FunctionDef | None:
-    for node in ast.walk(module):
-        if isinstance(node, ast.FunctionDef) and node.name == code.co_name:
-            first = node.decorator_list[0] if node.decorator_list else node
-            if first.lineno == code.co_firstlineno:
-                return node
-    return None
-
-
 def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
     """Return a copy of a function that runs the split `code`, and checks only the conjunct with a number."""
     cells = closure_cells(function)
@@ -80,12 +72,6 @@ def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
     return part
 
 
-def _names(node: ast.AST, context: type[ast.expr_context] = ast.expr_context) -> set[str]:
-    return {
-        name.id for name in ast.walk(node) if isinstance(name, ast.Name) and isinstance(name.ctx, context)
-    }
-
-
 def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) -> bool:
     """Return whether no conjunct of a function can change a local value that another one uses.
 
@@ -93,10 +79,10 @@ def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) 
     """
     nodes = [node for statement in definition.body for node in ast.walk(statement)]
     parameters = {node.arg for node in ast.walk(definition) if isinstance(node, ast.arg)}
-    local = {name for node in nodes if isinstance(node, ast.Assign) for name in _names(node, ast.Store)}
+    local = set(variables_in([node for node in nodes if isinstance(node, ast.Assign)], ast.Store))
     for node in nodes:
-        if isinstance(node, ast.For | ast.comprehension) and local & _names(node.iter):
-            local |= _names(node.target)
+        if isinstance(node, ast.For | ast.comprehension) and local.intersection(variables_in([node.iter])):
+            local.update(variables_in([node.target]))
     for node in nodes:
         if isinstance(node, ast.NamedExpr | ast.Yield | ast.YieldFrom):
             return False
@@ -107,10 +93,11 @@ def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) 
         if isinstance(node, ast.Attribute) and node.attr in _CHANGING_METHODS:
             return False
         if isinstance(node, ast.Call) and not _only_reads(node.func, namespace):
-            arguments = ast.Tuple([*node.args, *(keyword.value for keyword in node.keywords)])
-            if local & _names(node) or parameters & _names(arguments):  # a group is a local list too
+            arguments = variables_in([*node.args, *node.keywords])
+            # A parameter that holds a group is a local list too.
+            if local.intersection(variables_in([node])) or parameters.intersection(arguments):
                 return False
-    return {"all", "isinstance"}.isdisjoint([*namespace, *parameters, *_names(definition, ast.Store)])
+    return {"all", "isinstance"}.isdisjoint([*namespace, *parameters, *variables_in([definition], ast.Store)])
 
 
 def _only_reads(callee: ast.expr, namespace: Mapping[str, Any]) -> bool:
@@ -126,16 +113,12 @@ def _is_failure(statement: ast.stmt) -> bool:
     return is_constant or isinstance(value, ast.JoinedStr) or isinstance(statement, ast.Raise)
 
 
-def _statement(source: str) -> Any:
-    return ast.parse(source).body[0]
-
-
 def _are_shareable(targets: list[ast.expr]) -> ast.expr:
     """Return an expression that is true unless an assigned variable is an iterator or a `defaultdict`.
 
     One conjunct could change such a value for the next, merely by using it.
     """
-    names = sorted(_names(ast.Tuple(targets), ast.Store))
+    names = sorted(set(variables_in(targets, ast.Store)))
     tests = [f"not isinstance({name}, {_FRAGILE})" for name in names]
     return ast.parse(" and ".join(tests) or "True", mode="eval").body
 
@@ -202,5 +185,5 @@ def _unbound(loop: ast.For) -> list[ast.stmt]:
     """Return statements that unbind the variables of a skipped loop, so that a part which uses one fails."""
     targets = [node.target for node in ast.walk(loop) if isinstance(node, ast.For)]
     targets += [target for node in ast.walk(loop) if isinstance(node, ast.Assign) for target in node.targets]
-    names = sorted(_names(ast.Tuple(targets), ast.Store))
-    return [_statement(source) for name in names for source in (f"{name} = None", f"del {name}")]
+    names = sorted(set(variables_in(targets, ast.Store)))
+    return [statement for name in names for statement in ast.parse(f"{name} = None; del {name}").body]

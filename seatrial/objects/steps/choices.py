@@ -4,7 +4,6 @@ from collections.abc import Iterator, Mapping
 from enum import Enum
 from inspect import Parameter, unwrap
 from itertools import product
-from pathlib import Path
 from types import FunctionType, NoneType, SimpleNamespace, UnionType
 from typing import Any, Literal, Self, Union, get_args, get_origin, get_type_hints
 
@@ -13,6 +12,7 @@ from attrs import frozen
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.declarations.fields import classes_by_name
 from seatrial.objects.declarations.marks import definitions_of, local_types_of, marks_of, parameters_of
+from seatrial.objects.inspection.origin import location
 from seatrial.objects.process import Process
 from seatrial.objects.state.snapshot import Freezer
 from seatrial.objects.system import System
@@ -116,5 +116,4 @@ def _action_error(cls: type, method: str, problem: str) -> WrongUsage:
         (owner, layer) for owner, layer in definitions_of(cls, method) if isinstance(layer, FunctionType)
     ]
     code = [layer for owner, layer in definitions if owner is definitions[0][0]][-1].__code__
-    location = f"{Path(code.co_filename).name}, line {code.co_firstlineno}"
-    return WrongUsage(f"the action {cls.__name__}.{method} {problem} ({location})")
+    return WrongUsage(f"the action {cls.__name__}.{method} {problem} ({location(code)})")

@@ -4,11 +4,12 @@ import ast
 import linecache
 import re
 from collections.abc import Iterable, Iterator
-from pathlib import Path
 from types import CodeType
 from typing import Any
 
 from seatrial.core.errors import WrongUsage
+from seatrial.objects.inspection import origin
+from seatrial.objects.inspection._source import find_definition
 
 YIELDS = (ast.Yield, ast.YieldFrom)
 SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
@@ -22,18 +23,15 @@ def parse(code: CodeType, namespace: dict[str, Any]) -> ast.FunctionDef:
         module = ast.parse("".join(lines))
     except SyntaxError:  # a notebook cell with %magic or !shell lines
         module = ast.parse("".join(re.sub(r"^[%!?].*", "", line) for line in lines))
-    for node in ast.walk(module):
-        if isinstance(node, ast.FunctionDef) and node.name == code.co_name:
-            first = node.decorator_list[0] if node.decorator_list else node
-            if code.co_firstlineno in {node.lineno, first.lineno}:
-                return node
+    if definition := find_definition(module, code):
+        return definition
     raise thread_error(code, "its source is not available; define it with def in a file or a notebook cell")
 
 
 def thread_error(code: CodeType, problem: str, node: ast.AST | None = None) -> WrongUsage:
     """Return an error about a function, with its file and line."""
-    line = getattr(node, "lineno", code.co_firstlineno)
-    return WrongUsage(f"{code.co_qualname} ({Path(code.co_filename).name}, line {line}): {problem}")
+    line = getattr(node, "lineno", None)
+    return WrongUsage(f"{code.co_qualname} ({origin.location(code, line)}): {problem}")
 
 
 def generated_name(name: str) -> str:
