@@ -19,6 +19,8 @@ MAY, WILL, TIMEOUT, INITIALLY = "may", "will", "timeout", "initially"
 NOTHING: Any = None
 """The argument of a decorator that was written with empty parentheses."""
 
+VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
+
 _DESCRIPTORS = {staticmethod: "__func__", classmethod: "__func__", property: "fget", partialmethod: "func"}
 """The attribute in which each descriptor keeps its function."""
 
@@ -261,17 +263,14 @@ def parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
         own = signature(layer, follow_wrapped=False).parameters.values()
         for index, parameter in enumerate(own):
             is_bound = index < skipped and parameter.kind is not Parameter.KEYWORD_ONLY
-            if not (is_bound or parameter.name in fixed or parameter.kind in _VARIADIC):
+            if not (is_bound or parameter.name in fixed or parameter.kind in VARIADIC):
                 kind = parameter.kind if by_position else Parameter.KEYWORD_ONLY
                 found.setdefault(parameter.name, parameter.replace(kind=kind))
-        variadic = _VARIADIC.intersection(parameter.kind for parameter in own)
+        variadic = VARIADIC.intersection(parameter.kind for parameter in own)
         if not variadic:
             break
         by_position &= Parameter.VAR_POSITIONAL in variadic
     return found
-
-
-_VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
 
 
 def call_action(process: object, name: str, arguments: Mapping[str, Any]) -> Any:

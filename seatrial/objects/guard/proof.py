@@ -45,7 +45,7 @@ from seatrial.objects.inspection.origin import (
     original_code,
 )
 from seatrial.objects.runtime.sets import UnorderedDict
-from seatrial.objects.state.layout import is_library
+from seatrial.objects.state.layout import HEAP_TYPE, is_library
 
 _ATOMS = frozenset({type(None), bool, int, float, complex, str, bytes, range, object})
 
@@ -79,9 +79,9 @@ _KEYWORDS = {
 }
 _UNPROVABLE_OPS = frozenset({*_KEYWORDS, Op.UNKNOWN})
 
-_HARMLESS_SPECIAL_NAMES = frozenset(
-    f"__{name}__" for name in ("class", "contains", "getitem", "init", "len", "lt", "name", "post_init")
-)
+_HARMLESS_SPECIAL_NAMES = frozenset({
+    "__class__", "__contains__", "__getitem__", "__init__", "__len__", "__lt__", "__name__", "__post_init__",
+})  # fmt: skip
 _REFLECTIVE_NAMES = frozenset({
     "ag_code", "ag_frame", "cr_code", "cr_frame", "gi_code", "gi_frame",
     "defaults_", "reader_", "source_", "target_", "writer_",
@@ -93,7 +93,6 @@ _TYPE_TESTS = frozenset({
 """What the pure modules have, besides `type`, that treats a proxy differently without raising an error."""
 
 _PROXY_ATTRIBUTES = frozenset({"__class__", "_mapping", "mapping"})
-_HEAP_TYPE = 1 << 9
 _SETS = (set, frozenset, UnorderedDict)
 _DESCRIPTORS = (BuiltinFunctionType, MethodDescriptorType, MethodWrapperType, WrapperDescriptorType)
 
@@ -242,7 +241,7 @@ class Proof:
         """Return the metaclass, bases and members of a class, or nothing for a known pure class."""
         if _is_ours(cls.__module__) or _is_pure(cls.__module__, cls.__name__):
             self.notices_proxies |= cls.__name__ in _TYPE_TESTS
-            if cls.__flags__ & _HEAP_TYPE == 0 or hasattr(sys.modules[cls.__module__], cls.__name__):
+            if cls.__flags__ & HEAP_TYPE == 0 or hasattr(sys.modules[cls.__module__], cls.__name__):
                 return ()
         else:
             _require(is_user_module(getattr(sys.modules.get(cls.__module__), "__dict__", {"__name__": "_"})))

@@ -16,22 +16,10 @@ STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
 ORIGINALS: dict[int, CodeType] = {}
 """The original of each instrumented code object, by the id of the latter."""
 
-_INTERNAL = tuple(
-    f"seatrial.{package}."
-    for package in (
-        "_compat",
-        "checker",
-        "cli",
-        "core",
-        "objects",
-        "registry",
-        "render",
-        "support",
-        "teaching",
-        "testing",
-    )
-)
-
+_INTERNAL = (
+    "seatrial._compat.", "seatrial.checker.", "seatrial.cli.", "seatrial.core.", "seatrial.objects.",
+    "seatrial.registry.", "seatrial.render.", "seatrial.support.", "seatrial.teaching.", "seatrial.testing.",
+)  # fmt: skip
 _model_packages: set[str] = set()
 
 

@@ -14,6 +14,7 @@ from attrs import frozen
 
 from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.declarations.fields import classes_by_name
+from seatrial.objects.declarations.marks import VARIADIC
 from seatrial.objects.inspection.bytecode import layers
 from seatrial.objects.message import InFlight
 from seatrial.objects.process import Participant, Process, Shared
@@ -31,8 +32,6 @@ IN_FLIGHT = "in_flight"
 
 _PLACEHOLDER = re.compile(r".|.*\d")
 """Names such as ``a`` and ``n1``, which say nothing about the role of a process."""
-
-_VARIADIC = (Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD)
 
 
 @frozen(eq=False)
@@ -219,7 +218,7 @@ class Binder:
             and not self._positional
         ):
             return Binding({BEFORE: BEFORE, AFTER: AFTER}, 2), everyone
-        names = [name for name, parameter in self._parameters.items() if parameter.kind not in _VARIADIC]
+        names = [name for name, parameter in self._parameters.items() if parameter.kind not in VARIADIC]
         sides = [
             name
             for name in names
@@ -270,7 +269,7 @@ class Binder:
     def _candidates(self, name: str) -> Sequence[Argument]:
         """Return the values that a parameter takes."""
         parameter, hint = self._parameters[name], self._hints[name]
-        if parameter.kind in _VARIADIC:
+        if parameter.kind in VARIADIC:
             raise ModelError(
                 f"cannot bind {parameter}; name each parameter, and use functools.wraps in decorators"
             )

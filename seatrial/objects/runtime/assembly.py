@@ -26,8 +26,10 @@ _ENTRY, _LONG_FORM, _NO_LOCATION = 0x80, 14 << 3, 15 << 3
 _MAX_UNITS = 8
 """The number of code units that one entry can cover."""
 
-_ENDS = {"RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE"}
-_ALWAYS_JUMPS = {"JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT"}
+_NEVER_FALLS_THROUGH = {
+    "RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE",
+    "JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT",
+}  # fmt: skip
 _RESUMABLE = CO_GENERATOR | CO_COROUTINE | CO_ASYNC_GENERATOR
 
 
@@ -114,7 +116,7 @@ def _stack_problem(code: CodeType) -> str | None:
             op.opcode in dis.hasjrel and op.opname != "END_ASYNC_FOR"
         ):  # in 3.14 it has a target, but never jumps
             pending.append((op.argval, depth + dis.stack_effect(op.opcode, op.arg, jump=True)))
-        if op.opname not in _ENDS and op.opname not in _ALWAYS_JUMPS:
+        if op.opname not in _NEVER_FALLS_THROUGH:
             following = len(code.co_code) if op is ops[-1] else ops[indexes[offset] + 1].offset
             pending.append((following, depth + dis.stack_effect(op.opcode, op.arg, jump=False)))
     return None

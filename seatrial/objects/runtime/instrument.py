@@ -57,9 +57,9 @@ MAX_SWALLOWED = 100
 """After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""
 
 _PRODUCERS = {
-    *("LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR"),
-    *("CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET"),
-}
+    "LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR",
+    "CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET",
+}  # fmt: skip
 _UNAFFECTED_CONSUMERS = (
     "POP_",
     "STORE_FAST",

@@ -13,29 +13,22 @@ from seatrial.objects.runtime.attempt import running_attempt
 
 P = TypeVar("P", bound="Proxy")
 
-_NOT_FORWARDED = frozenset(
-    f"__{name}__"
-    for name in (
-        "class",
-        "class_getitem",
-        "del",
-        "getattribute",
-        "init",
-        "init_subclass",
-        "new",
-        "subclasshook",
-    )
-)
+_NOT_FORWARDED = frozenset({
+    "__class__", "__class_getitem__", "__del__", "__getattribute__", "__init__", "__init_subclass__",
+    "__new__", "__subclasshook__",
+})  # fmt: skip
+
 
 _OPERATORS: dict[str, Callable[[Any, Any], Any]] = {
     **{
-        f"__{name}__": getattr(operator, name)
-        for name in ("add", "eq", "ge", "gt", "le", "lt", "ne", "sub", "xor")
+        name: getattr(operator, name)
+        for name in (
+            "__add__", "__and__", "__eq__", "__ge__", "__gt__", "__le__", "__lt__", "__ne__", "__or__",
+            "__sub__", "__xor__",
+        )
     },
-    "__and__": operator.and_,
-    "__or__": operator.or_,
     "__ror__": lambda right, left: left | right,
-}
+}  # fmt: skip
 """Python prefers the method of a right operand whose class is a subclass, so it must see the real classes."""
 
 

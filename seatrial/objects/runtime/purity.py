@@ -17,9 +17,9 @@ from seatrial.objects.runtime.sets import FrozenStateSet, SetMirror, StateSet, h
 from seatrial.support.platform import is_idle_poller
 
 _IMPURE_MODULES = {
-    *("time", "posix", "nt", "io", "_io", "_socket", "socket", "select"),
-    *("_uuid", "_posixsubprocess", "_winapi", "resource"),
-}
+    "time", "posix", "nt", "io", "_io", "_socket", "socket", "select", "_uuid", "_posixsubprocess", "_winapi",
+    "resource",
+}  # fmt: skip
 _PURE_NAMES = {"fspath", "_path_normpath", "_path_splitroot", "_path_splitroot_ex", "text_encoding"}
 _IMPURE_NAMES = {
     "builtins": {"input"},
@@ -38,7 +38,7 @@ _TOOL_PACKAGES = {
     "inspect",
     "linecache",
 }
-_GUARDS = {f"seatrial.objects.guard.{name}" for name in ("monitor", "runner")}
+_GUARDS = {"seatrial.objects.guard.monitor", "seatrial.objects.guard.runner"}
 _IDENTITY_METHODS = {"__hash__", "__eq__", "__deepcopy__"}
 
 CHOICE_REMEDY = (

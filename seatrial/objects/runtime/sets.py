@@ -30,20 +30,22 @@ from seatrial.objects.runtime.attempt import (
 )
 from seatrial.objects.runtime.proxy import Proxy, target_of
 
-_INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
+_INSPECTORS = {
+    "seatrial.objects.state.snapshot",
+    "seatrial.objects.state.survey",
+    "seatrial.objects.guard.external",
+}
 """Modules that iterate during a call without showing the order to the model."""
 
-_OPERATORS = ("and", "or", "sub", "xor")
 _COMBINERS = (
-    *("copy", "union", "intersection", "difference", "symmetric_difference"),
-    *(f"__{side}{name}__" for name in _OPERATORS for side in ("", "r")),
-)
+    "copy", "union", "intersection", "difference", "symmetric_difference",
+    "__and__", "__rand__", "__or__", "__ror__", "__sub__", "__rsub__", "__xor__", "__rxor__",
+)  # fmt: skip
 ITEM_MUTATORS = ("add", "discard", "remove")
 MUTATORS = (
-    *(*ITEM_MUTATORS, "clear", "update"),
-    *("difference_update", "intersection_update", "symmetric_difference_update"),
-    *(f"__i{name}__" for name in _OPERATORS),
-)
+    *ITEM_MUTATORS, "clear", "update", "difference_update", "intersection_update",
+    "symmetric_difference_update", "__iand__", "__ior__", "__isub__", "__ixor__",
+)  # fmt: skip
 
 
 class StandIn(type):

@@ -19,7 +19,8 @@ SCALARS = frozenset({int, float, complex, str, bytes, tuple})
 CONTAINERS = frozenset({list, dict, set, deque, OrderedDict, defaultdict})
 
 _HOOKS = ("__reduce__", "__reduce_ex__", "__getstate__", "__setstate__", "__getnewargs__", "__new__")
-_HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
+HEAP_TYPE = 1 << 9
+_IMMUTABLE_TYPE = 1 << 8
 
 
 def is_library(module: object) -> bool:
@@ -84,7 +85,7 @@ layout_of: Callable[[type], Layout] = cache(Layout)
 
 def _is_native(cls: type) -> bool:
     """Return whether a class is implemented in C."""
-    if not cls.__flags__ & _HEAP_TYPE or cls.__flags__ & _IMMUTABLE_TYPE:
+    if not cls.__flags__ & HEAP_TYPE or cls.__flags__ & _IMMUTABLE_TYPE:
         return True
     return getattr(vars(cls).get("__new__"), "__self__", None) is cls
 
