@@ -312,8 +312,7 @@ def _prepare(cls: Any) -> None:
     for base in user_bases(cls):
         for name in (*vars(base), *class_annotations(base)):
             value = class_attribute(cls, name)
-            if name in RESERVED:
-                raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
+            _refuse_reserved(cls, name)
             if isinstance(value, Participant):
                 raise WrongUsage(
                     f"the default of {cls.__name__}.{name} is a process; write `{name}: "
@@ -325,6 +324,11 @@ def _prepare(cls: Any) -> None:
     if provider is not cls and not _has_own_constructor(provider):
         _inject(cls, "__init__", _inherited_constructor(cls))
     _adapt_special_methods(cls)
+
+
+def _refuse_reserved(cls: type, name: str) -> None:
+    if name in RESERVED:
+        raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
 
 
 _replaced: dict[type, dict[str, Any]] = {}
@@ -466,9 +470,7 @@ def _read_new(process: Participant, name: str) -> Any:
 
 
 def _write_new(process: Participant, name: str, value: Any) -> None:
-    if name in RESERVED:
-        cls = type(process)
-        raise WrongUsage(f"{cls.__name__}.{name} is a reserved name; rename it{class_location(cls)}")
+    _refuse_reserved(type(process), name)
     if value is UNKNOWN:
         get_fields(process).setdefault(name, value)
     else:
@@ -481,12 +483,6 @@ def missing_attribute(error: BaseException) -> str | None:
         return None
     names = [*map(str, object.__getattribute__(error.obj, "__dict__")), *handler_names(type(error.obj))]
     return f"{_process_name(error.obj)} has no {error.name} ({suggest_name(str(error.name), names)})"
-
-
-def as_model_error(error: BaseException) -> BaseException:
-    """Convert an AttributeError about a process to a `ModelError`, and return other errors unchanged."""
-    description = missing_attribute(error)
-    return error if description is None else ModelError(description)
 
 
 class Process(Participant):

@@ -313,7 +313,7 @@ class System:
                 values[field] = value = wire(name, field, self.participants)
                 freezer = Freezer()
                 snapshot = freezer.freeze(value)
-                self.wired_peers[name][field] = list(freezer.names)
+                self.wired_peers[name][field] = list(freezer.processes)
                 if field not in usage.assigned and (
                     isinstance(value, Participant) or field not in usage.mutated
                 ):
@@ -336,7 +336,9 @@ class System:
                     freezer.freeze(value, f"{current}.{field}")
                 except ModelError as error:
                     raise WrongUsage(f"{error}{class_location(self.classes[current])}") from None
-            reached = {other for other in freezer.names if isinstance(self.participants.get(other), Shared)}
+            reached = {
+                other for other in freezer.processes if isinstance(self.participants.get(other), Shared)
+            }
             pending += reached - found
             found |= reached
         return tuple(other for other in self.participants if other in found and other != name)
@@ -398,7 +400,7 @@ class System:
         for field in {*self.start[name].names_}.intersection(values) - usage_of(type(process)).assigned:
             freezer = Freezer()
             freezer.freeze(values[field])
-            if not freezer.object_ids() and not freezer.names:
+            if not freezer.object_ids() and not freezer.processes:
                 constants[field] = values[field]
         return Reference(process, dict.fromkeys(self.optional[name]) | values, constants, self.handlers[name])
 

@@ -108,5 +108,5 @@ def _known_to_others(system: System) -> Collection[str]:
             for choice in choices_of(system, name, method)
             for argument in choice
         )
-        known |= {*freezer.names, *(value.name for value in arguments if isinstance(value, Who))} - {name}
+        known |= {*freezer.processes, *(value.name for value in arguments if isinstance(value, Who))} - {name}
     return known

@@ -3,7 +3,7 @@
 import dataclasses
 import sys
 from collections import ChainMap
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import KW_ONLY, MISSING, InitVar
 from functools import cache, cached_property, partial
 from types import BuiltinFunctionType, FrameType, MemberDescriptorType
@@ -207,11 +207,10 @@ def _as_dataclass(cls: type, fields: Mapping[str, DeclaredField], *, init: bool)
     )
 
 
-def _constructor_of(cls: type) -> Any:
+@cache
+def constructor_of(cls: type) -> Any:
+    """Return the ``__init__`` that a dataclass with the same fields would have."""
     return _as_dataclass(cls, _collect(cls), init=True).__init__
-
-
-constructor_of: Callable[[type], Callable[..., None]] = cache(_constructor_of)
 
 
 def optional_fields(cls: type) -> Iterator[str]:

@@ -107,12 +107,16 @@ class Instruction:
         value: The name, constant or comparison that it refers to; for a jump, the offset of the target.
         loaded: The variable or attribute that it loads, or an empty string.
         span: The first and last line and column of its source.
+        opname: The name of its opcode, which depends on the Python version. Only this module may use it.
+        symbol: The text of its operand, such as the ``+`` of an `Op.OPERATOR`.
     """
 
-    __slots__ = ("_raw", "is_jump_target", "kind", "loaded", "offset", "span", "value")
+    __slots__ = ("_raw", "is_jump_target", "kind", "loaded", "offset", "opname", "span", "symbol", "value")
 
     def __init__(self, raw: dis.Instruction) -> None:
         self._raw, self.kind = raw, _KINDS.get(raw.opname, Op.UNKNOWN)
+        self.opname = raw.opname
+        self.symbol = raw.argrepr
         self.value: Any = raw.argval
         self.offset, self.is_jump_target = raw.offset, raw.is_jump_target
         self.span = raw.positions or dis.Positions()
@@ -120,11 +124,6 @@ class Instruction:
         if "LOAD_" in raw.opname and self.kind is not Op.CONSTANT:
             name = raw.argval[-1] if isinstance(raw.argval, tuple) else raw.argval  # 3.13 fuses two loads
             self.loaded = name if isinstance(name, str) else ""
-
-    @property
-    def opname(self) -> str:
-        """The name of its opcode, which depends on the Python version. Only this module may use it."""
-        return self._raw.opname
 
     @property
     def is_subscript(self) -> bool:
@@ -188,17 +187,12 @@ class Instruction:
     @property
     def family(self) -> str:
         """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
-        return self._raw.opname.partition("_")[0].lower()
-
-    @property
-    def symbol(self) -> str:
-        """The sign of an `Op.OPERATOR`, such as ``+``, or the text of an `Op.CONSTANT`."""
-        return self._raw.argrepr
+        return self.opname.partition("_")[0].lower()
 
     @property
     def is_called(self) -> bool:
         """Whether an `Op.GLOBAL` loads the function of a call."""
-        return "NULL" in self._raw.argrepr
+        return "NULL" in self.symbol
 
     @property
     def loads_method(self) -> bool:
@@ -208,7 +202,7 @@ class Instruction:
     @property
     def is_assertion(self) -> bool:
         """Whether it belongs to an assert statement, also after pytest has rewritten that."""
-        return "ASSERTION" in self._raw.opname or "AssertionError" in self._raw.argrepr
+        return "ASSERTION" in self.opname or "AssertionError" in self.symbol
 
     @property
     def stack_effect(self) -> int:

@@ -1,6 +1,6 @@
 """Run a step on one row, and find the columns that it has read and those that it changes."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from types import MappingProxyType
 from typing import NamedTuple
@@ -87,7 +87,6 @@ class StepLearner:
     def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
         """Return the `Lesson` of a step on the direct path. Raises DetourError if that cannot run it."""
         path = self._path
-        assert path is not None
         if not path.runner.is_open:
             raise UnsupportedError
         places = [(name, index) for name, own in parts.items() for index in range(len(own))]
@@ -161,9 +160,8 @@ class StepLearner:
                     columns.write_state(state, values)
                 names = tuple(name for state in result.states for name in exceeded(self._bounds, state))
                 patches.append(Patch(made, values, result.sends, names))
-        return Lesson([*self._all_columns(parts, row)], patches)
-
-    def _all_columns(self, processes: Iterable[str], row: Row) -> Iterable[ColumnRead]:
-        for name in processes:
-            for index in range(len(self._columns.fields[name])):
-                yield from self._columns.read(name, index, None, row)
+        reads: list[ColumnRead] = []
+        for name in parts:
+            for index in range(len(columns.fields[name])):
+                reads += columns.read(name, index, None, row)
+        return Lesson(reads, patches)

@@ -77,13 +77,12 @@ class Surroundings:
         """Return the process whose method an action calls, and the event. Return None if it calls none."""
         for index, (process, event) in enumerate(action.parts):
             if type(event) is With:
-                return action.parts[index + len(self._shared_in(action))][0], event.event
+                participants = self._system.participants
+                shared = {name for name, _ in action.parts if isinstance(participants.get(name), Shared)}
+                return action.parts[index + len(shared)][0], event.event
             if process in self._positions and not isinstance(without_choices(event), Dequeue | Drop | Passed):
                 return process, event
         return None
-
-    def _shared_in(self, action: Action) -> set[str]:
-        return {name for name, _ in action.parts if isinstance(self._system.participants.get(name), Shared)}
 
     def offers(self, number: int) -> Iterator[Offer]:
         """Yield the actions that a setting allows, in the order of `System.candidates`."""

@@ -8,12 +8,12 @@ from typing import Any, ClassVar, Self
 from attrs import frozen
 
 from seatrial.core.errors import ModelError, WrongUsage
-from seatrial.core.process import ANONYMOUS, Message, ProcessId
+from seatrial.core.process import ANONYMOUS, Message
 from seatrial.objects.message import InFlight
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.sealed import SealedFields
 from seatrial.objects.state.snapshot import ATOMS, Freezer, Thawer
-from seatrial.objects.steps.links import Links, in_flight
+from seatrial.objects.steps.links import in_flight
 from seatrial.objects.system import State, System
 
 
@@ -37,13 +37,8 @@ def messages_of(states: Iterable[State]) -> MessageList:
                 "messages and processes; remove the property, or check the model again"
             )
         if state.links_:
-            messages += _in_flight(ANONYMOUS if state.system_.mailbox else state.place_, state.links_)
+            messages += in_flight(ANONYMOUS if state.system_.mailbox else state.place_, state.links_)
     return MessageList(tuple(messages))
-
-
-@per_check
-def _in_flight(source: ProcessId, links: Links) -> tuple[Message, ...]:
-    return tuple(in_flight(source, links))
 
 
 class _ProcessName(str):

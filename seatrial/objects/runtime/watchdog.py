@@ -77,7 +77,7 @@ def call_with_timeout(function: Callable[[], Any], key: Hashable) -> Any:
         traceback = _first_interruption(error)
     if key is not None:
         traceback = _timeouts.setdefault(key, traceback)
-    raise _timeout(traceback)
+    raise CallTimeoutError(f"it does not end within {MAX_CALL_SECONDS:g} seconds").with_traceback(traceback)
 
 
 def _first_interruption(error: BaseException) -> TracebackType | None:
@@ -89,7 +89,3 @@ def _first_interruption(error: BaseException) -> TracebackType | None:
         error = error.__context__
     drop_calls_by_seatrial(error)
     return error.__traceback__
-
-
-def _timeout(traceback: TracebackType | None) -> TimeoutError:
-    return CallTimeoutError(f"it does not end within {MAX_CALL_SECONDS:g} seconds").with_traceback(traceback)

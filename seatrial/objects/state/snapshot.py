@@ -97,11 +97,6 @@ class Freezer:
         """The processes that the values refer to, by name."""
         self.has_aliases = False
 
-    @property
-    def names(self) -> list[str]:
-        """The names of the processes that the values refer to."""
-        return list(self.processes)
-
     def object_ids(self) -> Iterable[int]:
         """Return the ids of the mutable objects in the values."""
         return [*map(id, self.objects())] if self._shareable else self._numbers
@@ -533,32 +528,33 @@ class _Freezers(dict[type, Callable[[Freezer, Any], Any]]):
         return self[cls]
 
 
-_BUILT_IN_FREEZERS: dict[type, Callable[[Freezer, Any], Any]] = {
-    bool: lambda _, value: _YES if value else _NO,
-    float: lambda _, value: Number(repr(value)),
-    bytes: lambda _, value: Octets(value.decode("latin-1")),
-    type: lambda _, value: constant_of(value),
-    ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
-    CodeType: lambda _, value: code_constant(value),
-    CopiedToken: Freezer._token,
-    tuple: Freezer._tuple,
-    list: Freezer._list,
-    dict: Freezer._dict,
-    UnorderedDict: Freezer._dict,
-    set: Freezer._set,
-    StateSet: Freezer._set,
-    frozenset: Freezer._frozenset,
-    FrozenStateSet: Freezer._frozenset,
-    SetMirror: Freezer._set,
-    FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source_),
-    Proxy: lambda freezer, value: freezer._any(unwrapped(value)),
-    Named: Freezer._process,
-    Enum: Freezer._member,
-    FunctionType: Freezer._function,
-    BuiltinFunctionType: Freezer._function,
-    CellType: Freezer._cell,
-}
-_FREEZERS = _Freezers(_BUILT_IN_FREEZERS)
+_FREEZERS = _Freezers(
+    {
+        bool: lambda _, value: _YES if value else _NO,
+        float: lambda _, value: Number(repr(value)),
+        bytes: lambda _, value: Octets(value.decode("latin-1")),
+        type: lambda _, value: constant_of(value),
+        ModuleType: lambda _, value: constant_of(value, ("sys.modules", value.__name__)),
+        CodeType: lambda _, value: code_constant(value),
+        CopiedToken: Freezer._token,
+        tuple: Freezer._tuple,
+        list: Freezer._list,
+        dict: Freezer._dict,
+        UnorderedDict: Freezer._dict,
+        set: Freezer._set,
+        StateSet: Freezer._set,
+        frozenset: Freezer._frozenset,
+        FrozenStateSet: Freezer._frozenset,
+        SetMirror: Freezer._set,
+        FrozenSetMirror: lambda freezer, value: freezer._frozenset(value.source_),
+        Proxy: lambda freezer, value: freezer._any(unwrapped(value)),
+        Named: Freezer._process,
+        Enum: Freezer._member,
+        FunctionType: Freezer._function,
+        BuiltinFunctionType: Freezer._function,
+        CellType: Freezer._cell,
+    }
+)
 
 
 class Thawer:
@@ -571,12 +567,8 @@ class Thawer:
         self._named = named
         self._is_message = message
         self._earlier: list[Any] = []
-        self._objects: list[Any] = []
-
-    @property
-    def numbered(self) -> list[Any]:
+        self.numbered: list[Any] = []
         """The mutable objects that were thawed so far, indexed by their numbers in the snapshots."""
-        return self._objects
 
     def thaw(self, snapshot: Any) -> Any:
         """Return a new value for a snapshot."""
@@ -585,39 +577,39 @@ class Thawer:
 
     def restart_numbering(self) -> None:
         """Number later objects from 0 again. Call this where the `Freezer` called its own method."""
-        self._earlier, self._objects = self._objects, []
+        self._earlier, self.numbered = self.numbered, []
 
     def _alias(self, snapshot: Again) -> Any:
-        return (self._earlier if snapshot.number < 0 else self._objects)[snapshot.number]
+        return (self._earlier if snapshot.number < 0 else self.numbered)[snapshot.number]
 
     def substitute(self, replacements: Mapping[int, Any]) -> None:
         """Make later aliases of some thawed objects refer to replacements, which are given by id."""
-        self._objects = [replacements.get(id(value), value) for value in self._objects]
+        self.numbered = [replacements.get(id(value), value) for value in self.numbered]
 
     def _each(self, snapshots: Iterable[Any]) -> list[Any]:
         return [_THAWERS[type(item)](self, item) if type(item) in _THAWERS else item for item in snapshots]
 
     def _list(self, snapshot: tuple[Any, ...]) -> list[Any]:
         value: list[Any] = []
-        self._objects.append(value)
+        self.numbered.append(value)
         value += self._each(snapshot)
         return value
 
     def _dict(self, snapshot: Dict) -> dict[Any, Any]:
         value: dict[Any, Any] = {} if type(snapshot) is Dict else UnorderedDict()
-        self._objects.append(value)
+        self.numbered.append(value)
         dict.update(value, [(self.thaw(key), self.thaw(item)) for key, item in snapshot.pairs])
         return value
 
     def _set(self, snapshot: frozenset[Any]) -> StateSet:
         value = StateSet(self._each(snapshot) if snapshot else ())
-        self._objects.append(value)  # its members have no numbers
+        self.numbered.append(value)  # its members have no numbers
         return value
 
     def _instance(self, snapshot: Object) -> Any:
-        number = len(self._objects)
+        number = len(self.numbered)
         if snapshot.can_change:
-            self._objects.append(None)  # numbered before its arguments
+            self.numbered.append(None)  # numbered before its arguments
         make, arguments = self.thaw(snapshot.make), self._each(snapshot.arguments)
         if make is getattr and type(snapshot.arguments[0]) is Who and isinstance(arguments[0], str):
             return ".".join(arguments)  # a method of a process that is represented by its name
@@ -626,7 +618,7 @@ class Thawer:
         if self._is_message and type(value) is object:
             value = CopiedToken()
         if snapshot.can_change:
-            self._objects[number] = value
+            self.numbered[number] = value
         layout = layout_of(type(value))
         attributes = {name: self.thaw(part) for name, part in snapshot.attributes}
         if snapshot.state is not None:
@@ -668,15 +660,13 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
 }
 
 
-def copy_default(cls: type, default: Any) -> Any:
-    """Return a deep copy of the default of a field, in which constants keep their identity."""
-    if type(default) in PLAIN or type(default) is bool:
-        return default
-    ModelSurvey([cls, default]).register()
+def copy_default(cls: type, defaults: dict[str, Any]) -> Any:
+    """Return a deep copy of the defaults of a class's fields, in which constants keep their identity."""
+    ModelSurvey([cls, defaults]).register()
     freezer = Freezer()
     freezer._checks_constants = False  # they may change between systems
     try:
-        snapshot = freezer.freeze(default)
+        snapshot = freezer.freeze(defaults)
     except ModelError:  # System reports it, with the name of the field
-        return default
+        return defaults
     return Thawer(freezer.processes.__getitem__).thaw(snapshot)

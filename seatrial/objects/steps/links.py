@@ -5,12 +5,12 @@ states beyond the order itself.
 """
 
 from collections import Counter
-from collections.abc import Iterator
 from functools import lru_cache
 from typing import Any
 
 from seatrial.core.network import Messages, order_of
 from seatrial.core.process import Message, ProcessId
+from seatrial.objects.state.scope import per_check
 from seatrial.objects.steps.events import Dequeue
 
 Links = Any
@@ -79,8 +79,11 @@ def longest_queue(links: Links) -> int:
     return max([len(queue) for _, queue in links], default=0)
 
 
-def in_flight(source: ProcessId, links: Links) -> Iterator[Message]:
-    """Yield the messages of a sender by destination, and on an ordered link the oldest first."""
+@per_check
+def in_flight(source: ProcessId, links: Links) -> Messages:
+    """Return the messages of a sender by destination, and on an ordered link the oldest first."""
+    messages = []
     for destination, queue in sorted(links, key=lambda link: link[0]):
         calls = queue if type(queue) is tuple else sorted(Counter(dict(queue)).elements(), key=order_of)
-        yield from (Message(source, destination, call) for call in calls)
+        messages += [Message(source, destination, call) for call in calls]
+    return tuple(messages)

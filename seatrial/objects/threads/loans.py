@@ -4,7 +4,6 @@ Each process has its own snapshot, so such a variable is stored as a *loan*: a r
 That is exact if the field is never reassigned. Any other reference into a shared object is refused.
 """
 
-from collections.abc import Iterable
 from contextlib import suppress
 from types import GeneratorType
 from typing import Any, Never
@@ -13,17 +12,10 @@ from seatrial.core.errors import ModelError
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.reducers import DICT_ITERATORS, LIST_ITERATORS, REDUCERS, VIEWS
 from seatrial.objects.state.scope import SCOPE
-from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.threads.cursor import Cursor
 from seatrial.objects.threads.resumable import Frame
 
 _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LIST_ITERATORS})
-
-
-def register_shared(shared: Iterable[object], survey: ModelSurvey) -> None:
-    """Record the fields of shared objects that the model may reassign. A `Loan` cannot refer to those."""
-    for owner in shared:
-        SCOPE.get().reassigned.setdefault(type(owner), set()).update(filter(survey.may_assign, vars(owner)))
 
 
 class Loan:

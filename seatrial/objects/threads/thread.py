@@ -18,9 +18,10 @@ from seatrial.objects.declarations.marks import definitions_of, mode_of
 from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import Op, instructions_of, results_of
 from seatrial.objects.inspection.origin import original_code
+from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import Unset
-from seatrial.objects.threads.loans import SharedReferenceEncoder, SharedReferenceResolver, register_shared
+from seatrial.objects.threads.loans import SharedReferenceEncoder, SharedReferenceResolver
 from seatrial.objects.threads.resumable import CALL, START, Frame, Resumable, Suspension, compile_helper
 from seatrial.objects.threads.syntax import generated_name, thread_error
 from seatrial.support.annotations import class_annotations
@@ -82,7 +83,10 @@ def link_threads(processes: Collection[object], shared: type, survey: ModelSurve
     This records which fields of `shared` instances may be reassigned, and adds the ``yield`` labels of helper
     generators to each thread that delegates. `survey` lists the code that the model can reach.
     """
-    register_shared((process for process in processes if isinstance(process, shared)), survey)
+    for process in processes:
+        if isinstance(process, shared):  # a `Loan` cannot refer to a field that may be reassigned
+            reassigned = SCOPE.get().reassigned.setdefault(type(process), set())
+            reassigned.update(filter(survey.may_assign, vars(process)))
     bases = {base for process in processes for base in type(process).__mro__}
     for step in (step for base in bases for step in _steps(base) if step.delegates):
         for code, namespace in survey.generators:
