@@ -10,13 +10,12 @@ from typing import Any
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.linearizability import Operation, OperationId, explain_nonlinearizable
 from seatrial.objects.declarations.fields import class_attribute, user_bases
+from seatrial.objects.declarations.marks import accepts_arguments
 from seatrial.objects.process import Shared, StepDisabled
 from seatrial.objects.reason import Reason
 from seatrial.objects.runtime.attempt import current
 from seatrial.objects.runtime.sets import UnorderedDict, members
-from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
-from seatrial.support.annotations import signature
 
 
 class History(Shared):
@@ -185,20 +184,11 @@ def check_call(instance: Any, operation: Operation) -> None:
             f"({suggest_name(operation.method, methods)}); add it, or correct the call"
         )
     function = class_attribute(type(instance), operation.method)
-    if isinstance(function, FunctionType) and not _accepts(function, len(operation.arguments)):
+    if isinstance(function, FunctionType) and not accepts_arguments(function, len(operation.arguments)):
         raise ModelError(
             f"{name}.{operation.method} cannot take the arguments of {operation}, which {client} calls; "
             "correct one of them"
         )
-
-
-@per_check
-def _accepts(method: FunctionType, arguments: int) -> bool:
-    try:
-        signature(method, follow_wrapped=False).bind(None, *range(arguments))
-    except TypeError:
-        return False
-    return True
 
 
 def _explain(operations: list[Operation], initial: Any) -> str | None:

@@ -49,8 +49,9 @@ class _Group:
 
 def check_budget(fault: str, budget: object) -> None:
     """Raise WrongUsage unless a fault argument of `System` is valid."""
-    is_grouped = isinstance(budget, Mapping) and fault in PROCESS_FAULTS
-    values: list[object] = [*budget.values()] if isinstance(budget, Mapping) and is_grouped else [budget]
+    values = [budget]
+    if isinstance(budget, Mapping) and fault in PROCESS_FAULTS:
+        values = [*budget.values()]
     if not all((isinstance(value, int) and value >= 0) or value == inf for value in values):
         grouped = ', or a number for some processes, such as {"servers": 1}' * (fault in PROCESS_FAULTS)
         raise WrongUsage(

@@ -5,19 +5,21 @@ from collections import ChainMap, deque
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from inspect import getsource
+from itertools import chain
 from types import FunctionType, ModuleType
 from typing import Any
 
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.declarations.field_types import Scope, is_durable, mentions_durable
 from seatrial.objects.declarations.fields import class_attribute, class_location, scope_of, user_bases
+from seatrial.objects.declarations.marks import accepts_arguments
 from seatrial.objects.declarations.usage import functions_of, location_of
 from seatrial.objects.inspection.origin import is_generated
 from seatrial.objects.process import Participant
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
-from seatrial.support.annotations import class_annotations, signature
+from seatrial.support.annotations import class_annotations
 
 
 @cache
@@ -75,7 +77,7 @@ def check_durable_syntax(classes: list[type]) -> None:
                     )
     if any(map(durable_fields, classes)):
         return
-    for cls, function in (pair for pairs in map(functions_of, classes) for pair in pairs):
+    for cls, function in chain.from_iterable(map(functions_of, classes)):
         is_constructor = function.__name__ == "__init__" and not is_generated(function.__code__)
         if is_constructor and "Durable" in function.__globals__ and not _syntax_nodes(function):
             raise WrongUsage(
@@ -105,14 +107,11 @@ def check_can_crash(process: Participant) -> None:
                 f"a process; keep that data in a Durable field of {cls.__name__} instead{location}"
             )
     restart = class_attribute(cls, "restart")
-    if isinstance(restart, FunctionType):
-        try:
-            signature(restart, follow_wrapped=False).bind(process)
-        except TypeError:
-            raise WrongUsage(
-                f"{cls.__name__}.restart is called without arguments after a crash; rename it, or give its "
-                f"parameters defaults{location_of(restart)}"
-            ) from None
+    if isinstance(restart, FunctionType) and not accepts_arguments(restart, 0):
+        raise WrongUsage(
+            f"{cls.__name__}.restart is called without arguments after a crash; rename it, or give its "
+            f"parameters defaults{location_of(restart)}"
+        )
 
 
 def _parts(value: Any) -> Mapping[Any, Any]:

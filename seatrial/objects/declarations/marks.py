@@ -273,6 +273,16 @@ def parameters_of(cls: type, name: str) -> Mapping[str, Parameter]:
     return found
 
 
+@per_check
+def accepts_arguments(method: FunctionType, count: int) -> bool:
+    """Return whether a method can be called with `count` positional arguments after ``self``."""
+    try:
+        signature(method, follow_wrapped=False).bind(None, *range(count))
+    except TypeError:
+        return False
+    return True
+
+
 def call_action(process: object, name: str, arguments: Mapping[str, Any]) -> Any:
     """Call an action with arguments given by name. Parameters that are left out get their defaults."""
     method = getattr(process, name)

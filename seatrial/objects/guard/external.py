@@ -50,6 +50,7 @@ from seatrial.objects.state.layout import layout_of
 
 _MISSING = object()
 _ATOMS = frozenset({int, str, float, bool, bytes, type(None), range, object, CodeType})
+_CONTAINERS = {dict, list, set, deque}
 _CACHE: Any = type(cache(len))
 _WRAPPERS = (property, staticmethod, classmethod, cached_property, partialmethod, singledispatchmethod)
 _NATIVE_FUNCTIONS = {WrapperDescriptorType, MethodWrapperType, MethodDescriptorType, BuiltinFunctionType}
@@ -221,13 +222,13 @@ class ExternalState:
         """Return a new `is_unchanged` function, which compares with the current contents."""
         containers = [container for container, _, _ in self._containers]
         dicts = [value for value in containers if isinstance(value, dict) and value]
-        sized: list[Any] = [value for value in containers if type(value) in {dict, list, set, deque}]
+        sized: list[Any] = [value for value in containers if type(value) in _CONTAINERS]
         sized += [_entries(owner) for owner, _ in self._namespaces.values()]
         getters = [_entries(owner).get for owner, *_ in self._bindings.values()]
         names = [name for _, name in self._bindings]
         probes = [probe for probe, _, _ in self._probes]
 
-        containers = [value for value in containers if type(value) not in {dict, list, set, deque} or value]
+        containers = [value for value in containers if type(value) not in _CONTAINERS or value]
         sizes, bound = [*map(len, sized)], [*map(call, getters, names)]
         contents, readings = [*gc.get_referents(*containers), *chain(*dicts)], [*map(call, probes)]
 
@@ -397,7 +398,7 @@ class ExternalState:
 
     def _visit_instance(self, value: Any, label: str) -> None:
         kind = type(value)
-        if kind in {dict, list, set, deque, CellType}:
+        if kind in _CONTAINERS or kind is CellType:
             self._watch(value, label)
         elif kind.__module__ == "typing":
             self._follow(get_args(value), label)

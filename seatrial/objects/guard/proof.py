@@ -214,12 +214,9 @@ class Proof:
         if issubclass(kind, type):
             return self._of_class(value)
         if kind is ModuleType:
-            _require(value is sys.modules["seatrial"] or "__getattr__" not in vars(value))
-            _require(
-                value is sys.modules["seatrial"]
-                or is_user_module(vars(value))
-                or _is_pure(value.__name__, "")
-            )
+            if value is not sys.modules["seatrial"]:
+                _require("__getattr__" not in vars(value))
+                _require(is_user_module(vars(value)) or _is_pure(value.__name__, ""))
             self._namespaces.append(value)
             return ()
         if issubclass(kind, _DESCRIPTORS):

@@ -1,6 +1,6 @@
 """Analyze the loops of a function: their bodies, and the variables that outlive an iteration."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from types import CodeType
 
 from seatrial.objects.inspection.instructions import COMPREHENSIONS, JUMPS, Instruction, Op, instructions_of
@@ -28,11 +28,10 @@ class ControlFlow:
 
     def repeated(self, loop: int) -> list[Instruction]:
         """Return the instructions of a loop's body from which the next iteration can be reached."""
-        ahead = _reachable([loop + 1], self._successors, lambda index: index in {loop, loop - 1})
-        behind = _reachable(
-            self._predecessors[loop], self._predecessors, lambda index: index in {loop, loop - 1}
-        )
-        return [self.ops[index] for index in sorted((ahead & behind) - {loop, loop - 1})]
+        head = {loop, loop - 1}
+        ahead = _reachable([loop + 1], self._successors, head)
+        behind = _reachable(self._predecessors[loop], self._predecessors, head)
+        return [self.ops[index] for index in sorted((ahead & behind) - head)]
 
     def outlives_turn(self, loop: int, variable: str) -> bool:
         """Return whether the value that one iteration leaves in a variable may be read later."""
@@ -42,21 +41,20 @@ class ControlFlow:
                 if not (is_inside and op.value.co_name in COMPREHENSIONS):
                     return True
         handlers = [index for index, op in enumerate(self.ops) if op.kind is Op.CATCH]
-        reached = _reachable(
-            [loop, *handlers], self._successors, lambda index: variable in self.ops[index].variables_stored
-        )
+        stores = {index for index, op in enumerate(self.ops) if variable in op.variables_stored}
+        reached = _reachable([loop, *handlers], self._successors, stores)
         ops = [self.ops[index] for index in reached]
         return any(variable in op.variables_loaded and variable not in op.variables_stored for op in ops)
 
 
-def _reachable(starts: Iterable[int], edges: Sequence[list[int]], stops: Callable[[int], bool]) -> set[int]:
-    """Return the nodes that `starts` lead to, without going past a node for which `stops` is true."""
+def _reachable(starts: Iterable[int], edges: Sequence[list[int]], stops: set[int]) -> set[int]:
+    """Return the nodes that `starts` lead to, without going past a node in `stops`."""
     pending = list(starts)
     reached = set()
     while pending:
         node = pending.pop()
         if node not in reached:
             reached.add(node)
-            if not stops(node):
+            if node not in stops:
                 pending += edges[node]
     return reached

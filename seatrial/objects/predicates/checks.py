@@ -40,8 +40,8 @@ class Check:
         self.predicate, self.binding, self._describe = predicate, binding, describe
         self.sides, self.is_linked = sides, linked
         predicate.bind(binding)
-        self._keys = [key for side in sides for key in side]
-        self._assigned = [*product(self._keys, predicate.preflight.assigned)]
+        self.keys = [key for side in sides for key in side]
+        self._assigned = [*product(self.keys, predicate.preflight.assigned)]
         names = (name for side in sides for name in side.values())
         self.can_cache = not self._assigned and all(map(predicate.system.has_plain_fields, names))
         self._views: dict[tuple[System, bool], CachedViews] = {}
@@ -85,7 +85,7 @@ class Check:
         return tuple(map(call, self._getters, map(states.__getitem__, self._footprint)))
 
     def _system_of(self, states: States) -> System:
-        return states[self._keys[0]].system_ if self._keys else self.predicate.system
+        return states[self.keys[0]].system_ if self.keys else self.predicate.system
 
     def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, int]:
         """Return the result, and the mask of the fields that were read."""
@@ -191,7 +191,6 @@ def transition_check(
     """Return a memoized check of all processes before and after a step."""
     names, has_messages = [*predicate.system.participants], MESSAGES in binding.names
     sides: list[Side] = [{(side, name): name for name in names} for side in (BEFORE, AFTER)]
-    keys = [key for side in sides for key in side]
 
     def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
         own = [(name, field) for (_, name), field in reads if name != MESSAGES]
@@ -209,7 +208,7 @@ def transition_check(
     def check(before: Sequence[State], after: Sequence[State]) -> PropertyResult:
         if len(before) < len(names):  # a step has failed, which no-failure reports
             return None
-        states: dict[Any, Any] = dict(zip(keys, (*before, *after), strict=True))
+        states: dict[Any, Any] = dict(zip(memoized.keys, (*before, *after), strict=True))
         if has_messages:
             states |= {(BEFORE, MESSAGES): messages_of(before), (AFTER, MESSAGES): messages_of(after)}
         return memoized(states)

@@ -154,11 +154,12 @@ class PropertyDefinition:
 
         some = with_checks(check_some, all_checks.copy)
         size = len(bindings[0].singles)
-        if size == 2 and all(len(scope) == size for scope in checks):
+        reads_only_arguments = all(len(scope) == size for scope in checks)
+        if size == 2 and reads_only_arguments:
             return evolve(
                 self._property(Shape.PAIR, State, some, _without_links), footprint=predicate.footprint
             )
-        if size < 2 and all(len(scope) == size for scope in checks):
+        if size < 2 and reads_only_arguments:
             return self._property(Shape.ONE, State, some)
         prop = self._property(
             Shape.ALL, State, with_checks(check_all, all_checks.copy), _only(frozenset(used))

@@ -238,10 +238,10 @@ class DirectPath:
                 if not self.runner.is_open:
                     raise DetourError from None
         try:
-            run = call[1].get(parts, choices) or self._memoize(actor, parts, call, choices)
+            run = memo.get(parts, choices) or self._memoize(actor, parts, call, choices)
         except _UNUSUAL:
             raise DetourError from None
-        return run, call[1].reads_of(parts, choices)
+        return run, memo.reads_of(parts, choices)
 
     def _memoize(self, actor: _Actor, parts: Parts, call: _Call, choices: Choices) -> _Run:
         """Run a step that the memo lacks, store the run, and return it.

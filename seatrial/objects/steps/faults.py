@@ -1,6 +1,6 @@
 """Deliveries and faults in a system of objects: crashes, stops, losses, duplicates, cuts and partitions."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import combinations, product
 
 from attrs import evolve
@@ -87,21 +87,21 @@ def faults_of(system: System) -> Iterator[ActionKind]:
         ]
         return ActionKind(kind, f"a process {phrase}", tuple(actions))
 
-    kinds: dict[str, Callable[[], list[ActionKind]]] = {
-        "crashes": lambda: [process_fault("crash", Crash(), "crashes", "crashes and restarts")],
-        "stops": lambda: [process_fault("stop", Stop(), "stops", "stops permanently")],
-        "losses": lambda: [ActionKind("lose", "a message is lost", for_message=lose)],
-        "duplicates": lambda: [
-            ActionKind(
-                "duplicate", "a message arrives, and a duplicate stays in flight", for_message=duplicate
-            )
-        ],
-        "cuts": lambda: _cuts(system, processes),
-        "partitions": lambda: _partitions(system, processes),
-    }
-    for counter, limit in system.faults.items():
-        if limit:
-            yield from kinds[counter]()
+    faults = system.faults
+    if faults["crashes"]:
+        yield process_fault("crash", Crash(), "crashes", "crashes and restarts")
+    if faults["stops"]:
+        yield process_fault("stop", Stop(), "stops", "stops permanently")
+    if faults["losses"]:
+        yield ActionKind("lose", "a message is lost", for_message=lose)
+    if faults["duplicates"]:
+        yield ActionKind(
+            "duplicate", "a message arrives, and a duplicate stays in flight", for_message=duplicate
+        )
+    if faults["cuts"]:
+        yield from _cuts(system, processes)
+    if faults["partitions"]:
+        yield from _partitions(system, processes)
 
 
 def _spend_budget(system: System, counter: str, process: str = "") -> Parts:

@@ -122,14 +122,13 @@ class Stepper:
         def run(choices: Choices) -> _Run[Result]:
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                found: _Run[Result] = evaluate(
+                return evaluate(
                     attempt, key, cache_key=(event, states, choices), subject=call_of(event).method
                 )
             except OrderError:
                 raise
             except (ModelError, WrongUsage) as error:
-                found = self._refusal(event, error), STEP.options
-            return found
+                return self._refusal(event, error), STEP.options
 
         done = 0
         try:
