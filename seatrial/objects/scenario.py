@@ -266,10 +266,7 @@ def _objects_of(system: core.System) -> System:
 
 def _initial_states(system: System) -> object:
     """Return the initial states in a form that is comparable between two builds of a system."""
-    return {
-        name: [encode(getattr(state, field)) for field in state.names_]
-        for name, state in system.start.items()
-    }
+    return {name: [*map(encode, state.snapshots_of_())] for name, state in system.start.items()}
 
 
 def _parameter(given: Any, enables: Collection[str], wide: int) -> Parameter:

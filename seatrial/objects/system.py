@@ -271,8 +271,10 @@ class System:
             if isinstance(process, type):
                 raise WrongUsage(f"{name} is the class {process.__name__}; pass {process.__name__}()")
             if not isinstance(process, Participant):
-                options = [*sorted(FAULT_COUNTERS), "ordered", "merge_messages", "fair_loss", "limits"]
-                options += ["anonymous_messages", "compare_all_orders"]
+                options = [
+                    *sorted(FAULT_COUNTERS), "ordered", "merge_messages", "fair_loss", "limits",
+                    "anonymous_messages", "compare_all_orders",
+                ]  # fmt: skip
                 raise WrongUsage(
                     f"{name} is {process!r}, not a Process or a list of them, and System has no such "
                     f"option ({suggest_name(group, options)})"
@@ -328,19 +330,17 @@ class System:
 
     def _shared_by(self, name: str) -> tuple[str, ...]:
         """Return the shared objects that a process reaches, directly or through other shared objects."""
-        found, pending = {name}, [name]
-        while pending:
-            current, freezer = pending.pop(), Freezer()
+        found = [name]
+        for current in found:  # grows by the shared objects that it reaches
+            freezer = Freezer()
             for field, value in vars(self.participants[current]).items():
                 try:
                     freezer.freeze(value, f"{current}.{field}")
                 except ModelError as error:
                     raise WrongUsage(f"{error}{class_location(self.classes[current])}") from None
-            reached = {
-                other for other in freezer.processes if isinstance(self.participants.get(other), Shared)
-            }
-            pending += reached - found
-            found |= reached
+            for other in freezer.processes:
+                if isinstance(self.participants.get(other), Shared) and other not in found:
+                    found.append(other)
         return tuple(other for other in self.participants if other in found and other != name)
 
     def _find_aliased_fields(self) -> dict[str, dict[str, str]]:

@@ -18,6 +18,8 @@ from itertools import chain, starmap
 from types import FunctionType
 from typing import Any, NamedTuple
 
+from attrs import define
+
 from seatrial.objects.inspection.origin import is_implicitly_called, is_internal
 from seatrial.objects.process import Participant, name_of
 from seatrial.objects.runtime.attempt import remembered_key, sort_key
@@ -64,6 +66,7 @@ class Cell:
 _NO_ITEMS: Mapping[Part, Part] = {}
 
 
+@define(eq=False)
 class Outline:
     """The shape of a list, tuple, dict or instance: its class and keys, without its items.
 
@@ -73,12 +76,9 @@ class Outline:
         keys: The parts of its indexes, keys or attribute names.
     """
 
-    __slots__ = ("cls", "keys", "make")
-
-    def __init__(self, make: Any, cls: type, keys: tuple[Part, ...]) -> None:
-        self.make = make
-        self.cls = cls
-        self.keys = keys
+    make: Any
+    cls: type
+    keys: tuple[Part, ...]
 
     def subscripts(self) -> dict[Any, tuple[Any, Part]]:
         """Return a new dict that maps each key of the container to the pair of that key and its part."""

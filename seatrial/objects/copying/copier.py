@@ -65,10 +65,6 @@ class Copier:
         """Return whether a field may be loaded item by item. That gains nothing if it never changes."""
         return self.everything[field] < self._size and field not in self._watched
 
-    def is_watched(self, field: str) -> bool:
-        """Return whether a change to a field needs the general path."""
-        return field in self._watched and self._system.is_watched(self._name, field)
-
     def check_dictionary(self, values: dict[str, Any]) -> None:
         """Raise NoCellError if a step has reordered the ``__dict__`` of the process observably.
 
@@ -102,7 +98,7 @@ class Copier:
             value = values[name]
             part = value if type(value) in PLAIN else recognize[type(value)](value)
             if part != parts[index]:
-                if name in self._watched and self.is_watched(name):
+                if name in self._watched and self._system.is_watched(self._name, name):
                     raise NoCellError
                 changes.append((index, part))
         return changes

@@ -505,7 +505,7 @@ def _contents(container: Any) -> list[Any]:
     if isinstance(container, list | set | deque):
         return list(container)
     if is_user_class(type(container)):
-        return [getattr(container, name, _MISSING) for name in _slots(container)]
+        return [getattr(container, name, _MISSING) for name in layout_of(type(container)).slots]
     return gc.get_referents(container)
 
 
@@ -520,12 +520,8 @@ def _restore(container: Any, saved: list[Any]) -> None:
     elif isinstance(container, CellType) and saved:
         container.cell_contents = saved[0]
     elif is_user_class(type(container)):
-        for name, value in zip(_slots(container), saved, strict=True):
+        for name, value in zip(layout_of(type(container)).slots, saved, strict=True):
             with suppress(AttributeError):
                 object.__delattr__(container, name)
             if value is not _MISSING:
                 object.__setattr__(container, name, value)
-
-
-def _slots(value: object) -> Iterable[str]:
-    return layout_of(type(value)).slots

@@ -40,6 +40,7 @@ from seatrial.objects.inspection.instructions import (
 from seatrial.objects.inspection.origin import (
     is_generated,
     is_process,
+    is_special_name,
     is_user_module,
     location,
     original_code,
@@ -248,7 +249,7 @@ class Proof:
             value
             for name, value in vars(cls).items()
             if not name.startswith(("_abc_impl", "__annotate"))
-            and (not _is_special(name) or callable(value) or _is_descriptor(name, value))
+            and (not is_special_name(name) or callable(value) or _is_descriptor(name, value))
         )
         return [type(cls), *cls.__bases__, *self._named([*members])]
 
@@ -325,17 +326,13 @@ def _is_pure(module: str, name: str) -> bool:
     return module in _PURE_MODULES and is_library(module) and name not in _UNPROVABLE
 
 
-def _is_special(name: str) -> bool:
-    return name.startswith("__") and name.endswith("__")
-
-
 def _is_descriptor(name: str, value: object) -> bool:
     return hasattr(type(value), "__get__") and name not in {"__dict__", "__weakref__"}
 
 
 def _is_ordinary(attribute: str) -> bool:
     """Return whether an attribute name is safe to use, unlike reflective ones such as ``__dict__``."""
-    if _is_special(attribute):
+    if is_special_name(attribute):
         return attribute in _HARMLESS_SPECIAL_NAMES
     return attribute not in _REFLECTIVE_NAMES
 
@@ -359,4 +356,4 @@ def _members(owner: Any, names: set[str]) -> list[Any]:
     """Return the attributes of a module or function that have one of some names."""
     if owner is sys.modules["seatrial"]:  # it imports them on demand
         return [getattr(owner, name) for name in names.intersection(owner.__all__)]
-    return [vars(owner)[name] for name in names & vars(owner).keys() if not _is_special(name)]
+    return [vars(owner)[name] for name in names & vars(owner).keys() if not is_special_name(name)]

@@ -78,9 +78,14 @@ def is_generated(code: CodeType) -> bool:
     return code.co_filename.startswith("<attrs ") or code.co_qualname.startswith("__create_fn__")
 
 
+def is_special_name(name: str) -> bool:
+    """Return whether a name starts and ends with two underscores."""
+    return name.startswith("__") and name.endswith("__")
+
+
 def is_implicitly_called(name: str, member: object) -> bool:
     """Return whether a member of a class is a user's special method, which Python calls by itself."""
-    if not (name.startswith("__") and name.endswith("__") and callable(member)) or name in _NEVER_IMPLICIT:
+    if not (is_special_name(name) and callable(member)) or name in _NEVER_IMPLICIT:
         return False
     code = getattr(unwrap(member), "__code__", None)
     return code is None or not is_generated(code)

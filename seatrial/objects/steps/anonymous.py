@@ -56,6 +56,9 @@ class Post:
 def with_mailbox(react: React, *, merges: bool) -> React:
     """Wrap a transition function so that the `Mailbox` pseudo-process records every step's messages."""
 
+    react_all = batches_of(react)
+    assert react_all is not None
+
     def extended(process: ProcessId, local: Local, event: Event) -> Outcome | None:
         sends: Messages = ()
         if type(event) is Post:
@@ -76,9 +79,8 @@ def with_mailbox(react: React, *, merges: bool) -> React:
             (name, local, event.event if type(event) is Post else event) for name, local, event in queries
         ]
         sends = [event.sends if type(event) is Post else () for _, _, event in queries]
-        return [*map(_posting, react_all(plain), sends)] if react_all else [UNDECIDED] * len(queries)
+        return [*map(_posting, react_all(plain), sends)]
 
-    react_all = batches_of(react)
     return with_batches(extended, extended_all)
 
 

@@ -97,22 +97,19 @@ class Resumable:
             if isinstance(node, ast.Nonlocal) and not is_thread:
                 raise thread_error(code, "a helper with yield cannot use nonlocal; return the value", node)
         draft = self._compile(code, tree, [])
-        local = {*draft.co_varnames[1:], *draft.co_cellvars, *code.co_varnames[: _parameter_count(code)]}
-        local = (local | self._captured.keys()) - {self.receiver}
+        parameters = _parameters(code)
+        local = {*draft.co_varnames[1:], *draft.co_cellvars, *parameters, *self._captured}
+        local -= {self.receiver, generated_name("at"), generated_name("saved"), generated_name("runtime")}
         self.stops: list[YieldPoint] = []
         for node, text in rewriting.yields.items():
             name = getattr(node.value, "value", None)
             label = name or f"yield {sum(stop.label != START for stop in self.stops) + 1}"
             kept = local if "locals" in code.co_names else map(self._mangled, live[node])
-            names = {*kept} & local - {
-                generated_name("at"),
-                generated_name("saved"),
-                generated_name("runtime"),
-            }
+            names = local.intersection(kept)
             self.stops.append(YieldPoint(label, bool(name), text, tuple(sorted(names)), node))
         names = {name for stop in self.stops for name in stop.live}
         self.variables = sorted({*names, *self._captured.values()})
-        restored = names.union(code.co_varnames[: _parameter_count(code)]) - {self.receiver}
+        restored = names.union(parameters) - {self.receiver}
         self._code = runnable(self._compile(code, tree, sorted(restored - self._captured.keys())), namespace)
 
     def _mangled(self, name: str) -> str:
@@ -184,12 +181,9 @@ class Resumable:
         return (call and call.label(named_only=True)) or own
 
 
-def _parameter_count(code: CodeType) -> int:
-    return (
-        code.co_argcount
-        + code.co_kwonlyargcount
-        + (code.co_flags & (CO_VARARGS | CO_VARKEYWORDS)).bit_count()
-    )
+def _parameters(code: CodeType) -> tuple[str, ...]:
+    variadic = (code.co_flags & (CO_VARARGS | CO_VARKEYWORDS)).bit_count()
+    return code.co_varnames[: code.co_argcount + code.co_kwonlyargcount + variadic]
 
 
 def _separate_comprehensions(tree: ast.FunctionDef, captured: set[str]) -> None:
@@ -207,7 +201,7 @@ def _separate_comprehensions(tree: ast.FunctionDef, captured: set[str]) -> None:
 
 def _prepare_thread(code: CodeType, tree: ast.FunctionDef, *, may_return: bool) -> None:
     """Validate the method of a thread, and make sure that it begins with a ``yield``."""
-    if _parameter_count(code) != 1:
+    if len(_parameters(code)) != 1:
         raise thread_error(code, "a thread takes only self; make the other parameters fields")
     for node in walk(tree.body):
         if (
