@@ -55,7 +55,6 @@ class Post:
 
 def with_mailbox(react: React, *, merges: bool) -> React:
     """Wrap a transition function so that the `Mailbox` pseudo-process records every step's messages."""
-
     react_all = batches_of(react)
     assert react_all is not None
 
