@@ -233,14 +233,21 @@ for decorator, derandomize in ((seed(7), False), (lambda cls: cls, True)):
             print(failure.trace and failure.trace.id)
         print([test.fuzzed[key] for key in ("scenario", "runs", "steps", "recoveries", "inconclusive")])
 
+fetched = set()
+
+class WatchedDatabase(InMemoryExampleDatabase):
+    def fetch(self, key):
+        fetched.add(key.hex())
+        return super().fetch(key)
+
 class TestStored(Fuzz):
     scenario, mutant = "lease-lock", "trusting"
-    settings = settings(database=InMemoryExampleDatabase(), derandomize=False)
+    settings = settings(database=WatchedDatabase(), derandomize=False)
 
 try:
     TestStored().test_keeps_its_properties()
 except CheckFailed:
-    print(min(TestStored.settings.database.data))
+    print(*fetched)
 """
 
 
@@ -261,8 +268,12 @@ def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
         )
         for path, prelude in ((tmp_path / "release", SKIP_THE_SIMPLEST_EXAMPLE), (ROOT, ""))
     )
+    *released_runs, released_keys = released.splitlines()
+    *current_runs, current_keys = current.splitlines()
     assert "ST-" in released
-    assert released == current
+    assert released_runs == current_runs
+    # New failures are stored under fixed keys, but those of the release must still be looked up.
+    assert set() < set(released_keys.split()) <= set(current_keys.split())
 
 
 def test_duels_take_only_steps_of_the_model_and_find_no_false_alarm():
