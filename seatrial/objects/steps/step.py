@@ -122,13 +122,14 @@ class Stepper:
         def run(choices: Choices) -> _Run[Result]:
             attempt, key = partial(self._attempt, states, event, choices), partial(self._comparable, event)
             try:
-                return evaluate(
+                found: _Run[Result] = evaluate(
                     attempt, key, cache_key=(event, states, choices), subject=call_of(event).method
                 )
             except OrderError:
                 raise
             except (ModelError, WrongUsage) as error:
-                return self._refusal(event, error), STEP.options
+                found = self._refusal(event, error), STEP.options
+            return found
 
         done = 0
         try:

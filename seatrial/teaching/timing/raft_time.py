@@ -140,7 +140,7 @@ def transit_ranges(
         return expected_maximum(request_range, around(response, vary), peers)
 
     # The number of response times from 1 up that are short enough is also the longest of them, or 0.
-    response = bisect_right(range(1, broadcast + 1), broadcast, key=broadcast_time)
+    response = bisect_right(range(1, broadcast + 1), Fraction(broadcast), key=broadcast_time)
     return request_range, around(response, vary)
 
 
