@@ -485,6 +485,12 @@ def missing_attribute(error: BaseException) -> str | None:
     return f"{_process_name(error.obj)} has no {error.name} ({suggest_name(str(error.name), names)})"
 
 
+def as_model_error(error: BaseException) -> BaseException:
+    """Convert an AttributeError about a process to a `ModelError`, and return other errors unchanged."""
+    description = missing_attribute(error)
+    return error if description is None else ModelError(description)
+
+
 class Process(Participant):
     """A participant with private fields, which communicates by messages.
 

@@ -20,7 +20,7 @@ from seatrial.objects.predicates.inflight import are_intact, view_of
 from seatrial.objects.predicates.preflight import Preflight
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
-from seatrial.objects.process import VIEW, Participant, StepDisabled, missing_attribute, role_of
+from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.reason import under_both_readings, was_tested
 from seatrial.objects.runtime._budget import other_plans
 from seatrial.objects.runtime.attempt import DetourError, Plan
@@ -215,10 +215,8 @@ class Predicate:
 
         Raises ModelError for any other kind of property, which a single state cannot violate.
         """
-        if description := missing_attribute(error):
-            raise ModelError(description)
-        if isinstance(error, ModelError | WrongUsage):
-            raise error
+        if isinstance(refusal := as_model_error(error), ModelError | WrongUsage):
+            raise refusal
         if self._when not in {PropertyKind.ALWAYS, PropertyKind.STEP}:
             raise ModelError(
                 f"it raised {describe_exception(error)}; it must return a result in every reachable state"
