@@ -34,7 +34,7 @@ from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
 from seatrial.objects.steps.actions import ANY_ACTION, compile_system, kind_names
 from seatrial.objects.steps.anonymous import Mailbox
-from seatrial.objects.steps.events import Dequeue, Do, With, call_of
+from seatrial.objects.steps.events import Dequeue, Do, Offer, With, call_of
 from seatrial.objects.steps.start import Unstarted
 from seatrial.objects.system import MAILBOX, State, System
 from seatrial.objects.timeline import timelines
@@ -469,7 +469,7 @@ class ObjectDescription(Description):
         return sorted(map(sorted, environment.cut_links)) if isinstance(environment, Surroundings) else ()
 
     def disabled_reason(self, process: str, local: Any, event: Any) -> str | None:
-        call = event.event if isinstance(event, With) else event
+        call = event.event if isinstance(event, With | Offer) else event
         if isinstance(call, Dequeue) and process != MAILBOX:
             return f"an earlier message from {process} must arrive first"
         if isinstance(call, Do) and call.at is not None:

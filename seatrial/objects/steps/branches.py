@@ -9,7 +9,7 @@ from attrs import evolve
 from seatrial.core.encoding import format_value
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action, ActionKind, Branch, Stutter
-from seatrial.objects.steps.events import Chosen, Drop, With
+from seatrial.objects.steps.events import Chosen, Drop, Offer, With
 
 
 class Branches:
@@ -32,7 +32,7 @@ class Branches:
 
     def _make_branch(self, process: ProcessId, event: Event, choices: tuple[Any, ...]) -> Action:
         base, chosen = self._base(process, event), Chosen(event, choices)
-        replacements = {event: chosen, With(event): With(chosen)}
+        replacements = {event: chosen, With(event): With(chosen), Offer(event): Offer(chosen)}
         label = ", then ".join(map(format_value, choices))
         label = f"at position {label} of its link" if isinstance(event, Drop) else f"choosing {label}"
         return evolve(
@@ -52,4 +52,4 @@ def _events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
     """
     for process, _ in action.parts:
         for _, event in action.parts:
-            yield process, event.event if isinstance(event, With) else event
+            yield process, event.event if isinstance(event, With | Offer) else event

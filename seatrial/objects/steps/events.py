@@ -69,7 +69,8 @@ class With:
 class Offer:
     """Like `With`, but the process comes first, and the last shared object runs the step.
 
-    `seen` starts with the state of the process. See `seatrial.objects.steps.reaction.Reactions.reordered`.
+    `seen` starts with the state of the process. The action of a shared object that uses others has this form.
+    For the rest, see `seatrial.objects.steps.reaction.Reactions.reordered`.
     """
 
     event: Event

@@ -9,8 +9,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import Carry, Cut, Heal, Partition, Reunite
 from seatrial.core.process import ANONYMOUS, Event, Message, Passed, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind, Parts
-from seatrial.objects.process import Process
-from seatrial.objects.steps.events import Crash, Dequeue, Drop, ReceiveOnce, Stop, With
+from seatrial.objects.process import Process, Shared
+from seatrial.objects.steps.events import Crash, Dequeue, Drop, Offer, ReceiveOnce, Stop, With
 from seatrial.objects.system import System
 
 
@@ -23,6 +23,9 @@ def parts_of(system: System, name: str, event: Event) -> Parts:
     record: Parts = ((system.mailbox, Passed()),) if system.mailbox else ()
     if not shared:
         return ((ProcessId(name), event), *record)
+    if issubclass(system.classes[name], Shared):  # it would pass a `With` on, like the objects that it uses
+        rest = [*shared, ProcessId(name), *shared[:-1]]
+        return ((ProcessId(name), Offer(event)), *[(process, Passed()) for process in rest], *record)
     rest = [*shared[1:], ProcessId(name), *shared]
     return ((shared[0], With(event)), *[(process, Passed()) for process in rest], *record)
 

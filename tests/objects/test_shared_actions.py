@@ -1,0 +1,95 @@
+"""An action of a shared object runs as it would in a process, even if it uses other shared objects."""
+
+import pytest
+from hypothesis import settings
+
+from seatrial import CheckFailed, Fuzz, Process, Shared, System, choose, may, require, scenario, will
+from seatrial.checker.check import check
+from seatrial.checker.search.compiled import search as compiled
+from seatrial.checker.search.engines import REFERENCE, Engine
+from seatrial.checker.trace.replay import replay
+
+
+class Cell(Shared):
+    value = 0
+
+
+class Row(Shared):
+    cell: Cell
+    writes = 0
+
+
+class Reader(Process):
+    cell: Cell
+    seen = 0
+
+    @may
+    def read(self):
+        self.seen = self.cell.value
+
+
+def table_model(base, limit, *, is_nested, **options):
+    """Return a model whose table is a `base`, and counts the cell up to 3. It must stay within `limit`."""
+
+    class Flat(base):
+        cell: Cell
+
+        @will
+        def add(self):
+            require(self.cell.value < 3)
+            self.cell.value = min(3, self.cell.value + choose([1, 2]))
+
+    class Nested(base):
+        row: Row
+
+        @will
+        def add(self):
+            while self.row.cell.value < 3:
+                self.row.cell.value += 1
+                yield
+                self.row.writes += 1
+
+    @scenario
+    def model():
+        table = Nested() if is_nested else Flat()
+        return System(cell=Cell(), table=table, row=Row(), reader=Reader(), **options)
+
+    @model.always
+    def within_limit(reader):
+        return reader.seen <= limit
+
+    @model.eventually
+    def is_full(cell):
+        return cell.value == 3
+
+    return model
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("engine", ["compiled", "leaves", REFERENCE])
+@pytest.mark.parametrize("options", [{}, {"anonymous_messages": True}], ids=["plain", "anonymous"])
+@pytest.mark.parametrize("is_nested", [False, True])
+@pytest.mark.parametrize(("limit", "verdict"), [(2, "violated"), (3, "holds")])
+def test_it_has_the_states_of_the_same_action_in_a_process(  # noqa: PLR0917
+    limit, verdict, is_nested, options, engine, monkeypatch
+):
+    if engine == "leaves":
+        monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+        monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
+    chosen = Engine(REFERENCE) if engine == REFERENCE else Engine()
+    expected = check(table_model(Process, limit, is_nested=is_nested, **options), engine=chosen)
+    report = check(table_model(Shared, limit, is_nested=is_nested, **options), engine=chosen)
+    assert verdict == expected.verdict == report.verdict
+    assert expected.result.states == report.result.states
+    assert expected.result.transitions == report.result.transitions
+    if verdict == "violated":
+        assert replay(report.trace).finding is not None
+
+
+def test_fuzzing_takes_it():
+    class TestTable(Fuzz):
+        scenario = table_model(Shared, 2, is_nested=True)
+        settings = settings(derandomize=True, database=None)
+
+    with pytest.raises(CheckFailed, match="within-limit"):
+        TestTable().test_keeps_its_properties()
