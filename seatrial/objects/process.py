@@ -524,7 +524,7 @@ class Process(Participant):
 class Shared(Participant):
     """An object that several processes access directly within their steps, such as memory.
 
-    Fields and constructor arguments work as in `Process`.
+    Fields, constructor arguments and actions work as in `Process`.
 
     Example:
         >>> class Memory(Shared):

@@ -93,3 +93,68 @@ def test_fuzzing_takes_it():
 
     with pytest.raises(CheckFailed, match="within-limit"):
         TestTable().test_keeps_its_properties()
+
+
+class Peer(Shared):
+    peer: "Peer"
+    value = 0
+
+    @may
+    def step(self):
+        self.value = choose([1, 2])
+
+
+class Disk(Shared):
+    value = 0
+
+    @may
+    def step(self):
+        self.value = choose([1, 2])
+
+
+class User(Process):
+    disk: Disk
+    value = 0
+
+    @may
+    def step(self):
+        self.value = choose([1, 2])
+
+
+NAMESAKES = {
+    "peers": lambda: {"a": Peer(), "b": Peer()},
+    "user-last": lambda: {"a": Disk(), "b": User()},
+    "user-first": lambda: {"a": User(), "b": Disk()},
+    "two-users": lambda: {"a": User(), "b": Disk(), "c": User()},
+}
+
+
+@pytest.mark.quick
+@pytest.mark.parametrize("engine", ["compiled", "leaves", REFERENCE])
+@pytest.mark.parametrize("name", NAMESAKES)
+def test_actions_of_one_name_each_keep_their_own_choices(name, engine, monkeypatch):
+    if engine == "leaves":
+        monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+        monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
+    chosen = Engine(REFERENCE) if engine == REFERENCE else Engine()
+
+    @scenario
+    def model():
+        return System(**NAMESAKES[name]())
+
+    @model.always
+    def is_small(a):
+        return a.value <= 2
+
+    # Each object has three values and four ways to change between them, whatever the others' values are.
+    count = len(NAMESAKES[name]())
+    result = check(model, engine=chosen).result
+    assert (3**count, count * 4 * 3 ** (count - 1)) == (result.states, result.transitions)
+
+    @model.always
+    def is_not_two(a):
+        return a.value != 2
+
+    report = check(model, engine=chosen)
+    assert "violated" == report.verdict
+    assert replay(report.trace).finding is not None

@@ -10,9 +10,8 @@ from seatrial.core import system as core
 from seatrial.core.network import Messages
 from seatrial.core.process import ANONYMOUS, Event, Local, Message, Passed, exceeded
 from seatrial.core.system import Action, GlobalState
-from seatrial.objects.process import Shared
-from seatrial.objects.steps import events
-from seatrial.objects.steps.events import Dequeue, Drop, With, without_choices
+from seatrial.objects.steps.branches import handled_events
+from seatrial.objects.steps.events import Dequeue, Drop, without_choices
 from seatrial.objects.steps.links import dequeue, drop, enqueue, longest_queue
 from seatrial.objects.system import System
 
@@ -76,13 +75,7 @@ class Surroundings:
 
     def step_of(self, action: Action) -> tuple[str, Event] | None:
         """Return the process whose method an action calls, and the event. Return None if it calls none."""
-        for index, (process, event) in enumerate(action.parts):
-            if type(event) is events.Offer:
-                return process, event.event
-            if type(event) is With:
-                participants = self._system.participants
-                shared = {name for name, _ in action.parts if isinstance(participants.get(name), Shared)}
-                return action.parts[index + len(shared)][0], event.event
+        for process, event in handled_events(action):
             if process in self._positions and not isinstance(without_choices(event), Dequeue | Drop | Passed):
                 return process, event
         return None

@@ -21,14 +21,15 @@ class Branches:
 
     @cached_property
     def _static(self) -> dict[tuple[ProcessId, Event], Action]:
-        return {key: action for kind in self._kinds for action in kind.static for key in _events(action)}
+        actions = (action for kind in self._kinds for action in kind.static)
+        return {key: action for action in actions for key in handled_events(action)}
 
     def _base(self, process: ProcessId, event: Event) -> Action:
         """Return the action, without choices, in which a process handles an event."""
         if not hasattr(event, "message"):
             return self._static[process, event]
         actions = (kind.for_message(event.message) for kind in self._kinds if kind.for_message)
-        return next(action for action in actions if action and (process, event) in _events(action))
+        return next(action for action in actions if action and (process, event) in handled_events(action))
 
     def _make_branch(self, process: ProcessId, event: Event, choices: tuple[Any, ...]) -> Action:
         base, chosen = self._base(process, event), Chosen(event, choices)
@@ -45,11 +46,18 @@ class Branches:
         )
 
 
-def _events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
-    """Yield every pair of a process and an event in an action.
+def handled_events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
+    """Yield each event of an action, with the participant that handles it.
 
-    An event may reach another process than the one that it is listed with, because shared objects pass it on.
+    That is not always the participant that the event is listed with, because shared objects pass it on.
     """
-    for process, _ in action.parts:
-        for _, event in action.parts:
-            yield process, event.event if isinstance(event, With | Offer) else event
+    names = [name for name, _ in action.parts]
+    for index, (process, event) in enumerate(action.parts):
+        if type(event) is With:
+            # The first shared object gets its new state directly after the step has run.
+            write_back = names.index(process, index + 1)
+            yield names[write_back - 1], event.event
+        elif type(event) is Offer:
+            yield process, event.event
+        else:
+            yield process, event
