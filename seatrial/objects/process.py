@@ -28,7 +28,7 @@ from seatrial.objects.declarations.fields import (
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import is_passing_self
 from seatrial.objects.state.scope import per_check
-from seatrial.objects.state.snapshot import PLAIN, copy_default
+from seatrial.objects.state.snapshot import PLAIN, copy_defaults
 from seatrial.objects.state.values import Named, get_fields
 from seatrial.objects.threads.thread import make_thread
 from seatrial.support.annotations import class_annotations
@@ -445,7 +445,7 @@ def fill_default(process: Participant, name: str) -> None:
     if not defaults:  # copied together, so that aliases among them are kept
         defaults.update(defaults_of(cls))
         if not all(type(value) in {*PLAIN, bool} for value in defaults.values()):
-            defaults.update(copy_default(cls, dict(defaults)))
+            defaults.update(copy_defaults(cls, dict(defaults)))
     if name in defaults:
         get_fields(process)[name] = defaults[name]
 

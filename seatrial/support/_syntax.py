@@ -14,5 +14,5 @@ def syntax_of(filename: str | None) -> ast.Module:
 def _parse(source: str) -> ast.Module:
     try:
         return ast.parse(source)
-    except SyntaxError:  # the file has changed
+    except (SyntaxError, ValueError):  # the file has changed; early 3.11 raises ValueError for a null byte
         return ast.parse("")

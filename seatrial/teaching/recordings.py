@@ -8,7 +8,7 @@ from seatrial.registry.components import COMPONENTS
 RECORDINGS = ("election", "failover")
 
 
-def recording_html(name: str, lesson_url: str = "") -> str:
+def recording_html(name: str, *, lesson_url: str = "") -> str:
     """Render an offline page that plays one of `RECORDINGS`. Raises WrongUsage for any other name."""
     if name not in RECORDINGS:
         raise unknown_name("recording", name, RECORDINGS)

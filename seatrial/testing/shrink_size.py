@@ -111,7 +111,7 @@ class _SizeShrinker:
                 for index in range(RULES_PER_EXAMPLE):
                     before = execution.steps
                     getattr(explorer, random.choice(RUNS))()
-                    outcome = target.check_recovery(index, execution, random)
+                    outcome = target.check_recovery(execution, random, index)
                     if outcome and outcome.unmet:
                         found = failure_of(outcome.unmet)
                         return found if type(found) is type(self.failure) else None

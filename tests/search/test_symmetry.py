@@ -150,6 +150,7 @@ def test_a_renamed_named_tuple_keeps_its_class():
 
 @pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)], ids=["symmetry", "workers"])
 def test_an_option_that_a_quotient_rules_out_gets_a_warning(engine):
-    with pytest.warns(ModelWarning, match="--symmetry and --workers have no effect"):
+    option = "--symmetry" if engine.symmetric else "--workers"
+    with pytest.warns(ModelWarning, match=f"^{option} has no effect"):
         report = check("raft-partial", property="one-vote-per-term", engine=engine)
     assert not report.as_json()["symmetry"]

@@ -71,7 +71,7 @@ def _longest_wait(loop: _Owner[Loop], job: Job) -> float:
 def _work(loop: _Owner[Loop], job: Job, queue: deque[Job] | None) -> None:
     world = loop.world
     process = loop.process
-    (future, function, arguments) = job
+    future, function, arguments = job
     if not loop.is_alive:
         process.remains.append(job)
         return

@@ -206,7 +206,7 @@ class HostLoop(BaseSelectorEventLoop):
         self.require_alive()
 
     def begin_system_call(self) -> None:
-        """Raise SystemExit if the program is dead, even if it has caught that exception before."""
+        """Like `require_alive`, but a dead program's attempt is first reported to `Machine.on_write`."""
         if not self.is_alive:
             self.crash_point("a system call")
 

@@ -158,7 +158,7 @@ class Analysis:
                     ]
                     yield alike, options
 
-    def solve(self, effort: Effort, may_stop: Collection[int]) -> Solution:
+    def solve(self, effort: Effort, may_stop: Collection[int] = ()) -> Solution:
         """Return bounds on the outcomes of the problem, and the runs that were found.
 
         `may_stop` lists the stages at which something outside the model may block the drain.
@@ -307,7 +307,7 @@ class _Refinement:
     def _is_harmless(self) -> bool:
         """Whether the bounds alone give an exact answer in which all workloads recover and nothing blocks."""
         problem = self._problem
-        (first, *others) = self._possible
+        first, *others = self._possible
         ranges = self._bounds.ranges
         if not problem.reuses_room:
             return not others and first.is_single and first.is_harmless(problem)

@@ -355,7 +355,7 @@ class Problem:
         return self.specs[self.replicas[replica].spec]
 
     def has_drained(self, replica: Replica, stage: DrainStage) -> bool:
-        """Return whether the drain has asked for the eviction of a replica's first pod by a stage."""
+        """Return whether the drain has asked for the eviction of a replica's first pod, up to `stage`."""
         return (
             replica.is_drained and replica.node in self.drain and not contains(stage.upcoming, replica.node)
         )

@@ -86,7 +86,7 @@ def _on_surge_node(cause: Refusal | Doubt) -> Doubt:
 def _is_recreated(situation: Situation, pod: Pod) -> bool:
     """Return whether the controller of a pod may try to create a replacement for it."""
     assert pod.workload is not None
-    is_awaited = pod.workload.waits_for_old_pod and situation.is_cut_off(pod)
+    is_awaited = pod.workload.waits_for_old_pod and situation.is_on_cut_off_node(pod)
     return pod.workload.kind != Kind.POD and not is_awaited and situation.may_be_replaced(pod)
 
 
@@ -123,7 +123,7 @@ def _by_quota(
             )
         for resource, hard in quota.hard.items():
             amount = quota.charged[pod].get(resource, 0)
-            (least, most) = quota.used[resource]
+            least, most = quota.used[resource]
             name = f"{quota.name} ({resource})"
             # The refusal is certain if this pod alone exceeds the quota in the best case. It is possible if
             # all new pods together exceed the quota in the worst case.
@@ -147,7 +147,7 @@ def _freed(situation: Situation, quota: Quota, replaced: set[Pod]) -> tuple[Coun
     maybe = Counter[str]()
     for pod in filter(quota.held.__contains__, situation.movers):
         freed = dict(quota.held[pod])
-        if situation.is_cut_off(pod):
+        if situation.is_on_cut_off_node(pod):
             freed.pop(OBJECT_COUNT, None)
         maybe.update(freed)
         if pod.may_never_end:

@@ -150,7 +150,7 @@ def attached_claim(pod: Pod, situation: Situation) -> str:
     old pod to end, because it then creates no replacement.
     """
     is_replaced = pod.workload and not pod.workload.waits_for_old_pod
-    if not (is_replaced and situation.is_cut_off(pod)):
+    if not (is_replaced and situation.is_on_cut_off_node(pod)):
         return ""
     return min(
         (claim.name for claim in pod.replacement.exclusive_claims if pod.node in claim.attached_to),
@@ -166,7 +166,7 @@ def _attachment_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
         if claim.is_attachable is False and not claim.is_single_pod:
             continue
         holders = mask_of(index.number[node] for node in claim.attached_to) if pod.node is None else 0
-        if situation.is_cut_off(pod) or holders & situation.cut_off:
+        if situation.is_on_cut_off_node(pod) or holders & situation.cut_off:
             yield claim_doubt(
                 "the volume of {} may stay attached to the lost node", claim.name, MARK_OUT_OF_SERVICE
             )

@@ -158,7 +158,7 @@ def _obstacle(
     assert workload is not None
     if workload.kind == Kind.POD:
         return Refusal(Obstacle.NO_CONTROLLER, "")
-    if workload.waits_for_old_pod and situation.is_cut_off(pod):
+    if workload.waits_for_old_pod and situation.is_on_cut_off_node(pod):
         return Refusal(Obstacle.TERMINATING, "" if workload.kind == Kind.STATEFUL_SET else workload.kind)
     if _is_on_last_try(workload):
         return Refusal(Obstacle.BACKOFF_LIMIT, "")

@@ -99,7 +99,7 @@ class Situation:
         self.movers = list(dict.fromkeys((*filter(self._may_move, (*index.unsettled, *displaced)), *exposed)))
         self.untolerated = cache(self._untolerated)
 
-    def is_cut_off(self, pod: Pod) -> bool:
+    def is_on_cut_off_node(self, pod: Pod) -> bool:
         """Return whether a pod is on one of the `cut_off` nodes, and so never ends."""
         return contains(self.cut_off, self.index.node_of(pod))
 

@@ -147,7 +147,7 @@ class SpecBuilder:
         is_single_pod = any(claim.is_single_pod for claim in spec.exclusive_claims)
         yield (
             VOLUME_IN_USE,
-            index.all_nodes if is_single_pod and situation.is_cut_off(pod) else 0,
+            index.all_nodes if is_single_pod and situation.is_on_cut_off_node(pod) else 0,
         )
 
     def _needed(self, pod: Pod) -> tuple[tuple[int, ...], bool]:
@@ -219,14 +219,14 @@ class SpecBuilder:
         """Return whether a tally counts a pod on its present node, whatever happens."""
         node = self._index.node_of(pod)
         is_held = pod.phase is Phase.TERMINATING and pod.may_never_end and pod.takes_room
-        if counts_terminating and (is_held or self._situation.is_cut_off(pod)):
+        if counts_terminating and (is_held or self._situation.is_on_cut_off_node(pod)):
             return True
         if node == NOWHERE or pod in self._movers or pod.phase is Phase.TERMINATING:
             return False
         return not (contains(self._situation.fenced, node) and self._situation.is_evicted(pod))
 
     def _budget(self, budget: DisruptionBudget) -> int:
-        """Return the index of a disruption budget in `budgets`, adding it if necessary."""
+        """Return the number of a disruption budget. A new budget gets the next number."""
         return self._budget_numbers.setdefault(budget, len(self._budget_numbers))
 
     def _translated_budget(self, budget: DisruptionBudget) -> Budget:

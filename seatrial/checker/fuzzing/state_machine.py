@@ -92,7 +92,7 @@ class Target:
     known: Violation | None = None
     recovery: RecoveryCheck | None = None
 
-    def check_recovery(self, run: int, execution: Execution, random: Random) -> Outcome | None:
+    def check_recovery(self, execution: Execution, random: Random, run: int = 0) -> Outcome | None:
         """Check the recovery from the run with this index, or return None if no check is due."""
         if not self.recovery_steps or not is_due(run, self.liveness, self.recovery):
             return None
@@ -175,7 +175,7 @@ class Machine(RuleBasedStateMachine):
     def _run(self, failure: Callable[[], None], seed: bytes) -> None:
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
-        outcome = self.target.check_recovery(self.runs, self.execution, self.random)
+        outcome = self.target.check_recovery(self.execution, self.random, self.runs)
         self.runs += 1
         if outcome:
             self.recoveries.append(not outcome.is_inconclusive)

@@ -79,9 +79,12 @@ class Engine:
         until: str | None = None,
     ) -> Result:
         self._reject_compiled_options()
-        if self.symmetric or self.workers != 1:  # released commands pass these, so they are not refused
-            message = "--symmetry and --workers have no effect, because this model needs the reference engine"
-            warn_without_raising(message, 1)
+        # Earlier releases accepted these options, so warn instead of refusing them.
+        for option, is_given in (("--symmetry", self.symmetric), ("--workers", self.workers != 1)):
+            if is_given:
+                warn_without_raising(
+                    f"{option} has no effect, because this model needs the reference engine", 1
+                )
         with fast_paths(enabled=self.name != REFERENCE):
             result = reference.search(system, properties, limits, on_progress, until)
         return _without_placeholder(system, result)

@@ -97,7 +97,7 @@ class Budgets:
             return bool(self.totals[fault])
         return min((group.limit for group in self._groups_of(fault, process)), default=0) > 0
 
-    def spend(self, fault: str, process: str) -> Spend:
+    def spend(self, fault: str, process: str = "") -> Spend:
         """Return the event that counts a fault."""
         if fault not in self._groups:
             return Spend(fault)

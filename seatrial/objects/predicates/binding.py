@@ -174,7 +174,7 @@ class Binder:
         self.warnings: list[str] = []
         """Parameters whose name and annotation disagree, each with the reading chosen and a remedy."""
 
-    def bindings(self, goal: Binding | None) -> list[Binding]:
+    def bindings(self, goal: Binding | None = None) -> list[Binding]:
         """Return every binding. A trigger takes the arguments of its `goal` where names match."""
         ranges = [self._from_goal(name, goal) or self._candidates(name) for name in self._parameters]
         found = (

@@ -660,7 +660,7 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
 }
 
 
-def copy_default(cls: type, defaults: dict[str, Any]) -> Any:
+def copy_defaults(cls: type, defaults: dict[str, Any]) -> Any:
     """Return a deep copy of the defaults of a class's fields, in which constants keep their identity."""
     ModelSurvey([cls, defaults]).register()
     freezer = Freezer()

@@ -22,6 +22,7 @@ from seatrial.checker.search.verdict import Result
 
 def explore_graph(search: Exploration) -> tuple[Result, Graph | None]:
     """Run a search that has no symmetry reduction. Return its result and, for HOLDS, the graph."""
+    assert not search.symmetric, "a graph of representatives would make liveness unsound"
     search.keeps_rows = True
     result = search.run()
     build = search.leaves.graph if search.leaves else partial(_build_graph, search)

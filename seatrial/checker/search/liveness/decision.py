@@ -17,6 +17,7 @@ that bound is an assumption of the scenario.
 
 from collections.abc import Sequence
 from functools import partial
+from operator import attrgetter
 from time import monotonic
 
 import numpy as np
@@ -68,11 +69,11 @@ def check_liveness(
         stop = error.stop.during_liveness_analysis()
     outcomes: dict[str, LivenessResult] = {}
     for prop, part in zip(liveness, parts, strict=True):
-        outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=LivenessResult.rank)
+        outcomes[prop.name] = min(outcomes.get(prop.name, part), part, key=attrgetter("rank"))
     statuses = {name: outcome.status for name, outcome in outcomes.items()}
     unchecked = [name for name, status in statuses.items() if status == "unchecked"]
     undecided = Stop(StopReason.UNDECIDED, UNDECIDED_ON_QUOTIENT.format(" and ".join(unchecked)))
-    worst = min(outcomes.values(), key=LivenessResult.rank, default=LivenessResult("holds"))
+    worst = min(outcomes.values(), key=attrgetter("rank"), default=LivenessResult("holds"))
     verdict = Verdict.INCOMPLETE if unchecked else result.verdict
     return evolve(
         result,
@@ -100,8 +101,9 @@ class LivenessResult:
     was_triggered: bool = True
     violation: Violation | None = None
 
+    @property
     def rank(self) -> tuple[int, bool]:
-        """Return a sort key that puts the worst result first."""
+        """A sort key that puts the worst result first."""
         return ("violated", "undetermined", "unchecked", "holds").index(self.status), not self.was_triggered
 
 
