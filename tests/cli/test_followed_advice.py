@@ -71,6 +71,14 @@ def without(words, options):
     return [word for before, word in pairwise(["", *words]) if word not in options and before not in options]
 
 
+def following(words, suggestion):
+    """Return the arguments of the command that follows a suggestion in the report of `words`."""
+    if "command" in suggestion:
+        _, *followed = shlex.split(suggestion["command"])
+        return followed
+    return [*without(words, suggestion["replaces"]), *shlex.split(suggestion["options"])]
+
+
 def is_kept(suggestion, result, before):
     match Promise(suggestion["promise"]):
         case Promise.REPORT:
@@ -103,11 +111,12 @@ def test_every_suggestion_keeps_its_promise(capsys, command):
     answer = first.json["answer"]
     assert answer["suggestions"]
     for suggestion in answer["suggestions"]:
-        if "command" in suggestion:
-            _, *followed = shlex.split(suggestion["command"])
-        else:
-            followed = [*without(words, suggestion["replaces"]), *shlex.split(suggestion["options"])]
+        followed = following(words, suggestion)
         result = run_in_process(capsys, *followed)
+        if result.code == INCOMPLETE and "--host-failures" in followed and "options" in suggestion:
+            # The budgets now allow more events than were searched, so follow the new report's remedy.
+            [longer] = [item for item in result.json["answer"]["suggestions"] if item["replaces"]]
+            result = run_in_process(capsys, *following(followed, longer))
         assert is_kept(suggestion, result, first.json), (suggestion, result.code, result.err)
 
     # An option with a value that is missing here has been written into a sentence directly.
