@@ -115,6 +115,7 @@ def test_every_suggestion_keeps_its_promise(capsys, command):
         result = run_in_process(capsys, *followed)
         if result.code == INCOMPLETE and "--host-failures" in followed and "options" in suggestion:
             # The budgets now allow more events than were searched, so follow the new report's remedy.
+            assert "allows more events in a row" in result.json["stopped_by"]
             [longer] = [item for item in result.json["answer"]["suggestions"] if item["replaces"]]
             result = run_in_process(capsys, *following(followed, longer))
         assert is_kept(suggestion, result, first.json), (suggestion, result.code, result.err)

@@ -10,6 +10,14 @@ from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.trace.replay import replay
 
 
+@pytest.fixture(params=["compiled", "leaves", REFERENCE])
+def engine(request, monkeypatch):
+    if request.param == "leaves":
+        monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
+        monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
+    return Engine(REFERENCE) if request.param == REFERENCE else Engine()
+
+
 class Cell(Shared):
     value = 0
 
@@ -66,19 +74,12 @@ def table_model(base, limit, *, is_nested, **options):
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("engine", ["compiled", "leaves", REFERENCE])
 @pytest.mark.parametrize("options", [{}, {"anonymous_messages": True}], ids=["plain", "anonymous"])
 @pytest.mark.parametrize("is_nested", [False, True])
 @pytest.mark.parametrize(("limit", "verdict"), [(2, "violated"), (3, "holds")])
-def test_it_has_the_states_of_the_same_action_in_a_process(  # noqa: PLR0917
-    limit, verdict, is_nested, options, engine, monkeypatch
-):
-    if engine == "leaves":
-        monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
-        monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
-    chosen = Engine(REFERENCE) if engine == REFERENCE else Engine()
-    expected = check(table_model(Process, limit, is_nested=is_nested, **options), engine=chosen)
-    report = check(table_model(Shared, limit, is_nested=is_nested, **options), engine=chosen)
+def test_it_has_the_states_of_the_same_action_in_a_process(limit, verdict, is_nested, options, engine):
+    expected = check(table_model(Process, limit, is_nested=is_nested, **options), engine=engine)
+    report = check(table_model(Shared, limit, is_nested=is_nested, **options), engine=engine)
     assert verdict == expected.verdict == report.verdict
     assert expected.result.states == report.result.states
     assert expected.result.transitions == report.result.transitions
@@ -130,14 +131,8 @@ NAMESAKES = {
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("engine", ["compiled", "leaves", REFERENCE])
 @pytest.mark.parametrize("name", NAMESAKES)
-def test_actions_of_one_name_each_keep_their_own_choices(name, engine, monkeypatch):
-    if engine == "leaves":
-        monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", 0)
-        monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
-    chosen = Engine(REFERENCE) if engine == REFERENCE else Engine()
-
+def test_actions_of_one_name_each_keep_their_own_choices(name, engine):
     @scenario
     def model():
         return System(**NAMESAKES[name]())
@@ -148,13 +143,52 @@ def test_actions_of_one_name_each_keep_their_own_choices(name, engine, monkeypat
 
     # Each object has three values and four ways to change between them, whatever the others' values are.
     count = len(NAMESAKES[name]())
-    result = check(model, engine=chosen).result
+    result = check(model, engine=engine).result
     assert (3**count, count * 4 * 3 ** (count - 1)) == (result.states, result.transitions)
 
     @model.always
     def is_not_two(a):
         return a.value != 2
 
-    report = check(model, engine=chosen)
+    report = check(model, engine=engine)
     assert "violated" == report.verdict
     assert replay(report.trace).finding is not None
+
+
+class Bus(Shared):
+    listener: "Listener"
+    value = 0
+
+    @will
+    def step(self):
+        require(self.value == 0)
+        self.value = choose([1, 2])
+        self.listener.hear()
+
+
+class Listener(Process):
+    bus: Bus
+    heard = 0
+
+    def hear(self):
+        self.heard = choose([self.bus.value, 3])
+
+    @may
+    def step(self):
+        require(self.heard == 3)
+        self.heard = choose([4, 5])
+
+
+@pytest.mark.quick
+def test_a_shared_object_can_send_to_its_own_user_on_an_ordered_link(engine):
+    @scenario
+    def model():
+        return System(bus=Bus(), listener=Listener(), ordered=True)
+
+    @model.eventually
+    def is_heard(listener):
+        return listener.heard != 0
+
+    # After the start, the bus has one of two values, and the listener has heard 0, that value, 3, 4 or 5.
+    report = check(model, engine=engine)
+    assert ("holds", 1 + 2 * 5) == (report.verdict, report.result.states)

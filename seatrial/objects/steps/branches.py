@@ -54,7 +54,7 @@ def handled_events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
     names = [name for name, _ in action.parts]
     for index, (process, event) in enumerate(action.parts):
         if type(event) is With:
-            # The first shared object gets its new state directly after the step has run.
+            # The handler is listed just before the part that writes back this shared object: see `parts_of`.
             write_back = names.index(process, index + 1)
             yield names[write_back - 1], event.event
         elif type(event) is Offer:
