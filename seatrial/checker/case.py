@@ -243,6 +243,8 @@ class Case:
 
     def survival_remark(self, runs: int) -> str:
         """Return the remark "It also survived in <this scenario>", for the main report of a mutant."""
+        if not runs:
+            return say("It also survived a search of {}.", Identifier(self.name))
         return say("It also survived in {} (random runs: {}).", Identifier(self.name), f"{runs:,}")
 
     def with_remarks(self, *remarks: str) -> "Case":

@@ -107,6 +107,15 @@ def test_an_interruption_decides_the_verdict_if_it_is_selected():
     assert replay(report.trace).finding == "no replica of web serves"
 
 
+def test_the_remedy_for_an_interruption_names_options_that_apply():
+    design = {"control-planes": 1, "workers": 2, "cuts": 0}
+    report = check_sequences(STACKED, {**design, "stateful-replicas": 1}, events=1, property="keeps-serving")
+    text = " ".join(str(report).split())
+    assert "--stateful-replicas for db), and keep them apart (--first-nodes)." in text
+    better = {**design, "stateful-replicas": 2, "first-nodes": "w1,w2,w1,w2"}
+    assert "holds" == check_sequences(STACKED, better, events=1, property="keeps-serving").verdict
+
+
 def test_the_toleration_changes_only_durations():
     usual = report_of(**TINY)
     short = report_of(toleration=20, **TINY)

@@ -40,6 +40,13 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert run(*arguments, "--in-flight", 3).code == 12, "a larger bound does kill the mutant"
 
 
+def test_a_parameter_that_has_turned_off_deepening_gets_a_remedy(run, write_mutant):
+    name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
+    arguments = ("check", "raft", "--mutant", name, "--requests", 0, "--no-deepen")
+    assert "until a violation appears, add --deepen" in output_of(run(*arguments))
+    assert run(*arguments, "--deepen").code == 12
+
+
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def persisted_state(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)

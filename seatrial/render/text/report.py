@@ -376,9 +376,21 @@ def rule_notes(report: Report) -> Iterator[str]:
     for test in report.case.scenario.mutation_tests:
         if hint := _zoo_hint(report, calls, test):
             yield hint
+    yield from _suggest_deepening(report)
     elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
     if elsewhere:
         yield say("built-in mutants of this rule are caught in: {}", names_of(elsewhere))
+
+
+def _suggest_deepening(report: Report) -> Iterator[str]:
+    """Yield how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
+    case = report.case
+    if ":" not in str(case.mutant) or case.start or case.scenario.failure_model():
+        return
+    if report.deepened:
+        yield say("if you set a parameter, add --deepen, or the bounds no longer grow")
+    else:
+        yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
 
 
 def _most_informative_calls(report: Report) -> RuleCalls | None:

@@ -179,7 +179,13 @@ def _workload_remedy(
     values: Values, view: KubernetesView, outage: Sequence[Incident], goal: str | None
 ) -> str:
     if goal == keeps_serving.name:
-        return say("Run more replicas (--replicas), and keep them apart (--spread-zones or --first-nodes).")
+        counts = Identifier("--replicas")
+        if values["stateful-replicas"]:
+            counts = say("--replicas for web, --stateful-replicas for db")
+        places = Identifier("--first-nodes")
+        if layout_of(values).zones:
+            places = say("--spread-zones or --first-nodes")
+        return say("Run more replicas ({}), and keep them apart ({}).", counts, places)
     room = free_room(view)
     if not room:
         return _more_workers(values, len(outage) + 1)
