@@ -96,9 +96,10 @@ deep_paths_search := tests/search
 deep_paths_proofs := tests/properties tests/model
 deep_paths_oracle := tests/oracle
 deep_paths_programs := tests/aio tests/audit tests/real
+deep_paths_advice := tests/cli/test_followed_advice.py
 deep_paths_versions := tests/test_versions.py
 deep_paths_rest := tests
-PATH_JOBS := terms engines search proofs oracle programs versions rest
+PATH_JOBS := terms engines search proofs oracle programs advice versions rest
 DEEP_JOBS := fuzz random $(PATH_JOBS)
 DEEP_TOOLS := browser .venv/extra-cluster .venv/extra-deep .venv/extra-figures .venv/extra-interop
 DEEP_PYTEST := $(BIN)/python -m pytest -n 2 --dist worksteal --durations=20

@@ -56,7 +56,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        job: [fuzz, random, terms, engines, search, proofs, oracle, programs, versions, rest]
+        job: [fuzz, random, terms, engines, search, proofs, oracle, programs, advice, versions, rest]
     container:
       image: python:3.11-trixie
       options: --init --shm-size=2g # Ray keeps its objects in shared memory
