@@ -13,6 +13,7 @@ from attrs import evolve
 
 from seatrial.model.raft.state import Configuration, Log
 from seatrial.model.raft.variants.etcd import EtcdMembership
+from seatrial.model.raft.variants.membership import configurations_in
 from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
 
@@ -24,8 +25,9 @@ class _AppendTime(EtcdMembership):
 
     logged_as = Configuration
 
-    def configuration(self, log: Log, commit_index: int) -> Configuration:
-        return super(EtcdMembership, self).configuration(log, commit_index)
+    def configuration(self, log: Log, commit_index: int) -> Configuration:  # noqa: ARG002  # an override
+        # This repeats the rule of `Membership`, so that a later correction of it cannot change old runs.
+        return configurations_in(log, self.initial)[-1]
 
     def has_committed_in_term(self, log: Log, commit_index: int, current_term: int) -> bool:
         return super(EtcdMembership, self).has_committed_in_term(log, commit_index, current_term)

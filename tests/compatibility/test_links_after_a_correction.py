@@ -115,16 +115,13 @@ def saved_id(page, request):
     return json.loads(page.respond({**request, "wants": "trace"})["trace"])["id"]
 
 
-@pytest.mark.parametrize(
-    ("identifier", "reason"),
-    [
-        (ONLY_SETTLE_DIFFERS, "another version of the model"),
-        (PODS_SHARE_A_NODE, "another version of the model"),
-        (MEMBER_IS_PROMOTED, "is not enabled"),
-    ],
-)
-def test_a_cited_link_is_refused_unless_the_correction_is_registered(identifier, reason, corrected, capsys):
-    assert_usage_error(run_in_process(capsys, "replay", CITED[identifier]), reason)
+@pytest.mark.parametrize("identifier", [ONLY_SETTLE_DIFFERS, PODS_SHARE_A_NODE])
+def test_a_cited_link_is_refused_unless_the_correction_is_registered(identifier, corrected, capsys):
+    assert_usage_error(run_in_process(capsys, "replay", CITED[identifier]), "another version of the model")
+
+
+def test_an_earlier_model_keeps_its_own_rule_for_the_configuration(corrected):
+    assert MEMBER_IS_PROMOTED == replay(CITED[MEMBER_IS_PROMOTED]).trace.id
 
 
 @pytest.mark.parametrize(
