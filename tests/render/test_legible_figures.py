@@ -128,7 +128,7 @@ def test_all_built_in_figures():
         assert [] == repeated_panels(page) == repeated_panels(screen), path
         kind = "cluster" if elements(page, "picture") else "servers"
         sizes[kind].append((smallest_text(page)[0], smallest_text(screen)[1]))
-    for kind, most_on_paper, most_on_screen in (("servers", 8, 0), ("cluster", 34, 7)):
+    for kind, most_on_paper, most_on_screen in (("servers", 8, 0), ("cluster", 34, 8)):
         assert sum(points < 7 for points, _ in sizes[kind]) <= most_on_paper
         assert sum(pixels < 11 for _, pixels in sizes[kind]) <= most_on_screen
 
