@@ -188,22 +188,17 @@ def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
 # Built-in mutants, as a user would write them: without bounds of their own
 
 NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
-SURVIVORS = {
-    "raft": set(),
-    "raft-faults": {"stale-term-ack-counted", "commit-old-term-by-count"},
-    "raft-partition": {"stale-term-ack-counted", "commit-old-term-by-count"},
-}
-"""The mutants that a plain check misses, by scenario."""
+GENERAL_PRESETS = {"raft", "raft-faults", "raft-partition"}
 
 
 def safety_mutants():
-    """Yield each safety mutant with the first scenario that has it, and with those in `SURVIVORS`."""
+    """Yield each safety mutant with the first scenario that has it, and with `GENERAL_PRESETS`."""
     seen = set()
     for listed in (*(scenario.name for scenario in scenarios()), "lease-lock", "two-phase-commit", "paxos"):
         scenario = find_scenario(listed)
         for test in scenario.mutation_tests:
             name = test.mutant.name
-            is_repeated = name in seen and listed not in SURVIVORS
+            is_repeated = name in seen and listed not in GENERAL_PRESETS
             if is_repeated or not any(prop.name == test.killed_by for prop in scenario.properties):
                 continue
             if test.needs_fuzzing:
@@ -225,7 +220,7 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
         report = check(scenario, mutant=plain)
     except CheckFailed as failure:
         report = failure.report
-    assert ("holds" if mutant.name in SURVIVORS.get(scenario, ()) else "violated") == report.verdict
+    assert "violated" == report.verdict
 
 
 @pytest.mark.quick
