@@ -179,10 +179,10 @@ def _workload_remedy(
     values: Values, view: KubernetesView, outage: Sequence[Incident], goal: str | None
 ) -> str:
     if goal == keeps_serving.name:
-        counts = Identifier("--replicas")
+        counts: str = Identifier("--replicas")
         if values["stateful-replicas"]:
             counts = say("--replicas for web, --stateful-replicas for db")
-        places = Identifier("--first-nodes")
+        places: str = Identifier("--first-nodes")
         if layout_of(values).zones:
             places = say("--spread-zones or --first-nodes")
         return say("Run more replicas ({}), and keep them apart ({}).", counts, places)
