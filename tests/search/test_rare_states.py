@@ -85,7 +85,7 @@ def test_a_simulation_that_a_time_limit_ends_searches_too(monkeypatch):
     searches = []
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: len(batches))
     monkeypatch.setattr(
-        "seatrial.checker.fuzzing.walks.search_rare_states", lambda *_: searches.append(len(batches))
+        "seatrial.checker.fuzzing.walks.search_rare_states", lambda *_, **__: searches.append(len(batches))
     )
     case = make_case(queue, {"producers": 1, "consumers": 1})
     assert walk(case.system, case.checked, Plan(runs=10**9, seconds=5), batches.append).stopped_by
