@@ -39,6 +39,7 @@ from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
+from seatrial.registry.modules import is_reference
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.text._check_answer import answer_of
@@ -190,7 +191,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))
-    is_own_mutant = mutant is not None and ":" in mutant
+    is_own_mutant = is_reference(mutant)
     extent = _extent(
         should_deepen=should_deepen, by_default=is_own_mutant and not (given or start_from or open_checkpoint)
     )

@@ -34,6 +34,7 @@ from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
+from seatrial.registry.modules import is_reference
 from seatrial.render.language import ENGLISH
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
@@ -137,7 +138,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     model = resolve_scenario(scenario)
     if model.failure_model() and not (is_given("runs") or time_limit or open_checkpoint):
         # Fewer runs could miss a violation by the user's code that an earlier release has found.
-        if properties or start_from or ":" in scenario or ":" in (mutant or ""):
+        if properties or start_from or is_reference(scenario) or is_reference(mutant):
             print_error(
                 f"{runs:,} runs of a whole cluster take many minutes; for fewer, use --runs {COSTLY_RUNS}"
             )

@@ -29,7 +29,7 @@ from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.local import LocalName
-from seatrial.registry.modules import is_path, prefer_current_directory, split_reference
+from seatrial.registry.modules import is_path, is_reference, prefer_current_directory, split_reference
 from seatrial.registry.modules import load_module as load_module  # noqa: PLC0414  # re-exported
 
 if TYPE_CHECKING:
@@ -128,7 +128,7 @@ def find_scenario(name: str) -> Scenario:
     name = scenario_name(name)
     if "@" in name:
         return _on_real_code(*name.split("@", 1))
-    if ":" in name:
+    if is_reference(name):
         found = _with_mutants(scenario_of(_load(name, "a scenario")), name)
         if not isinstance(found, Scenario):
             actual = "a class" if isinstance(found, type) else f"of type {type(found).__name__}"
@@ -139,7 +139,7 @@ def find_scenario(name: str) -> Scenario:
 
 def recorded_scenario(name: str) -> Scenario:
     """Return the scenario that a trace names. Unlike in `find_scenario`, a plain name never means a file."""
-    return find_scenario(name) if ":" in name or "@" in name else built_in_scenario(name)
+    return find_scenario(name) if is_reference(name) or "@" in name else built_in_scenario(name)
 
 
 def built_in_scenario(name: str) -> Scenario:
@@ -436,7 +436,7 @@ def _property_hint(name: str, own_names: list[str]) -> str:
 
 def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int | None]]:
     """Return a mutant and parameters that expose its bug (none for the user's own ``module:Class``)."""
-    if ":" in name:
+    if is_reference(name):
         return _users_mutant(scenario, name), {}
     for test in scenario.mutation_tests:
         if test.mutant.name == name:
@@ -505,7 +505,7 @@ def _adopt_listed(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, i
 
 def find_protocol(name: str) -> type:
     """Return the class of any listed scenario's mutant, or the user's own ``module:Class``."""
-    if ":" in name:
+    if is_reference(name):
         protocol = _load(name, "a mutant")
         if not isinstance(protocol, type):
             raise WrongUsage(f"{name} is not a mutant; name a class that overrides a rule of a protocol")

@@ -23,6 +23,11 @@ _directories: list[str] = []
 """The directories of those modules, latest first. They stay at the end of ``sys.path``."""
 
 
+def is_reference(name: str | None) -> bool:
+    """Return whether a name has the form ``module:attribute``, which no built-in scenario or mutant has."""
+    return name is not None and ":" in name
+
+
 def split_reference(reference: str) -> tuple[str, str]:
     """Split ``module:attribute`` or ``path:attribute``. A Windows drive letter is part of the path."""
     match = _REFERENCE.fullmatch(reference)

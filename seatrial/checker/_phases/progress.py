@@ -16,6 +16,7 @@ from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
 from seatrial.checker.case import Case, build_case
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.modules import is_reference
 from seatrial.support.text import Identifier, say
 
 RUNS = 30
@@ -34,7 +35,7 @@ def check(question: Question, known: Known) -> Known:
     report = known.report
     case = report.case
     scenario = case.scenario
-    is_users_mutant = case.mutant is not None and ":" in case.mutant
+    is_users_mutant = is_reference(case.mutant)
     if not is_users_mutant or not has_passed(report) or case.has_own_bounds or scenario.sampled_groups({}):
         return known
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import

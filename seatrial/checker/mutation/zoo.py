@@ -34,6 +34,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry.catalogue import find_scenario, scenarios
+from seatrial.registry.modules import is_reference
 from seatrial.support.former import former_fields
 
 LIMITS = Limits(seconds=300.0, memory=6 * 2**30)
@@ -194,7 +195,7 @@ def zoo_entries(scenario: str | None = None) -> tuple[ZooEntry, ...]:
 
 def find_entry(name: str, scenario: str | None = None) -> ZooEntry:
     """Return the mutant of this name. Raises WrongUsage if there is none in the zoo."""
-    if ":" in name:
+    if is_reference(name):
         raise WrongUsage(
             "the zoo contains only registered mutants; to check your own, run seatrial check "
             f"{scenario or 'SCENARIO'} --mutant {name}"

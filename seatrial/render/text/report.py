@@ -12,6 +12,7 @@ from seatrial.core._suggestion import suggest_options
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
+from seatrial.registry.modules import is_reference
 from seatrial.render.language import Glossed
 from seatrial.render.lines import format_pairs, format_parameters, label_of, names_of, paragraph
 from seatrial.render.text.further import (
@@ -190,7 +191,7 @@ def describe_collision(result: Result) -> str:
 def growth_lines(report: Report) -> Iterator[str]:
     """Name the field that probably kept a search from finishing."""
     varied = report.most_varied()
-    if varied is not None and ":" in report.case.name:  # built-in scenarios are already bounded
+    if varied is not None and is_reference(report.case.name):  # built-in scenarios are already bounded
         field, values = varied[0], f"{varied[1]:,}"
         yield say(
             "most values so far: {}, with at least {}; a limit on it makes the search smaller", field, values
@@ -385,7 +386,7 @@ def rule_notes(report: Report) -> Iterator[str]:
 def _suggest_deepening(report: Report) -> Iterator[str]:
     """Yield how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
     case = report.case
-    if ":" not in str(case.mutant) or case.start or case.scenario.failure_model():
+    if not is_reference(case.mutant) or case.start or case.scenario.failure_model():
         return
     if report.deepened:
         yield say("if you set a parameter, add --deepen, or the bounds no longer grow")

@@ -13,6 +13,7 @@ from seatrial.model.raft.variants.pre_vote import PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads
 from seatrial.registry.catalogue import find_mutant, find_protocol, find_scenario, reference_name, scenarios
 from seatrial.registry.local import LocalName
+from seatrial.registry.modules import is_reference
 from seatrial.support.text import Identifier, joined
 
 PRESETS: dict[type, str] = {
@@ -53,7 +54,7 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
         return []
     if not issubclass(protocol, Raft):
         return []
-    if ":" in name:
+    if is_reference(name):
         selected = feature_scenarios(protocol)
     else:
         selected = [next(other.name for other in scenarios() if other.find_mutation_test(name))]
