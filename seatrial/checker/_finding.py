@@ -44,7 +44,7 @@ class Finding:
         has_settled: Whether the recovery waited until nothing changed, so that a stall is a violation.
         story: The actions before the recovery. With the `seed`, they repeat the run for a shrinker.
         seed: The seed of the recovery.
-        troubles: The names of the `Procedure.troubles` that the run provoked, instead of a recovery.
+        fault_scripts: The names of the `Procedure.fault_scripts` that ran instead of a recovery.
         case: For a sampled search, the user's case with the size and the bounds that the run needs.
         trace: For a sampled search, the run's trace, unless it has a step that the scenario cannot name.
         is_verdict: For a sampled search, whether this is a violation that the user's settings allow.
@@ -58,7 +58,7 @@ class Finding:
     has_settled: bool = False
     story: tuple[Action, ...] = ()
     seed: int = 0
-    troubles: tuple[str, ...] | None = None
+    fault_scripts: tuple[str, ...] | None = None
     case: Case | None = None
     trace: Trace | None = None
     is_verdict: bool = False

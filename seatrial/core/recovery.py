@@ -87,8 +87,8 @@ class Procedure:
         settle: Lets time pass, without a repair. With it, a failure can shrink to a few incidents.
         incidents: The action kinds that count as incidents: faults, repairs and requests.
         retry: Continues a run that has failed a goal, and returns whether the goal is then met.
-        troubles: The names of some situations that random runs rarely bring together.
-        provoke: Causes some of those, from the initial state. It returns the same as `recover`.
+        fault_scripts: The names of scripts that each cause a fault. Random runs rarely combine those faults.
+        provoke: Runs some of those scripts, from the initial state. It returns the same as `recover`.
         story: Takes random steps from the initial state, for a sampled search.
         probe: A cheap part of `recover`, which a sampled search can afford after most stories.
         statements: The goals that the last state of a trace cannot decide. A replay repeats the recovery.
@@ -99,7 +99,7 @@ class Procedure:
     settle: Callable[[Attempt], None] | None = None
     incidents: Collection[str] = ()
     retry: Callable[[Attempt, Property], bool] | None = None
-    troubles: Sequence[str] = ()
+    fault_scripts: Sequence[str] = ()
     provoke: Callable[[Attempt, Sequence[str]], Stall | None] | None = None
     story: Callable[[Attempt], None] | None = field(default=None, kw_only=True)
     probe: Callable[[Attempt], Stall | None] | None = field(default=None, kw_only=True)

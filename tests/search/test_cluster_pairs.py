@@ -1,4 +1,4 @@
-"""Each bug of ``benchmarks/cluster_pairs.py`` is harmful, and the troubles that it needs reveal it."""
+"""Each bug of ``benchmarks/cluster_pairs.py`` is harmful, and the faults that it needs reveal it."""
 
 from importlib import import_module
 from pathlib import Path
@@ -26,7 +26,7 @@ def test_a_story_passes_with_the_correct_rules_and_fails_with_its_bug(index, mon
 
 
 @pytest.mark.parametrize(
-    ("name", "troubles", "prop"),
+    ("name", "fault_scripts", "prop"),
     [
         ("ReusesFailedAddress", ("fail", "crowd"), "addresses-unique"),
         ("ReusesTerminatingAddress", ("evict", "crowd"), "addresses-unique"),
@@ -35,19 +35,19 @@ def test_a_story_passes_with_the_correct_rules_and_fails_with_its_bug(index, mon
         ("DeletesUnreportedPodAtOnce", ("crowd", "cut_off"), "no-orphaned-pods"),
     ],
 )
-def test_two_troubles_reveal_a_bug_and_neither_can_be_removed(name, troubles, prop, monkeypatch):
+def test_two_fault_scripts_reveal_a_bug_and_neither_can_be_removed(name, fault_scripts, prop, monkeypatch):
     monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks")
     case = make_case("kubernetes-stacked", {}, getattr(import_module("cluster_pairs"), name))
     check = recovery_check(case, 200_000, ())
-    failure = check.shrink(check.provoke(troubles, 0))
-    assert (failure.violation.property, failure.troubles) == (prop, troubles)
+    failure = check.shrink(check.provoke(fault_scripts, 0))
+    assert (failure.violation.property, failure.fault_scripts) == (prop, fault_scripts)
     assert replay(check.trace_of(failure)).finding
 
 
 @pytest.mark.parametrize("given", [{}, {"api-endpoint": "keepalived", "zones": 3, "stateful-replicas": 1}])
-def test_all_troubles_together_raise_no_false_alarm(given):
+def test_all_fault_scripts_together_raise_no_false_alarm(given):
     check = recovery_check(make_case("kubernetes-stacked", given), 200_000, ())
-    assert check.provoke(tuple(check.procedure.troubles), 0) is None
+    assert check.provoke(tuple(check.procedure.fault_scripts), 0) is None
 
 
 def test_the_table_with_its_relay_takes_the_steps_of_the_system():

@@ -107,7 +107,7 @@ def run_plan(
     def execute() -> Ending:
         state = module_state(definition)
         with state.restoring(), isolated_run(directory, plan.seed):
-            outcome = _Run(directory, definition, plan, is_recorded=is_recorded).execute(monitor)
+            outcome = _Simulation(directory, definition, plan, is_recorded=is_recorded).execute(monitor)
             state.restore()  # releases the run's objects while their finalizers are still isolated
             return outcome
 
@@ -118,7 +118,7 @@ def run_plan(
     return result
 
 
-class _Run:
+class _Simulation:
     def __init__(self, directory: Path, definition: Definition, plan: Plan, *, is_recorded: bool) -> None:
         self._definition = definition
         self._plan = plan

@@ -14,7 +14,7 @@ from attrs import evolve
 from seatrial.checker._phases.frontier import Frontier, Values
 from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Extent, Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case
@@ -72,7 +72,7 @@ def search(question: Question, known: Known) -> Known:
     # Deepening cannot pass a first search that was not finished.
     if found.trace is None or not found.other_searches or found.other_searches[0].result.stop:
         return known
-    first = searches.run(Run(question.given, limits, is_first=True))
+    first = searches.run(SearchRun(question.given, limits, is_first=True))
     if not is_requested:
         return known.with_report(_refine(searches, found, first, limits))
     with time_limit((limits.seconds or DEFAULT_SECONDS) if found.result.method else REFINING_SECONDS):
@@ -93,7 +93,7 @@ def _refine(searches: Searches, found: Report, first: Report, limits: Limits) ->
         ):
             increments = frontier.needed(ahead[0])
         report = searches.run_once(
-            Run(frontier.values(increments), limits, is_first=True).at_most(REFINING_STATES)
+            SearchRun(frontier.values(increments), limits, is_first=True).at_most(REFINING_STATES)
         )
         if report.result.verdict is found.result.verdict and not report.result.stop:
             return evolve(report, deepened=frontier.summary(None, runs))
@@ -124,7 +124,7 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
                 runs += LOOKAHEAD_RUNS
             if shrinking.is_interrupted:  # only build the report
                 limits = evolve(limits, states=1)
-            report = searches.run_once(Run(frontier.values(increments), limits, is_first=True))
+            report = searches.run_once(SearchRun(frontier.values(increments), limits, is_first=True))
             if shrinking.is_interrupted:
                 report = evolve(report, result=evolve(report.result, stop=CTRL_C))
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:

@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.checker._phases.further_plan import is_valid
 from seatrial.checker._phases.known import Known, has_passed, with_doubt
 from seatrial.checker._phases.question import Extent, Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.case import resolve_scenario
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
@@ -37,7 +37,7 @@ def search(question: Question, known: Known) -> Known:
     """
     known = evolve(known, is_postponed=False)
     searches = known.searches
-    plain = Run(question.given, question.first_limits, is_first=True)
+    plain = SearchRun(question.given, question.first_limits, is_first=True)
     if question.extent is Extent.ONE_SEARCH or not question.may_reduce:
         return known.with_report(searches.run(plain))
     scenario = resolve_scenario(question.settings.scenario)
@@ -62,7 +62,7 @@ def search(question: Question, known: Known) -> Known:
     return known.with_report(with_doubt(searches.run(plain), doubt))
 
 
-def _main_reduction(question: Question, scenario: Scenario, values: Mapping[str, Any]) -> Run | None:
+def _main_reduction(question: Question, scenario: Scenario, values: Mapping[str, Any]) -> SearchRun | None:
     """Return the search with a reduction that can replace the engine's, if there is one."""
     given = question.given
     if not question.may_reduce_first or "in-flight" in given:
@@ -75,11 +75,13 @@ def _main_reduction(question: Question, scenario: Scenario, values: Mapping[str,
             and agrees
             and is_valid(scenario, {**values, **main.parameters})
         ):
-            return Run({**given, **main.parameters}, question.first_limits, main.reduction, is_first=True)
+            return SearchRun(
+                {**given, **main.parameters}, question.first_limits, main.reduction, is_first=True
+            )
     return None
 
 
-def _is_too_slow(reduced: Run, known: Known) -> bool:
+def _is_too_slow(reduced: SearchRun, known: Known) -> bool:
     """Return whether the user has asked for a short check, which a reduction would not finish quickly."""
     if reduced.limits.states is None or reduced.limits.states > SMALL_LIMIT:
         return False
@@ -87,7 +89,7 @@ def _is_too_slow(reduced: Run, known: Known) -> bool:
     return quick.doubt is None and _is_cut_short(quick)
 
 
-def _run_or_postpone(known: Known, run: Run, large: int) -> Known:
+def _run_or_postpone(known: Known, run: SearchRun, large: int) -> Known:
     """Run a search. If it has more than `large` states, postpone it once."""
     if run in known.postponed:
         report = known.searches.run(run)
@@ -105,7 +107,7 @@ def _run_or_postpone(known: Known, run: Run, large: int) -> Known:
     return evolve(known, report=probe, postponed=(*known.postponed, run), is_postponed=True)
 
 
-def _with_symmetry_counts(known: Known, plain: Run) -> Known:
+def _with_symmetry_counts(known: Known, plain: SearchRun) -> Known:
     """With ``--symmetry``, replace a reduction's pass by the engine's report, if that search is small.
 
     Only the engine counts the states that symmetry merges.

@@ -11,7 +11,7 @@ from attrs import evolve
 from seatrial.checker._phases.further_plan import Job, plan_jobs
 from seatrial.checker._phases.known import Known, found_after, has_passed, stopped, with_doubt
 from seatrial.checker._phases.question import Extent, Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop
@@ -105,7 +105,7 @@ def run_jobs(
     return first
 
 
-def _run_job(known: Known, job: Job, run: Run) -> Report:
+def _run_job(known: Known, job: Job, run: SearchRun) -> Report:
     """Run a job. If its reduction cannot decide it, the engine tries the same bounds."""
     search = known.searches.run_early if known.is_early else known.searches.run
     report = search(run)

@@ -6,7 +6,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import REFERENCE
@@ -52,10 +52,10 @@ class Job:
         purpose = self.further.purpose
         return say("{}, without your properties", purpose) if self.omits_added else purpose
 
-    def run(self, requested: Limits) -> Run:
+    def run(self, requested: Limits) -> SearchRun:
         """Return the search. A limit on states that the user has `requested` replaces the job's own."""
         limits = evolve(requested, states=requested.states or self.max_states)
-        return Run(self.given, limits, self.further.reduction, omits_added=self.omits_added)
+        return SearchRun(self.given, limits, self.further.reduction, omits_added=self.omits_added)
 
     def widened(self, bounds: Mapping[str, int | None] | None = None) -> "Job":
         """Return the job with the bounds that its reduction has really searched, or else will search."""

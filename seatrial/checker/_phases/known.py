@@ -5,7 +5,7 @@ from contextlib import AbstractContextManager
 from attrs import evolve, frozen
 
 from seatrial.checker._finding import Samples
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop
@@ -31,7 +31,7 @@ class Known:
     searches: Searches
     deepening_deadline: AbstractContextManager[None]
     _report: Report | None = None
-    postponed: tuple[Run, ...] = ()
+    postponed: tuple[SearchRun, ...] = ()
     is_postponed: bool = False
     smaller: SearchSummary | None = None
     samples: Samples | None = None

@@ -24,7 +24,7 @@ from seatrial.checker._finding import Sample, Samples
 from seatrial.checker._phases import first, readings, sampled
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case, CaseSettings, build_case, resolve_scenario
 from seatrial.checker.check import assert_replays
@@ -103,7 +103,7 @@ def search_states(question: Question, known: Known) -> Known:
     case = build_case(evolve(settings, property=None))
     if is_skipped:
         return known
-    run = Run(question.given, question.limits, is_first=True)
+    run = SearchRun(question.given, question.limits, is_first=True)
     if not case.is_outdated:  # the model of an early release's story has no events to take over
         budget = model.state_budget(case.values)
         share = 1 if has_own_question or case.mutant or case.added else UNCHANGED_SHARE

@@ -14,7 +14,7 @@ from time import sleep
 
 from attrs import Factory, define, evolve
 
-from seatrial.checker._phases.run import Run, options_for
+from seatrial.checker._phases.run import SearchRun, options_for
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
@@ -36,7 +36,7 @@ GROWTH = 2
 
 @define
 class _Child:
-    run: Run
+    run: SearchRun
     process: platform.ForkedChild = Factory(platform.ForkedChild)
     progress: Progress = NO_PROGRESS
     summary: SearchSummary | None = None
@@ -53,7 +53,9 @@ class _Child:
 
 
 class ParallelSearches:
-    """Runs up to `workers` searches at once. `search` takes a `Run`, and arguments of `check` to replace.
+    """Runs up to `workers` searches at once.
+
+    `search` takes a `SearchRun`, and arguments of `check` to replace.
 
     The plan ends with the largest searches. They start first, so that all processes end together, unless the
     check `may_end_early`, at a violation or a time limit.
@@ -63,10 +65,10 @@ class ParallelSearches:
         self._search = search
         self._workers = workers
         self._may_end_early = may_end_early
-        self._plan: list[Run] = []
+        self._plan: list[SearchRun] = []
         self._children: list[_Child] = []
 
-    def expect(self, runs: Sequence[Run]) -> None:
+    def expect(self, runs: Sequence[SearchRun]) -> None:
         """Note which searches will probably follow, and end the children that run others."""
         self._plan = [run for run in runs if run.reduction is not None]
         for child in self._children:
@@ -74,7 +76,7 @@ class ParallelSearches:
                 child.process.close()
         self._children = [child for child in self._children if child.run in self._plan]
 
-    def search(self, run: Run) -> Report:
+    def search(self, run: SearchRun) -> Report:
         """Return the report of a search."""
         if run not in self._plan or (not self._children and self._slots(run.limits) < 2):
             self.expect(())  # this search may need all the memory
@@ -91,10 +93,10 @@ class ParallelSearches:
         fitting = _spare_memory(limits) // max(1, GROWTH * platform.resident_bytes())
         return min(self._workers, len(self._plan), fitting, platform.affordable_forks())
 
-    def _child_for(self, run: Run) -> _Child | None:
+    def _child_for(self, run: SearchRun) -> _Child | None:
         return next((child for child in self._children if child.run == run), None)
 
-    def _wait(self, run: Run, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
+    def _wait(self, run: SearchRun, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
         if not self._children:
             self._workers = max(1, self._slots(limits))
         child = self._child_for(run) or self._start(run)
@@ -129,14 +131,14 @@ class ParallelSearches:
             if is_free and self._child_for(run) is None:
                 self._start(run)
 
-    def _start(self, run: Run) -> _Child:
+    def _start(self, run: SearchRun) -> _Child:
         child = _Child(run)
         self._children.append(child)
         limits = evolve(run.limits, memory=_spare_memory(run.limits) // self._workers)
         child.process.start(partial(self._run_in_child, evolve(run, limits=limits)))
         return child
 
-    def _run_in_child(self, run: Run, send: Callable[[bytes], None]) -> None:
+    def _run_in_child(self, run: SearchRun, send: Callable[[bytes], None]) -> None:
         gc.freeze()  # a collection would copy every page
         SHOW_STATUS.set(None)
         output = StringIO()

@@ -4,7 +4,7 @@ from contextlib import suppress
 
 from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace._readings import open_readings, warn_of_reading
 from seatrial.core.errors import WrongUsage
@@ -20,7 +20,7 @@ def compare(question: Question, known: Known) -> Known:
         if value == case.values[name]:
             continue
         with suppress(WrongUsage):  # the story's steps rule that setting out
-            run = Run({**question.given, name: value}, question.first_limits, is_first=True)
+            run = SearchRun({**question.given, name: value}, question.first_limits, is_first=True)
             other = known.searches.run_once(run)
             if other.property_statuses() != report.property_statuses():
                 verdict = " ".join([other.verdict.upper(), *other.result.violated])

@@ -9,7 +9,7 @@ from attrs import evolve
 from seatrial.checker._phases import further, sampled
 from seatrial.checker._phases.known import Known, has_passed, stopped
 from seatrial.checker._phases.question import Extent, Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case, build_case, try_related
 from seatrial.checker.report import Report
@@ -48,7 +48,7 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
     inner = Known(Searches(question, known.searches.listener), known.deepening_deadline)
     report = Report(case, Result(Verdict.INCOMPLETE, question.engine.name, 0, 0, 0, 0.0), None)
     if question.extent is not Extent.ONE_SEARCH:
-        report = inner.searches.run(Run(question.given, question.later_limits).at_most(MAX_STATES))
+        report = inner.searches.run(SearchRun(question.given, question.later_limits).at_most(MAX_STATES))
         stop = report.result.stop
         if not (
             report.result.violated or case.has_own_bounds or (stop and stop.reason is not StopReason.STATES)

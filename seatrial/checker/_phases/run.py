@@ -1,4 +1,4 @@
-"""`Run`, the description of one exhaustive search of a check."""
+"""`SearchRun`, the description of one exhaustive search of a check."""
 
 from collections.abc import Mapping
 from functools import partial
@@ -11,7 +11,7 @@ from seatrial.core.reduction import Reduction
 
 
 @frozen
-class Run:
+class SearchRun:
     """One search to run.
 
     Attributes:
@@ -28,7 +28,7 @@ class Run:
     is_first: bool = False
     omits_added: bool = False
 
-    def at_most(self, states: int) -> "Run":
+    def at_most(self, states: int) -> "SearchRun":
         """Return the same search with a limit on states, unless it has a lower one."""
         return evolve(self, limits=evolve(self.limits, states=min(self.limits.states or states, states)))
 

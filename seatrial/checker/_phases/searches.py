@@ -8,7 +8,7 @@ from attrs import asdict, evolve
 
 from seatrial.checker._phases.parallel import ParallelSearches
 from seatrial.checker._phases.question import Listener, Question
-from seatrial.checker._phases.run import Run, options_for
+from seatrial.checker._phases.run import SearchRun, options_for
 from seatrial.checker.check import check as check_states
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
@@ -23,7 +23,7 @@ class Searches:
     def __init__(self, question: Question, listener: Listener) -> None:
         settings = question.settings
         self.listener = listener
-        self._results: list[tuple[Run, Report]] = []
+        self._results: list[tuple[SearchRun, Report]] = []
         self._count = 0
         self._total = 0
         self._early_seconds = question.first_limits.seconds and question.first_limits.seconds * EARLY_SHARE
@@ -33,7 +33,7 @@ class Searches:
             may_end_early=bool(settings.mutant or settings.properties or question.limits.seconds),
         )
 
-    def run(self, run: Run, notice: str | None = None) -> Report:
+    def run(self, run: SearchRun, notice: str | None = None) -> Report:
         """Return the report of a search. An earlier report is reused if these limits would get no further.
 
         The `notice` is shown to the user only if the search has to run.
@@ -50,14 +50,14 @@ class Searches:
         self._results.append((run, report))
         return report
 
-    def run_early(self, run: Run) -> Report:
+    def run_early(self, run: SearchRun) -> Report:
         """Like `run`, within what is left of the `EARLY_SHARE` of the time limit."""
         report = self.run(evolve(run, limits=evolve(run.limits, seconds=self._early_seconds)))
         if self._early_seconds is not None:
             self._early_seconds = round(max(self._early_seconds - report.result.seconds, 0.1), 1)
         return report
 
-    def run_once(self, run: Run) -> Report:
+    def run_once(self, run: SearchRun) -> Report:
         """Run a search without keeping its report, which holds on to the model's states."""
         self._count += 1
         self.listener.on_search_start(self._count, self._total if self._count <= self._total else None)
@@ -65,7 +65,7 @@ class Searches:
         self.listener.on_search_end(report.result, run.is_first)
         return report
 
-    def expect(self, runs: Sequence[Run]) -> None:
+    def expect(self, runs: Sequence[SearchRun]) -> None:
         """Note which searches will probably follow, so that they are counted and can start ahead of turn."""
         finished = [run for run, _ in self._results]
         pending = [run for run in runs if run not in finished]
@@ -73,7 +73,7 @@ class Searches:
         self._parallel.expect(pending)
 
 
-def _search(question: Question, run: Run, **replaced: Any) -> Report:
+def _search(question: Question, run: SearchRun, **replaced: Any) -> Report:
     search: Callable[..., Report] = check_states
     if question.events is not None:
         from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs

@@ -6,7 +6,7 @@ from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker._phases import further
 from seatrial.checker._phases.known import FIRST_PURPOSE, Known
 from seatrial.checker._phases.question import Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.report import SearchSummary
 
 NOTICE = "a violation was found; searching for its shortest trace. Ctrl-C prints the one at hand"
@@ -19,7 +19,7 @@ def search(question: Question, known: Known) -> Known:
         return known
     first = found.other_searches[0].result if found.other_searches else found.result
     if first.method is not None:
-        run = Run(question.given, question.later_limits)
+        run = SearchRun(question.given, question.later_limits)
         cited = known.searches.run(run.at_most(further.CITED_STATES), NOTICE)
         if further.leaves_room(cited):
             cited = further.run_jobs(question, known, cited, may_reduce=False)

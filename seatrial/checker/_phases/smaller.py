@@ -5,7 +5,7 @@ from attrs import evolve
 from seatrial.checker._phases.further_plan import MAX_REDUCED_STATES
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Question
-from seatrial.checker._phases.run import Run
+from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.report import SearchSummary
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import say
@@ -26,7 +26,7 @@ def search(_: Question, known: Known) -> Known:
     largest = None
     notice = None
     for change in case.scenario.smaller_groups(case.parameters):
-        run = Run({**first.given, **change}, first.limits, first.reduction)
+        run = SearchRun({**first.given, **change}, first.limits, first.reduction)
         try:
             report = known.searches.run_early(
                 run.at_most(MAX_REDUCED_STATES if first.reduction else MAX_STATES)

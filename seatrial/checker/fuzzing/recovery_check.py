@@ -46,8 +46,8 @@ SHORT_RUN = 300
 """In fewer steps, faults tend to strike before a system has started up. Half of the recoveries from such runs
 repeat only their incidents, and let the system settle before each."""
 
-TROUBLE_RATE = 0.6
-"""The probability of each trouble in the run that follows a recovery. A pair meets in one of three."""
+FAULT_SCRIPT_RATE = 0.6
+"""The probability that a fault script runs after a recovery. Any two then meet in about a third of runs."""
 
 THOROUGH_INTERVAL = 5
 """Where recoveries are too costly to follow every run, only one in this many has all its parts."""
@@ -108,15 +108,17 @@ class RecoveryCheck:
         attempt.is_brief = self.interval > 1 and seed % THOROUGH_INTERVAL != 0
         failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
-        if failure is None and self.procedure.troubles:
-            troubles = [name for name in self.procedure.troubles if attempt.random.random() < TROUBLE_RATE]
-            failure = self.provoke(tuple(troubles), seed)
+        if failure is None and self.procedure.fault_scripts:
+            fault_scripts = [
+                name for name in self.procedure.fault_scripts if attempt.random.random() < FAULT_SCRIPT_RATE
+            ]
+            failure = self.provoke(tuple(fault_scripts), seed)
         if failure is not None and failure.kind is FindingKind.OUT_OF_STEPS and failure.has_settled:
             raise WrongUsage(
                 f"{self.run.case.name} needs more than {self._max_steps:,} recovery steps to settle; "
                 "raise that limit, or remove it"
             )
-        if failure is None or is_paced or failure.troubles is not None:
+        if failure is None or is_paced or failure.fault_scripts is not None:
             return failure, failure is None and not attempt.judged
         story = tuple(move.action for move in execution.moves())
         violation = evolve(failure.violation, actions=(*story, *failure.violation.actions))
@@ -153,18 +155,18 @@ class RecoveryCheck:
         failure = self._recover(Attempt(run, Random(seed), self.goals), (), seed, recover=recover)  # noqa: S311
         return failure and evolve(failure, story=story)
 
-    def provoke(self, troubles: tuple[str, ...], seed: int) -> Finding | None:
-        """Cause the named `Procedure.troubles` together, from the initial state. Return any failure."""
+    def provoke(self, fault_scripts: tuple[str, ...], seed: int) -> Finding | None:
+        """Run the named `Procedure.fault_scripts` from the initial state, and return any failure."""
         self.run.start_at(None)
         attempt = Attempt(self.run, Random(seed), self.goals, self.judged)  # noqa: S311
-        return self._recover(attempt, (), seed, troubles)
+        return self._recover(attempt, (), seed, fault_scripts)
 
     def _recover(
         self,
         attempt: Attempt,
         story: Sequence[Action],
         seed: int,
-        troubles: tuple[str, ...] | None = None,
+        fault_scripts: tuple[str, ...] | None = None,
         recover: Callable[[Attempt], Stall | None] | None = None,
     ) -> Finding | None:
         run = self.run
@@ -180,11 +182,11 @@ class RecoveryCheck:
             run.max_length = lambda: (
                 max(first_step, attempt.phase_start) + max(self._max_steps, attempt.min_steps)
             )
-            if troubles is None:
+            if fault_scripts is None:
                 stall = (recover or self.procedure.recover)(attempt)
             else:
                 assert self.procedure.provoke is not None
-                stall = self.procedure.provoke(attempt, troubles)
+                stall = self.procedure.provoke(attempt, fault_scripts)
             if stall is None:
                 return None
             violation = Violation(stall.goal, stall.message, tuple(run.actions))
@@ -203,7 +205,7 @@ class RecoveryCheck:
             has_settled=self.procedure.settle is not None,
             story=tuple(taken),
             seed=seed,
-            troubles=troubles,
+            fault_scripts=fault_scripts,
         )
 
     def _take(self, attempt: Attempt, action: Action) -> bool:
@@ -307,8 +309,8 @@ class _StoryShrinker:
         self._steps = 0
 
     def run(self) -> None:
-        if self.best.troubles is not None:
-            self._remove_troubles()
+        if self.best.fault_scripts is not None:
+            self._remove_fault_scripts()
             return
         if self._improves(()):
             return
@@ -318,10 +320,10 @@ class _StoryShrinker:
         if self._check.procedure.settle is not None and self._keep_only_incidents():
             self._remove_chunks()
 
-    def _remove_troubles(self) -> None:
-        for name in self.best.troubles or ():
+    def _remove_fault_scripts(self) -> None:
+        for name in self.best.fault_scripts or ():
             begin_attempt(len(self.best.violation.actions))
-            others = tuple(other for other in self.best.troubles or () if other != name)
+            others = tuple(other for other in self.best.fault_scripts or () if other != name)
             self._accept(self._check.provoke(others, self.best.seed))
 
     def _keep_only_incidents(self) -> bool:

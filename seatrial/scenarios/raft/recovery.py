@@ -106,23 +106,23 @@ def _recover(setting: Setting, attempt: Attempt) -> Stall | None:
     start = attempt.script.length
     attempt.judged.update(attempt.goals)
     schedule = copy(attempt.random).randrange(SCHEDULES)  # stored examples rely on the generator's state
-    stall = _stall_of(_Run(setting, attempt), _Run.recover)
+    stall = _stall_of(_RaftRecovery(setting, attempt), _RaftRecovery.recover)
     if stall is not None or attempt.is_brief:
         return stall
     attempt.script.rewind(start)
     attempt.random.seed(schedule)
     # The user's limit may suit only the first part. With this many steps, running out means never resting.
     attempt.min_steps = ENDLESS_STEPS
-    return _stall_of(_Run(setting, attempt), _Run.recover_with_a_majority)
+    return _stall_of(_RaftRecovery(setting, attempt), _RaftRecovery.recover_with_a_majority)
 
 
 def _probe(setting: Setting, attempt: Attempt) -> Stall | None:
     """Run a short recovery: take a minority down, and check that the rest elect a leader and commit."""
     attempt.random.seed(attempt.random.randrange(SCHEDULES))
-    return _stall_of(_Run(setting, attempt), _Run.elect_with_a_majority)
+    return _stall_of(_RaftRecovery(setting, attempt), _RaftRecovery.elect_with_a_majority)
 
 
-def _stall_of(run: "_Run", recover: "Callable[[_Run], None]") -> Stall | None:
+def _stall_of(run: "_RaftRecovery", recover: "Callable[[_RaftRecovery], None]") -> Stall | None:
     try:
         recover(run)
     except (_StalledError, OutOfStepsError) as error:
@@ -137,10 +137,12 @@ def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
     """
     script = attempt.script
     for start in sorted({script.length, *(start for start, _ in attempt.captions)}, reverse=True):
-        for seed, recover in product(range(SCHEDULES), (_Run.recover_with_a_majority, _Run.recover)):
+        for seed, recover in product(
+            range(SCHEDULES), (_RaftRecovery.recover_with_a_majority, _RaftRecovery.recover)
+        ):
             script.rewind(start)
             attempt.random.seed(seed)
-            stall = _stall_of(_Run(setting, Attempt(script, attempt.random, ())), recover)
+            stall = _stall_of(_RaftRecovery(setting, Attempt(script, attempt.random, ())), recover)
             # Release 0.7 could record an endless recovery under any goal.
             if stall is not None and (stall.goal == goal.name or stall.is_out_of_steps):
                 return False
@@ -151,7 +153,7 @@ class _StalledError(Exception):
     """The recovery ends without reaching a goal."""
 
 
-class _Run(RecoverySteps):
+class _RaftRecovery(RecoverySteps):
     """One recovery of a Raft group. Its methods raise `_StalledError` if they cannot reach a goal.
 
     `unmet` has the name of the current goal, and the message to report if the recovery stalls there.

@@ -1,8 +1,8 @@
 """Make several faults overlap at one worker.
 
 Some bugs need two faults at once, such as a failed container on a worker that is cut off. Random steps rarely
-keep one fault in effect until the next begins. Each *trouble* here is a short script that sets up one such
-fault and leaves it in effect, so that troubles can be combined.
+keep one fault in effect until the next begins. Each script here sets up one such fault and leaves it in
+effect, so that the scripts can be combined.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -22,10 +22,10 @@ NEW_PODS = 2
 
 
 class Coincidences(Races):
-    """The scripts in `TROUBLES`. Each skips the faults that the cluster's state or budgets do not allow."""
+    """The scripts in `FAULT_SCRIPTS`. Each skips a fault that the state or the budgets do not allow."""
 
-    def coincide(self, troubles: Sequence[str]) -> Iterator[Property]:
-        """Run the scripts named in `troubles` at a random reachable worker that has a pod.
+    def coincide(self, fault_scripts: Sequence[str]) -> Iterator[Property]:
+        """Run the scripts named in `fault_scripts` at a random reachable worker that has a pod.
 
         Yield each goal at the moment when it must hold. Nothing happens if there is no such worker, or if the
         cluster cannot be expected to accept writes.
@@ -34,8 +34,8 @@ class Coincidences(Races):
         busy = sorted(expected.reachable.intersection(pod.node for pod in expected.pods))
         if busy and expected.owes_writes:
             worker = self._recovery.random.choice(busy)
-            for name in troubles:
-                yield from TROUBLES[name](self, worker) or ()
+            for name in fault_scripts:
+                yield from FAULT_SCRIPTS[name](self, worker) or ()
 
     def fail_over(self, _worker: str) -> None:
         """Crash the host of the leading controller manager, let another take over, and restart the host."""
@@ -109,9 +109,9 @@ class Coincidences(Races):
         return self._components(Expectations(self.script.locals), role, leads=True)
 
 
-TROUBLES: dict[str, Callable[[Coincidences, str], Iterable[Property] | None]] = {
-    trouble.__name__: trouble
-    for trouble in (
+FAULT_SCRIPTS: dict[str, Callable[[Coincidences, str], Iterable[Property] | None]] = {
+    script.__name__: script
+    for script in (
         Coincidences.fail_over,
         Coincidences.lose_peer,
         Coincidences.evict,

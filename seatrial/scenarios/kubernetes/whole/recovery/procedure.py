@@ -19,7 +19,7 @@ from seatrial.scenarios.kubernetes.display.explanation import spare_hosts
 from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
-from seatrial.scenarios.kubernetes.whole.recovery.coincidences import NEW_PODS, TROUBLES, Coincidences
+from seatrial.scenarios.kubernetes.whole.recovery.coincidences import FAULT_SCRIPTS, NEW_PODS, Coincidences
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST
 from seatrial.scenarios.kubernetes.whole.recovery.retry import Retry
@@ -78,8 +78,8 @@ def recovery_of(values: Values) -> Recovery:
         settle=lambda attempt: _Recovery(attempt).pause(),
         incidents={*FAULT_KINDS, *REPAIR_KINDS, *OPERATIONS},
         retry=lambda attempt, goal: Retry(attempt).meets(goal),
-        troubles=tuple(TROUBLES),
-        provoke=lambda attempt, troubles: _Recovery(attempt).provoke(troubles),
+        fault_scripts=tuple(FAULT_SCRIPTS),
+        provoke=lambda attempt, fault_scripts: _Recovery(attempt).provoke(fault_scripts),
     )
     goals = [
         goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
@@ -91,8 +91,8 @@ class _Recovery(Coincidences):
     def recover(self) -> Stall | None:
         return self._judge(self._due_goals())
 
-    def provoke(self, troubles: Sequence[str]) -> Stall | None:
-        return self._judge(self._goals_of_troubles(troubles))
+    def provoke(self, fault_scripts: Sequence[str]) -> Stall | None:
+        return self._judge(self._goals_of_fault_scripts(fault_scripts))
 
     def _judge(self, due_goals: Iterator[Property]) -> Stall | None:
         """Evaluate each selected goal as it is yielded. Return the first failure, or None if all are met.
@@ -131,9 +131,9 @@ class _Recovery(Coincidences):
             if not self._repair():
                 return
 
-    def _goals_of_troubles(self, troubles: Sequence[str]) -> Iterator[Property]:
+    def _goals_of_fault_scripts(self, fault_scripts: Sequence[str]) -> Iterator[Property]:
         self.pause()
-        yield from self.coincide(troubles)
+        yield from self.coincide(fault_scripts)
         yield from self._goals_after_settling(tries_requests=False)
 
     def _goals_of_races(
