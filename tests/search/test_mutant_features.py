@@ -21,6 +21,7 @@ from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
 from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.transfer.rules import Transfer
+from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.render.text.report import suggest_bounds
 
@@ -104,6 +105,26 @@ def test_a_simulation_goes_on_to_the_feature(capsys):
         capsys, "simulate", "raft", "--mutant", "feature_changes:AdoptsProposedTerm", "--runs", 20
     )
     assert ("violated", "raft+pre-vote+check-quorum") == (report["verdict"], report["scenario"])
+
+
+class NeverRepairs(PreVote):
+    def next_index_after_rejection(self, next_index, match_index):
+        return next_index
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("command", "options", "remark"),
+    [
+        # After the stall in plain Raft, the other scenarios are searched but not sampled.
+        ("check", ("--terms", 1), "It also survived a search of {}."),
+        ("simulate", ("--runs", 2, "--recovery-steps", 0), "It also survived in {} (random runs: 2)."),
+    ],
+)
+def test_each_further_scenario_that_a_mutant_survived_is_named(capsys, command, options, remark):
+    report = report_of(capsys, command, "raft", "--mutant", f"{__name__}:NeverRepairs", *options)
+    expected = [remark.format(name) for name in (f"raft+{LEASES}", f"raft+{LEASES}+{LEARNERS}")]
+    assert expected == report["remarks"][-2:]
 
 
 @pytest.mark.slow

@@ -47,6 +47,23 @@ def test_a_parameter_that_has_turned_off_deepening_gets_a_remedy(run, write_muta
     assert run(*arguments, "--deepen").code == 12
 
 
+@pytest.mark.slow
+def test_a_default_deepening_says_that_a_parameter_would_turn_it_off(run, write_mutant):
+    name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
+    arguments = ("check", "raft-election", "--mutant", name, "--max-states", 30_000)
+    assert "if you set a parameter, add --deepen" in output_of(run(*arguments))
+    assert run(*arguments, "--terms", 1, "--format", "json").json["deepened"] is None
+
+
+@pytest.mark.parametrize("options", [(), ("--deepen",), ("--terms", 1)])
+@pytest.mark.parametrize("limit", [("--max-states", 100), ("--max-depth", 3)])
+def test_deepening_is_not_advised_after_an_unfinished_search(run, write_mutant, limit, options):
+    name = write_mutant("def role_after_term_update(self, role): return role")
+    result = run("check", "raft-election", "--mutant", name, *limit, *options)
+    assert "the unvisited states may expose the bug" in output_of(result)
+    assert "add --deepen" not in output_of(result)
+
+
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def persisted_state(self, durable): return Durable()")
     result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)

@@ -390,7 +390,7 @@ def _suggest_deepening(report: Report) -> Iterator[str]:
         return
     if report.deepened:
         yield say("if you set a parameter, add --deepen, or the bounds no longer grow")
-    else:
+    elif report.result.verdict is not Verdict.INCOMPLETE:  # deepening starts only after a finished search
         yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
 
 
