@@ -20,7 +20,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.registry.catalogue import property_name, reference_name
 from seatrial.registry.local import PREFIX, LocalName
-from seatrial.registry.modules import load_module
+from seatrial.registry.modules import is_reference, load_module
 from seatrial.registry.scripts import is_imported
 
 AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
@@ -45,7 +45,7 @@ def allow_properties(added: Iterable[AddedProperty]) -> list[AddedProperty]:
         name = getattr(added, "__name__", "my_property")
         raise WrongUsage(f"properties must be a list; write properties=[{name}]")
     items = [*(added.values() if isinstance(added, dict) else added)]
-    _allowed.update(reference_name(item) for item in items if isinstance(item, str) and ":" in item)
+    _allowed.update(reference_name(item) for item in items if isinstance(item, str) and is_reference(item))
     _allowed.update(f"{item.__module__}:{item.__qualname__}" for item in items if isfunction(item))
     return items
 
@@ -72,7 +72,7 @@ def prepare_scenario(scenario: Scenario, added: Iterable[AddedProperty]) -> None
     """Pass the functions of the user's properties to `Scenario.prepare_for`, before the model is built."""
     code: list[object] = []
     for item in added:
-        value = find_function(reference_name(item)) if isinstance(item, str) and ":" in item else item
+        value = find_function(reference_name(item)) if isinstance(item, str) and is_reference(item) else item
         code.extend((value.__func__, type(value.__self__)) if ismethod(value) else (value,))
     scenario.prepare_for(code)
 
@@ -99,7 +99,7 @@ def with_properties(
     known_count = len(own)
     properties, liveness = [*scenario.properties], [*scenario.liveness]
     for item in added:
-        if isinstance(item, str) and ":" not in item and scenario.named(item):
+        if isinstance(item, str) and not is_reference(item) and scenario.named(item):
             continue
         value = find_function(reference_name(item)) if isinstance(item, str) else item
         if any(value is other for other in own):

@@ -41,7 +41,7 @@ from seatrial.registry.catalogue import (
     lemmas,
     tables,
 )
-from seatrial.registry.modules import is_path, split_reference
+from seatrial.registry.modules import is_path, is_reference, split_reference
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import Line
 from seatrial.render.text.induction import (
@@ -204,7 +204,7 @@ def _goals(name: str | None, form: str | None) -> tuple[Lemma | Induction, ...]:
     source, _lemma = split_reference(name)
     if is_path(source):
         return user_lemmas(name)
-    if ":" in name:
+    if is_reference(name):
         raise WrongUsage(
             f"name your lemmas by their .py file; for your own system, run seatrial check {name}"
         )

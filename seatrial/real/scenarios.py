@@ -39,6 +39,7 @@ from seatrial.real.server import InstallSnapshot, RealMessage, RealServer, Timeo
 from seatrial.real.verbs import RealVerbs
 from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
+from seatrial.registry.modules import is_reference
 from seatrial.scenarios.raft.parameters import make_membership_bounds, with_defaults
 from seatrial.support.text import say
 
@@ -144,7 +145,7 @@ def on_command(scenario: Scenario, command: str) -> Scenario:
     The nodes are compared with the scenario's own protocol.
     """
     rules = scenario.protocol
-    is_combined = "+" in scenario.name and ":" not in scenario.name
+    is_combined = "+" in scenario.name and not is_reference(scenario.name)
     if (
         rules is None
         or is_combined

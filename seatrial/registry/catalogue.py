@@ -183,7 +183,7 @@ def scenario_name(typed: str) -> str:
         return f"{scenario_name(model)}@{suffix}"
     if attribute:
         return reference_name(typed)
-    if not is_path(source) and ":" not in typed:
+    if not is_path(source) and not is_reference(typed):
         _refuse_ambiguous(typed)
         source = source.replace("-", "_")
         if not isfile(f"{source}.py") or _is_built_in(typed):  # noqa: PTH113  # never raises
@@ -347,7 +347,7 @@ def find_scenarios(name: str) -> Mapping[str, Scenario]:
         members = vars(load_module(module_name, module_name)).items()
     except WrongUsage as error:
         if (
-            ":" in name
+            is_reference(name)
             or not isinstance(error.__cause__, ModuleNotFoundError)
             or error.__cause__.name != name
         ):

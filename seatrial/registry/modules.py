@@ -24,7 +24,7 @@ _directories: list[str] = []
 
 
 def is_reference(name: str | None) -> bool:
-    """Return whether a name has the form ``module:attribute``, which no built-in scenario or mutant has."""
+    """Return whether a name has the form ``module:attribute``, which no built-in name has."""
     return name is not None and ":" in name
 
 

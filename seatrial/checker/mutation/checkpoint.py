@@ -21,6 +21,7 @@ from seatrial.checker.search.source import source_digest
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
+from seatrial.registry.modules import is_reference
 
 
 class SearchCounts(TypedDict):
@@ -92,7 +93,7 @@ class ZooCheckpoint:
         details: StoredDetails = self._checkpoint.parse(self._pending[entry.name]["details"], StoredDetails)
         # Other models may read files or the environment: their source code cannot show that a control holds.
         is_built_in = entry.test.mutant.protocol.__module__.startswith("seatrial.")
-        if details.control is not None and is_built_in and ":" not in entry.found_as:
+        if details.control is not None and is_built_in and not is_reference(entry.found_as):
             controls.known.setdefault(entry.control_key, details.control)
         case = make_case(entry.found_as, {}, entry.name, entry.test.killed_by)
         fallback = None if details.walked is None else SimulationReport(case, *details.walked)

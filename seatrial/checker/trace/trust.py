@@ -16,7 +16,7 @@ from seatrial._compat.migrations import current_reference
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import built_in_scenario, is_command, scenarios
 from seatrial.registry.local import PREFIX
-from seatrial.registry.modules import as_typed, is_path, split_reference
+from seatrial.registry.modules import as_typed, is_path, is_reference, split_reference
 from seatrial.registry.scripts import MAIN, at_origin, import_into_main
 
 _MODEL_MODULE = re.compile(
@@ -32,7 +32,9 @@ def check_names(
     `drivers` are the commands that the user allows. `added` names a property that the user has added.
     """
     model = scenario.partition("@")[0]
-    references = [split_reference(current_reference(name)) for name in (model, mutant or "") if ":" in name]
+    references = [
+        split_reference(current_reference(name)) for name in (model, mutant or "") if is_reference(name)
+    ]
     if added is not None:
         references.append(_outermost(current_reference(added)))
     for module, attribute in references:
@@ -59,7 +61,7 @@ def check_names(
         )
     for module, attribute in references:
         _require_attribute(source, module, attribute)
-    if ":" not in model:
+    if not is_reference(model):
         try:
             built_in_scenario(model)
         except WrongUsage as error:
@@ -115,7 +117,7 @@ def driver_of(scenario: str) -> str | None:
 def modules_of(*names: object) -> tuple[str, ...]:
     """Return the users' modules in names such as ``my_module:thing``."""
     references = (current_reference(name.partition("@")[0]) for name in names if isinstance(name, str))
-    modules = (name.partition(":")[0] for name in references if ":" in name)
+    modules = (name.partition(":")[0] for name in references if is_reference(name))
     return tuple(dict.fromkeys(module for module in modules if module.partition(".")[0] != "seatrial"))
 
 
