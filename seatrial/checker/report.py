@@ -109,6 +109,7 @@ class Report:
             violation with a ``sentence`` and a ``trace``.
         explored: The search of all states that came before one over events, and ran out of its budget.
         replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
+        can_deepen: Whether adding ``--deepen`` would start deepening.
 
     Example:
         >>> from seatrial import check
@@ -134,6 +135,7 @@ class Report:
     samples: Samples | None = field(default=None, kw_only=True, eq=False)
     explored: Result | None = field(default=None, kw_only=True, eq=False)
     replaced_options: tuple[str, ...] = field(default=(), kw_only=True, eq=False)
+    can_deepen: bool = field(default=False, kw_only=True, eq=False)
 
     def __str__(self) -> str:
         return self.as_text()

@@ -58,10 +58,12 @@ def search(question: Question, known: Known) -> Known:
     trace is reported. The command thus gives the same trace id with or without further searches, which
     matters because that id may have been cited.
     """
-    found = known.report
     limits = question.limits
     searches = known.searches
     is_requested = question.extent is Extent.REQUESTED_DEEPENING
+    if known.report.result.verdict in EXHAUSTED and question.allows_deepening and not is_requested:
+        known = known.with_report(evolve(known.report, can_deepen=True))
+    found = known.report
     if known.is_early or not (is_requested or question.extent is Extent.DEFAULT_DEEPENING):
         return known
     if found.result.verdict in EXHAUSTED:

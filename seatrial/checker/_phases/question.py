@@ -69,6 +69,11 @@ class Question:
         return bool(self.limits.depth) or (self.extent is Extent.ONE_SEARCH and self.settings.asked is None)
 
     @property
+    def allows_deepening(self) -> bool:
+        """Whether none of the user's options rules out ``--deepen``."""
+        return self.open_checkpoint is None and self.events is None and self.settings.start_from is None
+
+    @property
     def later_limits(self) -> Limits:
         """The limits after the first search. With a checkpoint, the one on memory only sizes its store."""
         return self.limits if self.open_checkpoint is None else evolve(self.limits, memory=None)

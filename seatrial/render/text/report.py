@@ -385,12 +385,11 @@ def rule_notes(report: Report) -> Iterator[str]:
 
 def _suggest_deepening(report: Report) -> Iterator[str]:
     """Yield how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
-    case = report.case
-    if not is_reference(case.mutant) or case.start or case.scenario.failure_model():
+    if not is_reference(report.case.mutant):
         return
     if report.deepened:
         yield say("if you set a parameter, add --deepen, or the bounds no longer grow")
-    elif report.result.verdict is not Verdict.INCOMPLETE:  # deepening starts only after a finished search
+    elif report.can_deepen:
         yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
 
 
