@@ -533,8 +533,12 @@ class Scenario:
         """Return additional lines for the report. Called after the search."""
         return ()
 
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        """Return lines for a text report on what is modelled, and then on what is not checked."""
+    def describe_scope(self, parameters: Mapping[str, Any], mutant: str | None = None) -> Sequence[str]:
+        """Return lines for a text report on what is modelled, and then on what is not checked.
+
+        A line may be a command that checks an omission. It includes the `mutant`, or else it would pass
+        because it checks the correct rules.
+        """
         return ()
 
     def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:

@@ -104,7 +104,7 @@ def model_of(case: Case) -> str | None:
 
 def scope_caveats_of(case: Case) -> list[Caveat]:
     """Return a caveat for each thing that the scenario says its model omits."""
-    omissions = case.scenario.describe_scope(case.parameters)[1:]
+    omissions = case.scenario.describe_scope(case.parameters, case.mutant)[1:]
     caveats: list[Caveat] = []
     for line in omissions:
         if isinstance(line, Identifier) and caveats:
@@ -119,7 +119,7 @@ def scope_lines_of(case: Case, *, is_answered: bool) -> Sequence[str]:
 
     A report `is_answered` if those omissions no longer matter, as when it has a counterexample.
     """
-    lines = case.scenario.describe_scope(case.parameters)
+    lines = case.scenario.describe_scope(case.parameters, case.mutant)
     return lines[:1] if is_answered else lines
 
 

@@ -86,7 +86,7 @@ def _build(values: Values, protocol: type | None = None) -> System:
 class FailoverScenario(ClusterScenario):
     """A scenario whose report states the timing assumptions."""
 
-    def describe_scope(self, parameters: Values) -> Sequence[str]:
+    def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
         return [
             modelled(self.spec(self.with_defaults(parameters))),
             not_checked(

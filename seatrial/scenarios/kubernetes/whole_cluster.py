@@ -66,13 +66,22 @@ class WholeClusterScenario(ClusterScenario):
 
         return evolve(first_revision(self), recovery_steps=0)
 
-    def describe_scope(self, parameters: Values) -> Sequence[str]:
+    def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
         if self.is_outdated(parameters):
-            return super().describe_scope(parameters)
+            return super().describe_scope(parameters, mutant)
         values = self.with_defaults(parameters)
         layout = layout_of({**values, "spare-hosts": 0})
         extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
-        return [*scope(layout.spec, self.liveness, extras, self._events_command(values), layout.endpoint)]
+        return [
+            *scope(
+                layout.spec,
+                self.liveness,
+                extras,
+                self._events_command(values),
+                layout.endpoint,
+                mutant=mutant,
+            )
+        ]
 
     def _events_command(self, values: Values) -> str:
         """Return the command that searches the failures of the same cluster."""

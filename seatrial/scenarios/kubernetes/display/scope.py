@@ -1,6 +1,7 @@
 """Tell the reader of a report what a Kubernetes scenario models, and what it does not check."""
 
 from collections.abc import Iterator, Sequence
+from shlex import quote
 
 from seatrial.core.liveness import LivenessProperty
 from seatrial.model.kubernetes.api.objects import Lease, Node, Scale
@@ -9,6 +10,7 @@ from seatrial.model.kubernetes.topology import Kind
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.liveness import the_pod_runs
+from seatrial.registry.modules import typed_reference
 from seatrial.support.text import Identifier, joined, say
 
 OMITTED_PARTS = {
@@ -68,6 +70,8 @@ def scope(
     extras: Sequence[str] = (),
     command: str | None = None,
     endpoint: Endpoint = Endpoint.RELIABLE,
+    *,
+    mutant: str | None = None,
 ) -> Iterator[str]:
     """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission."""
     yield modelled(spec, extras, endpoint)
@@ -86,7 +90,8 @@ def scope(
                 "To check that it can:"
             )
         )
-    yield Identifier(command or availability_command(spec))
+    command = command or availability_command(spec)
+    yield Identifier(f"{command} --mutant {quote(typed_reference(mutant))}" if mutant else command)
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:

@@ -132,7 +132,7 @@ class _CombinedScenario(RaftScenario):
         earlier: Scenario | None = with_append_time_changes(self)
         return earlier
 
-    def describe_scope(self, parameters: Mapping[str, Any]) -> Sequence[str]:
+    def describe_scope(self, parameters: Mapping[str, Any], mutant: str | None = None) -> Sequence[str]:
         features = features_of(self.name)
         lines = [say("features: {}", listed_features(features))]
         if idle := features & idle_features(parameters):
