@@ -292,8 +292,8 @@ def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_res
         print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
     if can_resume:
         print_error(
-            "to continue, run the same command with --resume DIR in place of --checkpoint DIR; "
-            "a --time-limit must also cover re-verifying the checkpoint"
+            "to continue, run the same command with --resume DIR in place of --checkpoint DIR, and raise "
+            "any limit that it has reached; a --time-limit must also cover re-verifying the checkpoint"
         )
 
 

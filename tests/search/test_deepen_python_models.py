@@ -126,11 +126,11 @@ def test_a_size_stays_and_the_report_says_that_nothing_can_grow(capsys):
     assert "nothing to deepen" in run_in_process(capsys, "check", f"{__name__}:sized", "--deepen").out
 
 
-def test_a_report_says_whether_the_option_would_start_deepening():
+def test_a_report_says_whether_deepening_could_be_requested():
     assert check(crashing).can_deepen
     assert not check(crashing, start_from=Cluster(crashing)).can_deepen
-    with pytest.warns(ModelWarning, match="nothing to deepen"):
-        assert not check(sized, deepen=True).can_deepen
+    assert not check(choosy, deepen=True).can_deepen
+    assert not check("kubernetes-stacked", events=1).can_deepen
 
 
 def test_deepening_after_a_starting_run_is_not_ignored_silently():

@@ -1,5 +1,6 @@
 """Report statistics for a mutated rule, and hints on how to kill a surviving mutant."""
 
+import shlex
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -72,6 +73,63 @@ def test_deepening_is_not_advised_with_a_checkpoint(run, write_mutant, tmp_path)
         output = output_of(run(*arguments, option, tmp_path / "saved"))
         assert "try raising a parameter" in output
         assert "add --deepen" not in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "options",
+    [
+        ("raft-election", "--deepen", "--max-states", 30_000),
+        # The option would replace the term-by-term search with one that does not finish.
+        ("raft", "--servers", 5, "--entries", 0, "--terms", 1, "--max-states", 30_000),
+    ],
+)
+def test_deepening_is_not_advised_if_it_was_given_or_would_not_finish(run, write_mutant, options):
+    name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
+    output = output_of(run("check", *options, "--mutant", name))
+    assert "The mutant survived" in output or "searches finished" in output
+    assert "add --deepen" not in output
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command",
+    [
+        "check kubernetes-stacked --max-states 30",
+        "check kubernetes --max-states 30",
+        "simulate kubernetes-stacked --runs 1 --steps 5 --recovery-steps 0",
+    ],
+)
+def test_the_command_that_checks_availability_keeps_the_mutant(run, write_mutant, command):
+    """Without the mutant, that command would pass."""
+    name = write_mutant("def can_admit_pod(self, sandboxes, capacity): return False", base="Kubernetes")
+    answer = run(*command.split(), "--mutant", name, "--format", "json").json["answer"]
+    [suggested] = [item["command"] for item in answer["suggestions"] if "--events" in item.get("command", "")]
+    _, *arguments = shlex.split(suggested)
+    assert "VIOLATED: new-pod-runs" in output_of(run(*arguments))
+
+
+def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):
+    result = run("check", "kubernetes-proxy", "--mutant", "proxy-flushes", "--max-states", 1)
+    assert "seatrial check kubernetes-topology" in output_of(result)
+    assert "--mutant" not in output_of(result)
+
+
+@pytest.mark.slow
+def test_no_deepen_is_not_advised_with_events(run, write_mutant):
+    """The option skips no search there."""
+    name = write_mutant("def can_admit_pod(self, sandboxes, capacity): return True", base="Kubernetes")
+    output = output_of(
+        run("check", "kubernetes-stacked", "--mutant", name, "--events", 1, "--max-states", 50)
+    )
+    assert "differ from the above: first placements that differ only in names: UNFINISHED" in output
+
+
+def test_a_resumed_search_is_told_to_raise_its_limit(run, tmp_path):
+    arguments = ("check", "raft", "--no-deepen")
+    stopped = run(*arguments, "--max-states", 100, "--checkpoint", tmp_path / "saved")
+    assert "raise any limit that it has reached" in stopped.err
+    assert 0 == run(*arguments, "--max-states", 10**6, "--resume", tmp_path / "saved").code
 
 
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:

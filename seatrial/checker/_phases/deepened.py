@@ -61,12 +61,14 @@ def search(question: Question, known: Known) -> Known:
     limits = question.limits
     searches = known.searches
     is_requested = question.extent is Extent.REQUESTED_DEEPENING
-    if known.report.result.verdict in EXHAUSTED and question.allows_deepening and not is_requested:
+    result = known.report.result
+    # Deepening replaces a reduction with the engine's search, which might not finish.
+    if result.verdict in EXHAUSTED and not result.method and question.allows_deepening and not is_requested:
         known = known.with_report(evolve(known.report, can_deepen=True))
     found = known.report
     if known.is_early or not (is_requested or question.extent is Extent.DEFAULT_DEEPENING):
         return known
-    if found.result.verdict in EXHAUSTED:
+    if result.verdict in EXHAUSTED:
         # After a stall, the user has something to fix, and should not wait for the whole minute.
         is_brief = finding_of(found) and not is_requested and not limits.seconds
         with known.deepening_deadline, ending_early(DEFAULT_SECONDS / 2 if is_brief else 0):
@@ -77,9 +79,9 @@ def search(question: Question, known: Known) -> Known:
     first = searches.run(SearchRun(question.given, limits, is_first=True))
     if not is_requested:
         return known.with_report(_refine(searches, found, first, limits))
-    with time_limit((limits.seconds or DEFAULT_SECONDS) if found.result.method else REFINING_SECONDS):
+    with time_limit((limits.seconds or DEFAULT_SECONDS) if result.method else REFINING_SECONDS):
         deepened = deepen(searches, first, limits) if first.result.verdict in EXHAUSTED else first
-    return known.with_report(deepened) if deepened.result.verdict is found.result.verdict else known
+    return known.with_report(deepened) if deepened.result.verdict is result.verdict else known
 
 
 def _refine(searches: Searches, found: Report, first: Report, limits: Limits) -> Report:
@@ -144,6 +146,7 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
         samples=first.samples,
         other_searches=first.other_searches,
         cut_short_by=first.cut_short_by,
+        can_deepen=first.can_deepen,
     )
 
 

@@ -11,7 +11,6 @@ from seatrial.model.raft.state import Durable, History, Log, Role, Server, Serve
 
 FOLLOWING = Volatile()
 LEADING = Volatile(role=Role.LEADER)
-NO_LEADERSHIP = (Durable(), FOLLOWING)
 
 
 def elections(server: Server) -> Server:

@@ -78,7 +78,7 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
     """Yield a line for each search besides the one that the report describes, and for those left out."""
     if report.other_searches:
         heading = say("further searches, where they differ from the above (--no-deepen skips them):")
-        if report.result.method:  # --no-deepen would also change the first search
+        if report.result.method or report.survival:  # --no-deepen would change the first search, or nothing
             heading = say("further searches, where they differ from the above:")
         if report.result.violated:
             heading = say("earlier searches, where they differ from the above:")
@@ -148,6 +148,8 @@ def _search_line(report: Report, search: SearchSummary) -> str:
         outcome = say("UNFINISHED after {} states; pass these bounds to search them all", states)
     if detail := search.result.doubt or search.result.method:
         outcome = say("{} ({})", outcome, detail)
+    if not changed:
+        return say("{}: {}", search.purpose, outcome)
     return say("{} ({}): {}", search.purpose, changed, outcome)
 
 

@@ -385,11 +385,11 @@ def rule_notes(report: Report) -> Iterator[str]:
 
 def _suggest_deepening(report: Report) -> Iterator[str]:
     """Yield how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
-    if not is_reference(report.case.mutant):
+    if not is_reference(report.case.mutant) or not report.can_deepen:
         return
     if report.deepened:
         yield say("if you set a parameter, add --deepen, or the bounds no longer grow")
-    elif report.can_deepen:
+    else:
         yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
 
 
