@@ -109,7 +109,7 @@ class Report:
             violation with a ``sentence`` and a ``trace``.
         explored: The search of all states that came before one over events, and ran out of its budget.
         replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
-        can_deepen: Whether ``--deepen`` was not given, and could follow this search.
+        can_deepen: Whether deepening is available after this search, and was not requested.
 
     Example:
         >>> from seatrial import check

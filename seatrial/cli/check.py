@@ -293,7 +293,7 @@ def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_res
     if can_resume:
         print_error(
             "to continue, run the same command with --resume DIR in place of --checkpoint DIR, and raise "
-            "any limit that it has reached; a --time-limit must also cover re-verifying the checkpoint"
+            "any limit that stopped the search; a --time-limit must also cover re-verifying the checkpoint"
         )
 
 

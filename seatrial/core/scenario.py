@@ -536,8 +536,8 @@ class Scenario:
     def describe_scope(self, parameters: Mapping[str, Any], mutant: str | None = None) -> Sequence[str]:
         """Return lines for a text report on what is modelled, and then on what is not checked.
 
-        A line may be a command that checks an omission. It includes the `mutant`, or else it would pass
-        because it checks the correct rules.
+        A line may be a command that checks an omission. Include `mutant` in that command, so that it checks
+        the mutated rules.
         """
         return ()
 

@@ -1,8 +1,10 @@
 """Report statistics for a mutated rule, and hints on how to kill a surviving mutant."""
 
 import shlex
+import sys
 from collections.abc import Callable
 from pathlib import Path
+from types import ModuleType
 from typing import Any
 
 import pytest
@@ -14,6 +16,9 @@ from seatrial.checker.check import search_case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.registry.catalogue import find_scenario
+from seatrial.registry.local import LocalName
 
 Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
@@ -109,6 +114,22 @@ def test_the_command_that_checks_availability_keeps_the_mutant(run, write_mutant
     assert "VIOLATED: new-pod-runs" in output_of(run(*arguments))
 
 
+def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_path):
+    script = ModuleType("__main__")
+    script.__file__ = str(tmp_path / "script.py")
+    script.Refuses = type("Refuses", (Kubernetes,), {})
+    monkeypatch.setitem(sys.modules, "__main__", script)
+    monkeypatch.chdir(tmp_path)
+    *_, command = find_scenario("kubernetes-stacked").describe_scope({}, "__main__:Refuses")
+    assert "seatrial check kubernetes-stacked --events 1 --mutant script.py:Refuses" == command
+
+
+def test_no_command_is_suggested_for_a_mutant_that_cannot_be_imported():
+    mutant = LocalName.of(type("Refuses", (Kubernetes,), {}), "Refuses")
+    *_, advice = find_scenario("kubernetes-stacked").describe_scope({}, mutant)
+    assert 'call check("kubernetes-stacked", events=1) with the same mutant' == advice
+
+
 def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):
     result = run("check", "kubernetes-proxy", "--mutant", "proxy-flushes", "--max-states", 1)
     assert "seatrial check kubernetes-topology" in output_of(result)
@@ -128,7 +149,7 @@ def test_no_deepen_is_not_advised_with_events(run, write_mutant):
 def test_a_resumed_search_is_told_to_raise_its_limit(run, tmp_path):
     arguments = ("check", "raft", "--no-deepen")
     stopped = run(*arguments, "--max-states", 100, "--checkpoint", tmp_path / "saved")
-    assert "raise any limit that it has reached" in stopped.err
+    assert "raise any limit that stopped the search" in stopped.err
     assert 0 == run(*arguments, "--max-states", 10**6, "--resume", tmp_path / "saved").code
 
 

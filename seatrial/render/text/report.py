@@ -377,20 +377,18 @@ def rule_notes(report: Report) -> Iterator[str]:
     for test in report.case.scenario.mutation_tests:
         if hint := _zoo_hint(report, calls, test):
             yield hint
-    yield from _suggest_deepening(report)
+    if is_reference(report.case.mutant) and report.can_deepen:
+        yield _suggest_deepening(report)
     elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
     if elsewhere:
         yield say("built-in mutants of this rule are caught in: {}", names_of(elsewhere))
 
 
-def _suggest_deepening(report: Report) -> Iterator[str]:
-    """Yield how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
-    if not is_reference(report.case.mutant) or not report.can_deepen:
-        return
+def _suggest_deepening(report: Report) -> str:
+    """Return how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
     if report.deepened:
-        yield say("if you set a parameter, add --deepen, or the bounds no longer grow")
-    else:
-        yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
+        return say("if you set a parameter, add --deepen, or the bounds no longer grow")
+    return say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
 
 
 def _most_informative_calls(report: Report) -> RuleCalls | None:

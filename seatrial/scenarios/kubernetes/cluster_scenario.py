@@ -9,7 +9,7 @@ from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind, Topology
 from seatrial.registry.modules import is_reference
-from seatrial.scenarios.kubernetes.display.scope import omitted_parts, scope
+from seatrial.scenarios.kubernetes.display.scope import availability_command, omitted_parts, scope
 from seatrial.scenarios.kubernetes.further_searches import further_searches
 from seatrial.support.text import Identifier, say
 
@@ -40,11 +40,13 @@ class ClusterScenario(Scenario):
     def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
         spec = self.spec(self.with_defaults(parameters))
         command = (
-            _events_command(spec.topology, max(1, spec.budgets.deaths)) if self.name == "kubernetes" else None
+            _events_command(spec.topology, max(1, spec.budgets.deaths))
+            if self.name == "kubernetes"
+            else availability_command(spec)
         )
         if not is_reference(mutant):  # the command names another scenario, which would refuse a built-in one
             mutant = None
-        return [*scope(spec, self.liveness, command=command, mutant=mutant), *omitted_parts(self.name)]
+        return [*scope(spec, self.liveness, command, mutant), *omitted_parts(self.name)]
 
 
 def _events_command(topology: Topology, events: int = 1) -> str:

@@ -72,16 +72,8 @@ class WholeClusterScenario(ClusterScenario):
         values = self.with_defaults(parameters)
         layout = layout_of({**values, "spare-hosts": 0})
         extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
-        return [
-            *scope(
-                layout.spec,
-                self.liveness,
-                extras,
-                self._events_command(values),
-                layout.endpoint,
-                mutant=mutant,
-            )
-        ]
+        command = self._events_command(values)
+        return [*scope(layout.spec, self.liveness, command, mutant, extras=extras, endpoint=layout.endpoint)]
 
     def _events_command(self, values: Values) -> str:
         """Return the command that searches the failures of the same cluster."""

@@ -1,6 +1,7 @@
 """Tell the reader of a report what a Kubernetes scenario models, and what it does not check."""
 
 from collections.abc import Iterator, Sequence
+from itertools import permutations
 from shlex import quote
 
 from seatrial.core.liveness import LivenessProperty
@@ -10,7 +11,9 @@ from seatrial.model.kubernetes.topology import Kind
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.liveness import the_pod_runs
+from seatrial.registry.local import LocalName
 from seatrial.registry.modules import typed_reference
+from seatrial.registry.scripts import at_origin
 from seatrial.support.text import Identifier, joined, say
 
 OMITTED_PARTS = {
@@ -67,16 +70,21 @@ def not_checked(omission: str) -> str:
 def scope(
     spec: Spec,
     liveness: Sequence[LivenessProperty],
-    extras: Sequence[str] = (),
-    command: str | None = None,
-    endpoint: Endpoint = Endpoint.RELIABLE,
+    command: str,
+    mutant: str | None,
     *,
-    mutant: str | None = None,
+    extras: Sequence[str] = (),
+    endpoint: Endpoint = Endpoint.RELIABLE,
 ) -> Iterator[str]:
     """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission."""
     yield modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
-        yield not_checked(say("other sets of dead hosts, and failures during the run. To compare all sets:"))
+        yield not_checked(
+            say(
+                "other sets of dead hosts, and failures during the run. "
+                "To compare all sets, with the correct rules:"
+            )
+        )
         yield Identifier("seatrial table topology")
         return
     if any(prop.source for prop in liveness):
@@ -90,8 +98,12 @@ def scope(
                 "To check that it can:"
             )
         )
-    command = command or availability_command(spec)
-    yield Identifier(f"{command} --mutant {quote(typed_reference(mutant))}" if mutant else command)
+    if mutant is None:
+        yield Identifier(command)
+    elif isinstance(mutant, LocalName):  # no command can import it
+        yield say('call check("kubernetes-stacked", events=1) with the same mutant')
+    else:
+        yield Identifier(f"{command} --mutant {quote(typed_reference(at_origin(mutant)))}")
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
@@ -122,10 +134,9 @@ def availability_command(spec: Spec) -> str:
     """
     topology = spec.topology
     # Losing etcd members is the worst case, unless fewer failures take every API server.
-    groups = [topology.member_hosts, topology.control_hosts]
     choices = []
-    for hosts in (groups, groups[::-1]):
-        mortal = [host for host in dict.fromkeys(hosts[0] + hosts[1]) if host in {*spec.mortal} - spec.dead]
+    for first, second in permutations([topology.member_hosts, topology.control_hosts]):
+        mortal = [host for host in dict.fromkeys(first + second) if host in {*spec.mortal} - spec.dead]
         choices.append(spec.dead.intersection(topology.hosts).union(mortal[: spec.budgets.deaths]))
     dead = min(choices, key=topology.is_manageable) or {topology.hosts[0]}
     members = f" --members {topology.members}" if topology.kind is Kind.EXTERNAL else ""
