@@ -104,6 +104,7 @@ def is_kept(suggestion, result, before):
         for command in (*DESIGNS, *OUTAGES, *CHOSEN_MODES, *FAMILIES)
     ],
 )
+@pytest.mark.usefixtures("brief_shortening")
 def test_every_suggestion_keeps_its_promise(capsys, command):
     words = ["check", *command.split(), "--format", "json"]
     first = run_in_process(capsys, *words)
