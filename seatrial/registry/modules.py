@@ -13,6 +13,7 @@ from pathlib import Path
 from types import ModuleType
 
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.scripts import at_origin
 
 _REFERENCE = re.compile(r"((?:[A-Za-z]:[\\/])?[^:]*):?(.*)", re.DOTALL)
 
@@ -47,7 +48,7 @@ def as_typed(module: str) -> str:
 
 def typed_reference(name: str) -> str:
     """Return ``module:object`` with the module as the user named it, for a command that can be copied."""
-    module, colon, attribute = name.partition(":")
+    module, colon, attribute = at_origin(name).partition(":")
     return f"{as_typed(module)}:{attribute}" if colon else name
 
 

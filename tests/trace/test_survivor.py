@@ -14,6 +14,7 @@ from console import CliResult
 from seatrial.checker.case import make_case
 from seatrial.checker.check import search_case
 from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.reproduction import command_line
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -85,11 +86,11 @@ def test_deepening_is_not_advised_with_a_checkpoint(run, write_mutant, tmp_path)
     "options",
     [
         ("raft-election", "--deepen", "--max-states", 30_000),
-        # The option would replace the term-by-term search with one that does not finish.
+        # The option would replace the term-by-term search with one that may not finish.
         ("raft", "--servers", 5, "--entries", 0, "--terms", 1, "--max-states", 30_000),
     ],
 )
-def test_deepening_is_not_advised_if_it_was_given_or_would_not_finish(run, write_mutant, options):
+def test_deepening_is_not_advised_if_it_was_given_or_may_not_finish(run, write_mutant, options):
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
     output = output_of(run("check", *options, "--mutant", name))
     assert "The mutant survived" in output or "searches finished" in output
@@ -122,6 +123,8 @@ def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_
     monkeypatch.chdir(tmp_path)
     *_, command = find_scenario("kubernetes-stacked").describe_scope({}, "__main__:Refuses")
     assert "seatrial check kubernetes-stacked --events 1 --mutant script.py:Refuses" == command
+    simulation = command_line("simulate", "raft", "__main__:Refuses")
+    assert "seatrial simulate raft --mutant script.py:Refuses" == simulation
 
 
 def test_no_command_is_suggested_for_a_mutant_that_cannot_be_imported():

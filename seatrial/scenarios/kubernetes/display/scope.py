@@ -13,7 +13,6 @@ from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.properties.kubernetes.liveness import the_pod_runs
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import typed_reference
-from seatrial.registry.scripts import at_origin
 from seatrial.support.text import Identifier, joined, say
 
 OMITTED_PARTS = {
@@ -103,7 +102,7 @@ def scope(
     elif isinstance(mutant, LocalName):  # no command can import it
         yield say('call check("kubernetes-stacked", events=1) with the same mutant')
     else:
-        yield Identifier(f"{command} --mutant {quote(typed_reference(at_origin(mutant)))}")
+        yield Identifier(f"{command} --mutant {quote(typed_reference(mutant))}")
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
