@@ -87,14 +87,14 @@ def scope(
         yield Identifier("seatrial table topology")
         return
     if any(prop.source for prop in liveness):
-        omission = say("availability. To check that a new pod can run:")
+        omission = say("availability. To check that a new pod can run on a fresh cluster:")
         brief = say("by the built-in properties: {}", omission)
         yield say("not checked by the built-in properties: {}", omission, brief=brief)
     else:
         yield not_checked(
             say(
                 "availability. A cluster that can no longer run a new pod still passes these checks. "
-                "To check that it can:"
+                "To check that a fresh cluster can:"
             )
         )
     if mutant is None:
