@@ -22,7 +22,6 @@ from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_protocol
 from seatrial.render import TRACE_FORMATS
-from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.teaching.logs.question import make_question
 
 
@@ -119,7 +118,7 @@ def _ask_question(
     remember(evaluator.traces())  # the report has only their ids
     # Here --format markdown renders the whole answer, not just its trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")
+    output_format = "text" if form == "markdown" else form
     if trace is None and output_format in TRACE_FORMATS:
         message = f"this answer has no trace to show as {form}. Use --format text, json or markdown."
         raise WrongUsage(message)
@@ -130,7 +129,7 @@ def _ask_question(
         output_format,
         output,
         trace,
-        language=page_language,
+        language=language,
         claim=heading,
         is_document=form == "markdown",
     )

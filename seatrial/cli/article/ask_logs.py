@@ -11,7 +11,6 @@ from seatrial.cli.exit_codes import INCOMPLETE
 from seatrial.cli.output import format_of, publish
 from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
-from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.render.formats import render_summary
 from seatrial.teaching.logs.answers import Answers, ImpossibleLogs
 from seatrial.teaching.logs.histories import Undecided
@@ -50,7 +49,6 @@ def ask_logs(
     report["trace"] = trace and trace.as_json()
     page = logs_page(report, formatter)
     text = page if is_document else on_screen(page)
-    page_language = HTML_LANGUAGES.get(language or "")
     panels = None
     if trace is not None and form == "svg":  # one for each leader; a run has hundreds of steps
         (panels,) = render_summary(replay(trace), ["svg"], formatter.language)
@@ -60,7 +58,7 @@ def ask_logs(
         form,
         output,
         trace,
-        language=page_language,
+        language=language,
         is_document=is_document,
         document=panels,
     )

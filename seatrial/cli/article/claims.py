@@ -28,7 +28,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.locale import LANGUAGES
 from seatrial.registry.catalogue import find_protocol
 from seatrial.render import TRACE_FORMATS
-from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption
+from seatrial.render.bilingual import Bilingual, Caption
 from seatrial.support.files import INPUTS
 from seatrial.teaching.gallery import CAPTIONS, load_captions
 
@@ -95,14 +95,14 @@ def claims(  # noqa: PLR0917  # click passes every option by name
     remember(evaluator.traces())  # the report has only their ids
     # Here --format markdown renders the claims, not just a trace.
     text = page.rstrip("\n") if form == "markdown" else on_screen(page)
-    output_format, page_language = "text" if form == "markdown" else form, HTML_LANGUAGES.get(language or "")
+    output_format = "text" if form == "markdown" else form
     publish(
         report,
         lambda _: text,
         output_format,
         output,
         trace,
-        language=page_language,
+        language=language,
         is_document=form == "markdown",
     )
     if plot is not None:
