@@ -3,10 +3,12 @@
 import re
 import shlex
 from itertools import pairwise, product
+from pathlib import Path
 
 import pytest
 from console import run_in_process
 
+from seatrial import Cluster
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggest_options, suggestions_in
 from seatrial.render.language import localize
 from seatrial.support.text import say
@@ -126,6 +128,47 @@ def test_every_suggestion_keeps_its_promise(capsys, command):
     advice = " ".join([*answer["findings"], answer["next"] or ""])
     for option in re.findall(r"(?<!cover )--[a-z-]+ \d+|seatrial prove [a-z-]+", advice):
         assert option in declared
+
+
+REPEAT_THE_START = "add your --start-from to the check above"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command", ["check --max-states 5", "simulate --runs 1 --steps 5 --recovery-steps 0"]
+)
+def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_path, command):
+    cluster = Cluster("kubernetes-stacked")
+    cluster.crash("cp1")
+    cluster.settle()
+    cluster.save(tmp_path / "story.json")
+    start = ["--start-from", str(tmp_path / "story.json")]
+    verb, *options = command.split()
+    report = run_in_process(capsys, verb, "kubernetes-stacked", *options, *start, "--format", "json").json
+    caveats = report["answer"]["caveats"]
+    [suggested] = [above["remedy"] for above, below in pairwise(caveats) if REPEAT_THE_START in below["text"]]
+    _, *words = shlex.split(suggested)
+    assert 0 == run_in_process(capsys, *words).code
+    assert "VIOLATED: writes-succeed" in run_in_process(capsys, *words, *start).out
+
+
+@pytest.mark.slow
+def test_a_start_is_not_advised_for_a_check_that_would_refuse_it(capsys):
+    """After a run of the first model of a whole cluster, the report suggests another scenario."""
+    trace = Path(__file__).parents[1] / "compatibility" / "traces" / "c1399734-host-died.json"
+    words = [
+        "check",
+        "kubernetes-stacked",
+        "--start-from",
+        str(trace),
+        "--max-states",
+        "5",
+        "--format",
+        "json",
+    ]
+    caveats = str(run_in_process(capsys, *words).json["answer"]["caveats"])
+    assert "seatrial check kubernetes-topology" in caveats
+    assert REPEAT_THE_START not in caveats
 
 
 def test_a_sentence_keeps_its_suggestions_in_every_language():

@@ -111,6 +111,11 @@ def scope_caveats_of(case: Case) -> list[Caveat]:
             caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=suggest_command(line)))
         else:
             caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
+    if case.start and case.scenario.failure_model() and not case.scenario.is_outdated(case.parameters):
+        # The suggested check would pass for a story that has weakened the cluster. It cannot name the story,
+        # which may exist only in the user's program.
+        text = say("availability after the starting trace; add your --start-from to the check above")
+        caveats.append(Caveat(CaveatKind.SCOPE, text))
     return caveats
 
 
