@@ -232,12 +232,12 @@ def case_options(command: Command) -> Command:
 
 
 def addition_options(command: Command) -> Command:
-    """Add ``--add-property`` and ``--start-from``."""
+    """Add ``--add-property``, ``--start-from``, and the ``--import`` that its trace may need."""
     command = click.option(
         "--start-from",
         metavar="TRACE",
         help="Begin where this trace ends. Its parameters and mutant are the defaults.",
-    )(command)
+    )(trace_modules(command))
     return click.option(
         "--add-property",
         "properties",

@@ -21,6 +21,8 @@ READERS = [
     "replay {} --play",
     "cite {}",
     "prove raft --trace {}",
+    "check raft --start-from {}",
+    "simulate raft --start-from {}",
     "gallery site",
     "gallery site --play",
 ]
@@ -93,6 +95,15 @@ def test_a_driver_runs_once_the_user_names_it(run):
     assert "reproduced" in run(*hint).out
     assert replay("t.json", driver=driver).finding
     assert f"driver={driver!r}" in run("show", "t.json", "--driver", driver, "--format", "pytest").out
+
+
+@pytest.mark.parametrize("command", ["check raft --max-states 1", "simulate raft --runs 1 --steps 1"])
+def test_a_start_trace_opens_with_the_import_that_its_error_names(run, write_mutant, command):
+    mutant = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
+    trace = edited_trace(VOTE_TWICE_TRACE, mutant=mutant, actions=[], steps=[])
+    words = [*command.split(), "--start-from", write(Path("t.json"), trace)]
+    assert_usage_error(run(*words), "add --import own_module")
+    assert f"with the mutant {mutant}" in run(*words, "--import", "own_module").out
 
 
 def test_a_file_sends_no_terminal_commands(run):
