@@ -87,8 +87,18 @@ class ClusterFailures(StagedVerbs):
     budgets: ClassVar[tuple[str, ...]] = (
         *SWITCHES,
         *(fault.budget for fault in RANDOM_FAULTS if fault.budget and fault.budget not in SWITCHES),
-        *("stops", "terms", "batches", "user-pods", "writes", "pods", "placements"),
-        *("operations", "forced-deletions", "member-changes", "intrusions"),
+        "stops",
+        "terms",
+        "batches",
+        "user-pods",
+        "writes",
+        "pods",
+        "placements",
+        "operations",
+        "forced-deletions",
+        "learners",  # refused first, or its own error would ask for the next one again
+        "member-changes",
+        "intrusions",
     )
 
     def __init__(self, script: Script, memo: set[Hashable]) -> None:
