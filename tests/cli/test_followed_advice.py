@@ -10,6 +10,7 @@ from console import run_in_process
 
 from seatrial import Cluster
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggest_options, suggestions_in
+from seatrial.registry.catalogue import find_scenario
 from seatrial.render.language import localize
 from seatrial.support.text import say
 
@@ -130,7 +131,60 @@ def test_every_suggestion_keeps_its_promise(capsys, command):
         assert option in declared
 
 
-REPEAT_THE_START = "add your --start-from to the check above"
+SPECIAL_OPTIONS = {
+    "control-plane-zones": "--control-plane-zones a,a,b --zones 3",
+    "worker-zones": "--worker-zones a,a,b --zones 3",
+    "member-zones": "--member-zones a,a,b --zones 3",
+    "spare-zones": "--spare-zones a --spare-hosts 1 --zones 3",
+    "spread-zones": "--spread-zones 1 --zones 3",
+    "stateful-quorum": "--stateful-quorum 1 --stateful-replicas 3",
+    "learners": "--learners 1 --member-changes 2",
+    "api-endpoint": "--api-endpoint balancer",
+    "health-check": "--health-check tcp",
+    "first-nodes": "--first-nodes w1,w1",
+}
+"""The parameters that take a name, or need another option."""
+
+
+def checks_with_one_parameter(name):
+    scenario = find_scenario(name)
+    defaults = scenario.with_defaults(scenario.complete({}))
+    for parameter in scenario.parameters:
+        if parameter.name not in {"revision", "toleration"}:  # one is stored only, and one needs --events
+            larger = f"{parameter.option} {(defaults[parameter.name] or 0) + 1}"
+            yield f"{name} {SPECIAL_OPTIONS.get(parameter.name, larger)}"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "words", [words for name in SIZE_OPTIONS for words in checks_with_one_parameter(name)]
+)
+def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, words):
+    limit = ["--max-states", "1", "--format", "json"]
+    first = run_in_process(capsys, "check", *words.split(), *limit)
+    assert INCOMPLETE == first.code, first.err
+    [command] = [item["command"] for item in first.json["answer"]["suggestions"] if "command" in item]
+    _, *suggested = shlex.split(command)
+    followed = run_in_process(capsys, *suggested, *limit)
+    assert followed.code != 2, followed.err
+
+
+@pytest.mark.slow
+@pytest.mark.usefixtures("brief_shortening")
+@pytest.mark.parametrize("words", [*checks_with_one_parameter("kubernetes-stacked")])
+def test_a_plain_check_accepts_each_parameter(capsys, words):
+    """It gives each of its methods only some parameters, and must keep those that need each other."""
+    result = run_in_process(capsys, "check", *words.split())
+    assert result.code != 2, result.err
+
+
+def test_the_refusals_of_learners_with_events_do_not_go_in_a_circle(capsys):
+    """Once --member-changes is removed, the error for --learners would ask for it again."""
+    words = ["check", "kubernetes-stacked", "--events", "1", "--learners", "1", "--member-changes", "2"]
+    assert "--learners has no effect on sequences of events" in run_in_process(capsys, *words).err
+
+
+REPEAT_THE_START = "use check --events 1 with your --start-from"
 
 
 @pytest.mark.slow
@@ -145,9 +199,8 @@ def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_pa
     start = ["--start-from", str(tmp_path / "story.json")]
     verb, *options = command.split()
     report = run_in_process(capsys, verb, "kubernetes-stacked", *options, *start, "--format", "json").json
-    caveats = report["answer"]["caveats"]
-    [suggested] = [above["remedy"] for above, below in pairwise(caveats) if REPEAT_THE_START in below["text"]]
-    _, *words = shlex.split(suggested)
+    assert REPEAT_THE_START in str(report["answer"]["caveats"])
+    words = ["check", "kubernetes-stacked", "--events", "1"]
     assert 0 == run_in_process(capsys, *words).code
     assert "VIOLATED: writes-succeed" in run_in_process(capsys, *words, *start).out
 

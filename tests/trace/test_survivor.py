@@ -129,8 +129,9 @@ def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_
 
 def test_no_command_is_suggested_for_a_mutant_that_cannot_be_imported():
     mutant = LocalName.of(type("Refuses", (Kubernetes,), {}), "Refuses")
-    *_, advice = find_scenario("kubernetes-stacked").describe_scope({}, mutant)
-    assert 'call check("kubernetes-stacked", events=1) with the same mutant' == advice
+    *_, advice = find_scenario("kubernetes-external").describe_scope({"control-planes": 2}, mutant)
+    settings = "seatrial check kubernetes-external --control-planes 2 --events 1"
+    assert f"call check() with the same mutant, and the settings of {settings}" == advice
 
 
 def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):

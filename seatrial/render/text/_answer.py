@@ -112,9 +112,12 @@ def scope_caveats_of(case: Case) -> list[Caveat]:
         else:
             caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
     if case.start and case.scenario.failure_model() and not case.scenario.is_outdated(case.parameters):
-        # The suggested check would pass for a story that has weakened the cluster. It cannot name the story,
-        # which may exist only in the user's program.
-        text = say("availability after the starting trace; add your --start-from to the check above")
+        # The check of a fresh cluster passes even if the story has weakened it. No whole command is given,
+        # because the story may exist only in the user's program.
+        text = say(
+            "availability after the starting trace; to check it, use check --events 1 with your "
+            "--start-from, mutant and cluster options"
+        )
         caveats.append(Caveat(CaveatKind.SCOPE, text))
     return caveats
 

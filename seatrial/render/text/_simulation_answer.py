@@ -74,7 +74,7 @@ def _caveats(report: SimulationReport) -> Iterator[Caveat]:
     yield Caveat(CaveatKind.OTHER_RUNS, others)
     if not checks_availability(report):
         yield from scope_caveats_of(report.case)
-    if report.case.scenario.failure_model() is not None:
+    if report.case.scenario.failure_model():
         outages = say("outages that end with the repair; check --events N finds those of up to N failures")
         yield Caveat(CaveatKind.SCOPE, outages)
     if off := faults_never_taken(report.case, report.plan.weights):

@@ -82,7 +82,7 @@ class WholeClusterScenario(ClusterScenario):
         options = [
             f"{parameter.option} {quote(str(shown[parameter.name]))}"
             for parameter in self.parameters
-            if parameter.name not in ClusterFailures.budgets
+            if parameter.name not in {*ClusterFailures.budgets, "containers"}  # --events refuses them
             if values[parameter.name] != defaults[parameter.name]
         ]
         return " ".join(["seatrial check", self.name, *options, "--events 1"])

@@ -100,7 +100,7 @@ def scope(
     if mutant is None:
         yield Identifier(command)
     elif isinstance(mutant, LocalName):  # no command can import it
-        yield say('call check("kubernetes-stacked", events=1) with the same mutant')
+        yield say("call check() with the same mutant, and the settings of {}", Identifier(command))
     else:
         yield Identifier(f"{command} --mutant {quote(typed_reference(mutant))}")
 
