@@ -258,7 +258,7 @@ def test_option_names_are_reserved() -> None:
         if option.startswith("--")
     }
     # A parameter with such a name takes precedence.
-    newer = {"verbose", "max-delays", "events", "logs", "categories"}
+    newer = {"verbose", "max-delays", "events", "logs", "categories", "import"}
     assert option_names - newer == RESERVED_NAMES
     assert not RESERVED_NAMES & {
         parameter.label or parameter.name

@@ -90,7 +90,7 @@ def test_parameter_of_a_user_keeps_its_name(tmp_path, monkeypatch):
     (tmp_path / "own_names.py").write_text(
         "import attrs, dining\n"
         "from seatrial.core.parameter import Parameter\n"
-        "more = (Parameter('max-delays', 'delays', 0), Parameter('deaths', 'deaths', 0))\n"
+        "more = [Parameter(name, name, 0) for name in ('max-delays', 'deaths', 'import')]\n"
         "scenario = attrs.evolve(dining.scenario, parameters=(*dining.scenario.parameters, *more))\n",
         encoding="utf-8",
     )
@@ -98,6 +98,7 @@ def test_parameter_of_a_user_keeps_its_name(tmp_path, monkeypatch):
     monkeypatch.delitem(sys.modules, "own_names", raising=False)
     values = parse("simulate own_names:scenario --max-delays 5 --late 2 --deaths 1")
     assert ({"max-delays": 5, "deaths": 1}, 2) == (values["given"], values["max_delays"])
+    assert {"import": 5} == parse("check own_names:scenario --import 5")["given"]
     assert parse("simulate own_names:scenario")["max_delays"] is None
     with pytest.raises(click.NoSuchOption):
         parse("simulate own_names:scenario --host-failures 1")
