@@ -111,7 +111,7 @@ def scope_caveats_of(case: Case) -> list[Caveat]:
             caveats.append(Caveat(CaveatKind.SCOPE, caveats.pop().text, remedy=suggest_command(line)))
         else:
             caveats.append(Caveat(CaveatKind.SCOPE, brief(line)))
-    if case.start and case.scenario.failure_model() and not case.scenario.is_outdated(case.parameters):
+    if case.start and case.scenario.failure_model() and not case.is_outdated:
         # The check of a fresh cluster passes even if the story has weakened it. No whole command is given,
         # because the story may exist only in the user's program.
         text = say(
