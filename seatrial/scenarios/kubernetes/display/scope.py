@@ -75,7 +75,12 @@ def scope(
     extras: Sequence[str] = (),
     endpoint: Endpoint = Endpoint.RELIABLE,
 ) -> Iterator[str]:
-    """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission."""
+    """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission.
+
+    `command` is a check of availability, to which `mutant` is added. `extras` are further phrases for the
+    ``modelled:`` line. If the scenario checks availability itself, ``seatrial table topology`` is suggested
+    instead.
+    """
     yield modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
         yield not_checked(

@@ -96,7 +96,9 @@ class ClusterFailures(StagedVerbs):
         "placements",
         "operations",
         "forced-deletions",
-        "learners",  # refused first, or its own error would ask for the next one again
+        # --events refuses these in order. If --member-changes were removed first, the error for a lone
+        # --learners would ask for it again.
+        "learners",
         "member-changes",
         "intrusions",
     )
