@@ -27,13 +27,13 @@ def few_pods_run(cluster: KubernetesView) -> bool:
     return len(cluster.running) <= 6
 
 
-def measure(*arguments: str) -> tuple[int, float, float]:
-    """Return the states, CPU seconds and peak MiB of a search."""
+def measure(*arguments: str) -> tuple[dict, float, float]:
+    """Return the JSON report, CPU seconds and peak MiB of a search."""
     command = [sys.executable, "-m", "seatrial", "check", *arguments, "--format", "json"]
     with subprocess.Popen(command, stdout=subprocess.PIPE, cwd=Path(__file__).parent) as process:
         report = json.load(process.stdout)
         _, _, usage = os.wait4(process.pid, 0)
-    return report["states"], usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
+    return report, usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024
 
 
 def main() -> None:
@@ -46,7 +46,8 @@ def main() -> None:
     print("| Events | Settled states | CPU seconds | Against `check raft` | MiB |\n|--:|--:|--:|--:|--:|")
     is_over = False
     for events, options, budget in SEARCHES:
-        states, seconds, memory = measure(scenario, "--zones", "3", "--events", events, *options)
+        report, seconds, memory = measure(scenario, "--zones", "3", "--events", events, *options)
+        states = report["states"]
         name = f"{events}, with a property" if options else events
         print(
             f"| {name} | {states:,} | {seconds:.1f} | {seconds / baseline:.1f} | {memory:.0f} |", flush=True

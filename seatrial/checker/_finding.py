@@ -144,12 +144,14 @@ class Samples:
         finding: The violation that is the verdict, or else the first failure.
         stop: The limit or the Ctrl-C that ended them, if any.
         failures: The number of runs that have failed.
+        has_added: Whether the runs have checked the properties that the user has added.
     """
 
     searches: tuple[Sample, ...] = ()
     finding: Finding | None = None
     stop: Stop | None = None
     failures: int = 0
+    has_added: bool = False
 
     @property
     def stopped_by(self) -> str | None:
@@ -171,4 +173,5 @@ class Samples:
             "recoveries": self.recoveries,
             "stopped_by": self.stopped_by,
             "finding": self.finding.as_json() if self.finding else None,
+            "added_properties": self.has_added,
         }

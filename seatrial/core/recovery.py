@@ -1,11 +1,12 @@
 """The interface of a scenario's own recovery check, which needs no liveness property."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from random import Random
 
 from attrs import Factory, define, field, frozen
 
 from seatrial.core.property import Property
+from seatrial.core.system import Action
 from seatrial.core.verbs import Script
 from seatrial.support.text import say
 
@@ -92,6 +93,8 @@ class Procedure:
         story: Takes random steps from the initial state, for a sampled search.
         probe: A cheap part of `recover`, which a sampled search can afford after most stories.
         statements: The goals that the last state of a trace cannot decide. A replay repeats the recovery.
+        failovers: Returns series of failures and repairs. The caller takes each action and settles the system
+            before it asks for the next, so that a series can strike whichever process has taken over.
     """
 
     recover: Callable[[Attempt], Stall | None]
@@ -104,6 +107,7 @@ class Procedure:
     story: Callable[[Attempt], None] | None = field(default=None, kw_only=True)
     probe: Callable[[Attempt], Stall | None] | None = field(default=None, kw_only=True)
     statements: Mapping[str, Goal] = field(factory=dict, kw_only=True)
+    failovers: Callable[[Attempt], Iterable[Iterable[Action]]] = field(default=lambda _: (), kw_only=True)
 
 
 @frozen

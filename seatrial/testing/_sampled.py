@@ -7,6 +7,7 @@ from pathlib import Path
 from attrs import evolve
 
 from seatrial.checker.case import build_case, try_related
+from seatrial.checker.fuzzing._escalation import escalate
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -15,17 +16,53 @@ from seatrial.checker.search._stop import CTRL_C
 from seatrial.core.view import warn_without_raising
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
-from seatrial.testing.models import Models
+from seatrial.testing.models import Model, Models
 from seatrial.testing.sizes import weight
+
+ESCALATION_SHARE = 0.4
+"""The effort with which a default test spends the fault budgets, as a share of that of a check."""
 
 
 def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> None:
     """Fail at a violation, or at a stall if the test checks recovery. Warn of any other finding."""
     __tracebackhide__ = True
     fuzz = models.fuzz
-    if not coverage.sizes or not models.sizes.scenario.sampled_groups({}):
+    if not coverage.sizes:
         return
     model = models.select(max(coverage.sizes, key=weight))
+    if models.sizes.scenario.sampled_groups({}):
+        _sample_sizes(models, model, coverage, effort)
+    else:
+        goals = [goal.name for goal in model.case.scenario.settled_goals()]
+        never = fuzz.never if model.recovery else goals
+        coverage.samples = escalate(
+            model.case, never, disabled_kinds(fuzz.weights), effort * ESCALATION_SHARE
+        )
+    finding = coverage.samples.finding if coverage.samples else None
+    if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
+        raise KeyboardInterrupt
+    if finding is None:
+        return
+    kinds = {action.kind for action in finding.violation.actions}
+    is_unrecovered = (
+        not finding.is_unsafe and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
+    )
+    if finding.is_verdict or is_unrecovered:
+        failure = NotRecovered(finding) if is_unrecovered else Violated(finding.violation)
+        explain_finding(failure, finding, Path(fuzz.traces))
+        coverage.add_failure(failure)
+        raise failure
+    lines = [f"{coverage.sampled_scenarios[-1]}: {finding.sentence}"]
+    if finding.case and finding.trace:
+        lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
+    if not finding.is_unsafe and fuzz.recovery_steps is None:
+        lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
+    warn_without_raising("\n".join(lines), 1)
+
+
+def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
+    """Sample other sizes of the test's scenario and of those that its mutant selects, up to a finding."""
+    fuzz = models.fuzz
     given = models.sizes.given(model.size)
     related = try_related(
         models.sizes.settings,
@@ -47,23 +84,3 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         coverage.sampled_scenarios.append(case.name)
         if samples.finding or samples.stop:
             break
-    finding = coverage.samples.finding if coverage.samples else None
-    if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
-        raise KeyboardInterrupt
-    if finding is None:
-        return
-    kinds = {action.kind for action in finding.violation.actions}
-    is_unrecovered = (
-        not finding.is_unsafe and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
-    )
-    if finding.is_verdict or is_unrecovered:
-        failure = NotRecovered(finding) if is_unrecovered else Violated(finding.violation)
-        explain_finding(failure, finding, Path(fuzz.traces))
-        coverage.add_failure(failure)
-        raise failure
-    lines = [f"{coverage.sampled_scenarios[-1]}: {finding.sentence}"]
-    if finding.case and finding.trace:
-        lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
-    if not finding.is_unsafe and fuzz.recovery_steps is None:
-        lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
-    warn_without_raising("\n".join(lines), 1)

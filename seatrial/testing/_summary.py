@@ -182,7 +182,10 @@ def _describe_scope(group: Group) -> Iterator[str]:
     if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
         more_runs = _total(samples, "runs")
         recoveries = _total(samples, "recoveries")
-        yield f"sampled with the built-in properties: {more_runs} more runs, {recoveries} with a recovery"
+        if all(sample.get("added_properties") for sample in samples):
+            yield f"up to each fault budget: {more_runs} more runs"
+        else:
+            yield f"sampled with the built-in properties: {more_runs} more runs, {recoveries} with a recovery"
     if others := _names(group, "also sampled"):
         yield f"also sampled, for the mutant's features: {', '.join(others)}"
     faults = [stats.get("faults off", ()) for stats in group]

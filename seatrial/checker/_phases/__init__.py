@@ -78,6 +78,8 @@ PHASES_WITHOUT_MODE = (
     modes.sample,
     # No HOLDS if the user has asked about more failures in a row than the sequences had.
     modes.require_enough_events,
+    # For the user's code: the rest of the level at which the search of all states ran out of its budget.
+    modes.finish_level,
 )
 """The phases for a system that is too large to search, such as a whole cluster, if the user sets no limit."""
 

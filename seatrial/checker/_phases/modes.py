@@ -43,6 +43,9 @@ from seatrial.support.text import Identifier, say
 UNCHANGED_SHARE = 0.1
 """The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
 
+LEVEL_STATES = 150_000
+"""The most states that `finish_level` visits. They cover any three steps of the default stacked cluster."""
+
 
 def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
     """Return whether ``check`` may itself choose between states, events and random runs for a scenario.
@@ -168,7 +171,8 @@ def sample(question: Question, known: Known) -> Known:
         is_due = report.result.verdict is Verdict.HOLDS and (has_own_code or bool(only_sampled))
     if not is_due:
         return known
-    from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing._escalation import escalate  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415
     from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415
 
     settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
@@ -179,9 +183,36 @@ def sample(question: Question, known: Known) -> Known:
             case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))
             only_sampled += [name for name in exposure.parameters if name not in question.given]
     has_goals = bool(goals) or not settings.property  # only a recovery judges them
-    samples = _run_at_random(case, only_sampled, [*question.never, *other_goals], has_recoveries=has_goals)
+    never = [*question.never, *other_goals]
+    samples = _run_at_random(case, only_sampled, never, has_recoveries=has_goals)
+    if not samples.finding and not samples.stop and (further := escalate(case, never)):
+        samples = evolve(further, searches=(*samples.searches, *further.searches))
     report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
     return sampled.with_samples(question, evolve(known, report=report, samples=samples))
+
+
+def finish_level(question: Question, known: Known) -> Known:
+    """Before the user's code passes, visit every state at the depth where the search of states stopped.
+
+    That search tries faults last, so its budget ends before most combinations of them. This one comes after
+    the other phases because they find most bugs sooner.
+    """
+    from seatrial.checker.fuzzing._escalation import has_users_code  # noqa: PLC0415  # slow to import
+
+    report = known.report
+    explored = report.explored
+    if explored is None or explored.states >= LEVEL_STATES:
+        return known
+    if report.result.verdict is not Verdict.HOLDS or not has_users_code(report.case):
+        return known
+    limits = evolve(question.limits, states=LEVEL_STATES, depth=explored.depth)
+    searches = Searches(question, known.searches.listener)
+    found = searches.run_once(SearchRun(question.given, limits, is_first=True))
+    if found.result.violated:
+        return known.with_report(found)
+    if found.result.interrupted:
+        raise KeyboardInterrupt
+    return known.with_report(evolve(report, explored=found.result))
 
 
 def require_enough_events(question: Question, known: Known) -> Known:
@@ -223,4 +254,4 @@ def _run_at_random(
     counts = Sample(
         {name: case.values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
     )
-    return Samples((counts,), finding, simulation.stop)
+    return Samples((counts,), finding, simulation.stop, has_added=True)

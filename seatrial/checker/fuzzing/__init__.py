@@ -9,6 +9,7 @@ nothing. The layers are, from the bottom:
 4. `state_machine` lets Hypothesis choose the failures and their seeds. `walks` chooses them for ``simulate``.
 
 `_runs` makes random runs of a case and shrinks their violation, and `_sampling` runs a scenario's stories.
+`_escalation` spends every fault budget for the user's code.
 `recovery` checks that a run can recover, and `rare_states` follows the runs of a model without messages.
 
 Every step is an ordinary action of the model, so a failing run is an ordinary trace. Hypothesis could shrink

@@ -81,6 +81,14 @@ class RecoveryRun(ScriptedExecution):
             raise OutOfStepsError
         return super().try_take(action)
 
+    def keeps_bounds(self, action: Action) -> bool:
+        """Return whether an action is enabled, and leads to a state within the bounds of the user's case."""
+        effect = self._execution.effect(self._move(action))
+        if effect is None:
+            return False
+        nodes, *_ = effect
+        return not self._bounded.exceeded(GlobalState(tuple(node.value for node in nodes)))
+
     def take_similar(self, action: Action) -> bool:
         """Take an action or, since shrinking changes the values in messages, a similar one."""
         if self.try_take(action):

@@ -199,7 +199,7 @@ def _unsearched(report: Report) -> Iterator[Caveat]:
         yield Caveat(CaveatKind.PROPERTIES, say("your properties in {} of the further searches", count))
     if report.samples and report.samples.stopped_by:
         yield Caveat(CaveatKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
-    if report.samples and report.case.added and report.case.scenario.failure_model() is None:
+    if report.samples and report.case.added and not report.samples.has_added:
         yield Caveat(CaveatKind.PROPERTIES, say("your properties in the sampled runs"))
     if report.skipped_searches:
         yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))

@@ -9,5 +9,6 @@ a cluster whose etcd has no quorum owes no successful write, but owes one once t
 - `expectations` decides which goals are owed, and `convergence` defines most of the goals.
 - `races` has the badly timed requests that the check tries on the way.
 - `coincidences` combines several faults in a cluster that has just started.
+- `_failovers` strikes each successor of a leader in turn.
 - `retry` lets a replay decide whether a recorded failure still occurs.
 """

@@ -19,6 +19,7 @@ from seatrial.scenarios.kubernetes.display.explanation import spare_hosts
 from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
 from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
+from seatrial.scenarios.kubernetes.whole.recovery._failovers import Failovers
 from seatrial.scenarios.kubernetes.whole.recovery.coincidences import FAULT_SCRIPTS, NEW_PODS, Coincidences
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST
@@ -80,6 +81,8 @@ def recovery_of(values: Values) -> Recovery:
         retry=lambda attempt, goal: Retry(attempt).meets(goal),
         fault_scripts=tuple(FAULT_SCRIPTS),
         provoke=lambda attempt, fault_scripts: _Recovery(attempt).provoke(fault_scripts),
+        probe=lambda attempt: _Recovery(attempt).probe(),
+        failovers=lambda attempt: Failovers(attempt).series(),
     )
     goals = [
         goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
@@ -93,6 +96,9 @@ class _Recovery(Coincidences):
 
     def provoke(self, fault_scripts: Sequence[str]) -> Stall | None:
         return self._judge(self._goals_of_fault_scripts(fault_scripts))
+
+    def probe(self) -> Stall | None:
+        return self._judge(self._goals_after_settling())
 
     def _judge(self, due_goals: Iterator[Property]) -> Stall | None:
         """Evaluate each selected goal as it is yielded. Return the first failure, or None if all are met.

@@ -1,0 +1,178 @@
+"""With the user's property or mutant, a whole cluster is taken to the end of each budget, and no further."""
+
+from itertools import combinations
+
+import pytest
+from hypothesis import settings
+from hypothesis.stateful import invariant
+
+from seatrial import CheckFailed, Cluster, Fuzz, check
+from seatrial.checker._phases import modes
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing import _escalation
+from seatrial.checker.fuzzing._escalation import escalate
+from seatrial.checker.trace.replay import replay
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.scenarios.kubernetes.whole import failure_model
+
+STACKED = "kubernetes-stacked"
+HOSTS = ["cp1", "cp2", "cp3", "w1", "w2", "w3"]
+EFFORT = 0.05
+
+
+@pytest.fixture
+def small_budgets(monkeypatch):
+    monkeypatch.setattr(failure_model, "STATES", 1)
+    monkeypatch.setattr(modes, "RUNS", 1)
+
+
+def finding_of(claim=None, *, effort=EFFORT, disabled=(), mutant=None, start_from=None, **parameters):
+    properties = [claim] if claim else []
+    case = make_case(STACKED, parameters, mutant, properties=properties, start_from=start_from)
+    finding = escalate(case, (), disabled, effort).finding
+    if finding:
+        assert finding.trace.finding == replay(finding.trace).finding
+    return finding
+
+
+def down(cluster):
+    return [host.name for host in cluster.hosts if not host.is_up]
+
+
+def fewer_down_than(count):
+    return lambda cluster: len(down(cluster)) < count
+
+
+@pytest.mark.parametrize("budget", [1, 2, 3, 4, 5])
+def test_every_number_of_failures_up_to_the_budget_is_reached(budget):
+    trace = finding_of(fewer_down_than(budget), deaths=budget, cuts=0).trace
+    assert (budget, False) == (len(trace.actions), trace.unbounded)
+    assert finding_of(fewer_down_than(budget + 1), deaths=budget, cuts=0) is None
+
+
+def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(monkeypatch):
+    seen = set()
+
+    def record(runs):
+        seen.add(tuple(down(runs._check.run.view)))
+
+    monkeypatch.setattr(_escalation._Runs, "_check_goals", record)
+    monkeypatch.setattr(_escalation, "MIXTURES", ())
+    assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0) is None
+    assert {hosts for size in range(5) for hosts in combinations(HOSTS, size)} == seen
+
+
+@pytest.mark.parametrize(("budget", "is_found"), [(2, False), (3, True)])
+def test_the_budget_of_cuts_is_spent_and_kept(budget, is_found):
+    def a_worker_is_connected(cluster):
+        return not all(worker.is_cut_off for worker in cluster.workers)
+
+    assert is_found == bool(finding_of(a_worker_is_connected, effort=0.2, cuts=budget, deaths=0))
+
+
+def test_faults_of_several_kinds_are_mixed():
+    def not_both(cluster):
+        return len(down(cluster)) < 3 or not any(
+            worker.is_up and worker.is_cut_off for worker in cluster.workers
+        )
+
+    assert finding_of(not_both)
+
+
+@pytest.mark.parametrize(("term", "is_found"), [(12, True), (13, False)])
+def test_a_property_may_rely_on_a_bound(term, is_found):
+    def term_is_lower(cluster):
+        return all(member.term < term for member in cluster.etcd.members)
+
+    assert is_found == bool(finding_of(term_is_lower))
+
+
+def giving_up_after(failovers):
+    class GivesUp(Kubernetes):
+        def can_acquire_lease(self, lease, seen):
+            is_tired = lease is not None and lease.transitions >= failovers
+            return super().can_acquire_lease(lease, seen) and not is_tired
+
+    return GivesUp
+
+
+@pytest.mark.parametrize("parameters", [{"cuts": 0}, {"deaths": 0}])
+def test_a_mutant_meets_as_many_failovers_as_a_budget_allows(parameters):
+    assert finding_of(mutant=giving_up_after(3), **parameters).is_violation
+
+
+class Harmless(Kubernetes):
+    def may_evict(self, not_ready, nodes):
+        return nodes > not_ready
+
+
+@pytest.mark.parametrize(
+    "parameters",
+    [
+        {},
+        {"zones": 3, "stateful-replicas": 2, "stops": 2, "operations": 2},
+        {"api-endpoint": "vip", "workers": 0, "member-changes": 2, "spare-hosts": 1, "restores": 1},
+    ],
+)
+def test_a_correct_mutant_raises_no_alarm(parameters):
+    assert finding_of(mutant=Harmless, effort=0.1, **parameters) is None
+
+
+def test_a_story_has_spent_a_part_of_the_budget():
+    story = Cluster(STACKED, cuts=0)
+    story.crash("w1")
+    story.restart("w1")
+    assert finding_of(fewer_down_than(3), start_from=story)
+    assert finding_of(fewer_down_than(4), start_from=story) is None
+
+
+def test_a_disabled_kind_is_not_taken():
+    assert finding_of(fewer_down_than(1), disabled=["die"], cuts=0) is None
+
+
+@pytest.mark.parametrize("mutant", [None, "ignore-taint"])
+def test_only_code_of_the_users_gets_these_runs(mutant):
+    assert escalate(make_case(STACKED, {}, mutant), ()) is None
+
+
+@pytest.mark.quick
+@pytest.mark.usefixtures("small_budgets")
+def test_a_check_fails_for_three_failures_that_nobody_repairs():
+    def some_api_server_runs(cluster):
+        return any(host.runs("apiserver") for host in cluster.control_planes)
+
+    with pytest.raises(CheckFailed, match="VIOLATED: some-api-server-runs") as failure:
+        check(STACKED, worker_nodes=0, replicas=1, cuts=0, properties=[some_api_server_runs])
+    assert 3 == len(failure.value.report.trace.actions)
+
+
+@pytest.mark.usefixtures("small_budgets")
+def test_a_check_finishes_the_level_of_its_search_of_states(monkeypatch):
+    """Only that search can find this violation, because there is only one short random run."""
+
+    def one_is_up(cluster):
+        return cluster["cp2"].is_up or cluster["cp3"].is_up
+
+    monkeypatch.setattr(failure_model, "STATES", 60)
+    monkeypatch.setattr(_escalation, "escalate", lambda *_: None)
+    with pytest.raises(CheckFailed) as failure:
+        check(STACKED, worker_nodes=0, replicas=1, cuts=0, properties=[one_is_up])
+    assert ("compiled", 2) == (failure.value.report.result.engine, len(failure.value.report.trace.actions))
+
+
+@pytest.mark.parametrize("steps", [None, 0])
+def test_fuzz_spends_the_budgets_for_an_invariant(tmp_path, steps):
+    class TestCluster(Fuzz):
+        scenario = STACKED
+        parameters = {"cuts": 0}  # noqa: RUF012
+        traces = tmp_path
+        recovery_steps = steps
+        settings = settings(max_examples=1, stateful_step_count=2, database=None, derandomize=True)
+
+        @invariant()
+        def one_of_four_is_up(self):
+            assert down(self.cluster) != ["cp2", "cp3", "w2", "w3"]
+
+    with pytest.raises(CheckFailed, match="one-of-four-is-up") as failure:
+        TestCluster().test_keeps_its_properties()
+    assert 4 == len(failure.value.trace.actions)
