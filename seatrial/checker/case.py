@@ -241,6 +241,11 @@ class Case:
             remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
         return remarks
 
+    def review(self, violation: Violation | None) -> None:
+        """Raise WrongUsage if a declaration that had no effect puts a result in doubt. Warn of any other."""
+        is_unsafe = violation is not None and any(prop.name == violation.property for prop in self.checked)
+        self.scenario.review(self.whole_system, is_unsafe=is_unsafe)
+
     def survival_remark(self, runs: int) -> str:
         """Return the remark "It also survived in <this scenario>", for the main report of a mutant."""
         if not runs:

@@ -128,6 +128,7 @@ def check(
                 primary = search(case.without_secondary(), limits, on_progress)
             unexercised = _unexercised_in_search(case, primary, never)
             result = _add_secondary_violations(case, primary, engine, on_progress, budget.memory)
+        case.review(result.violation)
         result = _qualify(case, result, unexercised)
         if checkpoint is not None:
             checkpoint.record_verdict(result.verdict.value)

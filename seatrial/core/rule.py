@@ -45,7 +45,8 @@ class Mutant:
 
     `correct` is the ancestor without the bug. If it is None, the bases of `protocol` are correct.
 
-    For a subclass of `seatrial.Process`, `rule` is the first overridden method or field. It need not be pure.
+    For a subclass of `seatrial.Process`, `rule` is the first overridden method or field, or else the first
+    added action. It need not be pure.
     """
 
     name: str

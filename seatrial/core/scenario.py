@@ -557,6 +557,16 @@ class Scenario:
         """Return the names of the message handlers that a search of `system` never ran, if known."""
         return ()
 
+    def review(self, system: System, *, is_unsafe: bool) -> None:
+        """Refuse, or warn of, the declarations that had no effect on a search of `system`.
+
+        `is_unsafe` tells whether the search has found a violation of a safety property.
+        """
+
+    def ignores(self, system: System, parameter: str) -> bool:
+        """Return whether a parameter is known to have no effect, so that a report must not claim it."""
+        return False
+
     def for_trace(self, actions: Sequence[Json]) -> "Scenario":
         """Return the scenario on which to replay these stored actions."""
         return self

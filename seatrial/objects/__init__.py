@@ -5,6 +5,7 @@ level are what users import, and what works on a whole `System`. The groups belo
 only those after it:
 
 ================  ==========================================================================================
+`review`          Refuse, or warn of, the declarations that have no effect.
 `leaves`          States as rows of leaves, for the compiled engine.
 `predicates`      Bind properties to processes, and evaluate them.
 `steps`           Actions, messages and faults, and the two ways to run a step.

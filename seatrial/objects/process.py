@@ -11,6 +11,7 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
+from seatrial.objects.declarations._arguments import name_processes
 from seatrial.objects.declarations.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
@@ -27,6 +28,7 @@ from seatrial.objects.declarations.fields import (
 )
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import is_passing_self
+from seatrial.objects.inspection.origin import user_location
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import PLAIN, copy_defaults
 from seatrial.objects.state.values import Named, get_fields
@@ -111,6 +113,9 @@ def remote(process: T) -> T:
 MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 """The class that replaces its base class while a system is built."""
 
+CREATED: ContextVar[list[tuple["Participant", str]] | None] = ContextVar("created", default=None)
+"""The processes that the running scenario function has created, each with its file and line."""
+
 RESERVED = frozenset({
     "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
     "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "borrowed_", "shown_",
@@ -158,6 +163,8 @@ class Participant(Named):
         process: Participant = object.__new__(actual)
         object.__setattr__(process, "defaults_", {})
         set_role(process, NEW, partial(_read_new, process), partial(_write_new, process))
+        if (created := CREATED.get()) is not None:
+            created.append((process, user_location()))
         return process
 
     def __init__(self, /, *args: Any, **kwargs: Any) -> None:
@@ -165,6 +172,8 @@ class Participant(Named):
         if _has_mixin_constructor(cls):
             super().__init__(*args, **kwargs)
         else:
+            if args:
+                args, kwargs = name_processes(cls, args, kwargs)
             constructor_of(cls)(self, *args, **kwargs)
 
     def _set_class(self, cls: type) -> None:
@@ -250,6 +259,8 @@ def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[in
             raise ModelError(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
         return process
     clone = Participant.__new__(type(process))
+    if created := CREATED.get():  # a template need not be in the system
+        created[:] = [entry for entry in created if entry[0] is not process]
     if memo is not None:
         memo[id(process)] = clone
     get_fields(clone).update(copy_fields(get_fields(process)))
@@ -498,7 +509,8 @@ class Process(Participant):
     actions, which the process takes by itself. A field has a default, or is annotated with a process class,
     as in ``lock: Lock`` or ``peers: list["Server"]``, and is then filled in by the `System`.
 
-    As with a dataclass, the constructor takes the fields as arguments.
+    As with a dataclass, the constructor takes the fields as arguments. A positional argument skips a field
+    that `System` would fill in, unless it is a process or a collection that suits that field.
 
     Example:
         >>> class Server(Process):
@@ -524,7 +536,7 @@ class Process(Participant):
 class Shared(Participant):
     """An object that several processes access directly within their steps, such as memory.
 
-    Fields, constructor arguments and actions work as in `Process`.
+    Fields, constructor arguments and actions work as in `Process`. It never crashes.
 
     Example:
         >>> class Memory(Shared):

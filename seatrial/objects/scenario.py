@@ -22,13 +22,17 @@ from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.construction.budgets import Surroundings
+from seatrial.objects.declarations.fields import user_bases
+from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.guard.determinism import evaluate
 from seatrial.objects.history import linearizable
 from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
-from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
+from seatrial.objects.process import CREATED, MUTANT, Participant, Process, handler_names, mutant_base
+from seatrial.objects.review import review
+from seatrial.objects.review._build import is_idle_parameter
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
@@ -36,7 +40,7 @@ from seatrial.objects.steps.actions import ANY_ACTION, compile_system, kind_name
 from seatrial.objects.steps.anonymous import Mailbox
 from seatrial.objects.steps.events import Dequeue, Do, Offer, With, call_of
 from seatrial.objects.steps.start import Unstarted
-from seatrial.objects.system import MAILBOX, State, System
+from seatrial.objects.system import MAILBOX, Build, State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
@@ -141,6 +145,10 @@ class Scenario:
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
             name += f"-{earlier + 1}" if earlier else ""
+        if CREATED.get() is not None and any(definition.name == name for definition in self.definitions):
+            raise WrongUsage(
+                f"{name} is added each time a system is built; define it after the scenario function"
+            )
         self.definitions.append(PropertyDefinition(name, function, when, after))
         if (witness := getattr(function, "witness_", None)) is not None:  # see `linearizable`
             self.sometimes(witness)
@@ -172,15 +180,19 @@ class Scenario:
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
+            created: list[tuple[Participant, str]] = []
+            CREATED.set(created)
             system = call(self.make, **self.arguments(parameters))
             if not isinstance(system, System):
                 found = "None" if system is None else f"a {type(system).__name__}"
                 raise WrongUsage(
                     f"{self.name}{defined_at(self.make)} returns {found}; return one System(...)"
                 )
+            system.build = Build(self, parameters, mutant, created)
             return system
 
         token = MUTANT.set(mutant)
+        created_token = CREATED.set(None)
         try:
             system = evaluate(attempt, _initial_states, is_setup=True)
         except (ModelError, WrongUsage) as error:
@@ -188,6 +200,7 @@ class Scenario:
             raise WrongUsage(f"{error} ({where})" if where else str(error)) from None
         finally:
             MUTANT.reset(token)
+            CREATED.reset(created_token)
         if mutant is not None and not any(
             isinstance(process, mutant) for process in system.participants.values()
         ):
@@ -399,6 +412,12 @@ class _Compiled(CoreScenario):
         received = {handlers.get(key) for key in objects.received}
         return sorted(set(handlers.values()) - received)
 
+    def review(self, system: core.System, *, is_unsafe: bool) -> None:
+        review(_objects_of(system), is_unsafe=is_unsafe)
+
+    def ignores(self, system: core.System, parameter: str) -> bool:
+        return is_idle_parameter(_objects_of(system), parameter)
+
     def at(self, values: Mapping[str, Any]) -> CoreScenario:
         return _compile(self.source, self.parameters, values)
 
@@ -421,8 +440,13 @@ class _Compiled(CoreScenario):
         if issubclass(protocol, Process):
             known.add("restart")  # an optional hook
         changed = [name for name in own if name in known]
+        base = mutant_base(protocol)
+        if base in user_bases(protocol):
+            changed += [name for name in action_methods(protocol) if not hasattr(base, name)]
         if not changed:
-            raise TypeError("it overrides nothing; override a method or a field of its base class")
+            raise TypeError(
+                "it overrides nothing; override a method or a field of its base class, or add an action"
+            )
         return Mutant(name, description_of(protocol), "", protocol, rule=changed[0])
 
 

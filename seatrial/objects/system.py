@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, cached_property
 from keyword import iskeyword
 from operator import attrgetter
-from typing import Any, ClassVar
+from typing import Any, ClassVar, NamedTuple
 
 import attrs
 from attrs import frozen
@@ -128,11 +128,21 @@ def with_links(state: State, links: Any) -> State:
     )  # fmt: skip
 
 
+class Build(NamedTuple):
+    """A call of a scenario function, and the processes that it has created; see `CREATED`."""
+
+    scenario: Any
+    parameters: Mapping[str, Any]
+    mutant: type | None
+    created: list[tuple[Participant, str]]
+
+
 class System:
     """The processes of a model, the faults that may occur, and the limits of the search.
 
     Each fault argument is the maximum number of such faults in one run, or ``math.inf``. `crashes` and
     `stops` also take a number for each of some processes, lists or classes, such as ``{"servers": 1}``.
+    A fault that cannot occur, such as a loss in a system without messages, causes a `ModelWarning`.
 
     Args:
         crashes: A process restarts, keeping only its `Durable` fields.
@@ -168,6 +178,8 @@ class System:
     reactions: Any = None
     starts: Any = None
     """Its transition function and its initial states, once it is compiled; see `seatrial.objects.steps`."""
+    build: Build
+    """The call of the scenario function that has returned it."""
 
     def __init__(  # noqa: PLR0915  # one statement for each attribute
         self,
@@ -222,7 +234,8 @@ class System:
         while self.environment in self.participants:
             self.environment = ProcessId(f"{self.environment}_")
 
-        link_threads(self.participants.values(), Shared, register_model(self.participants.values()))
+        self.survey = register_model(self.participants.values())
+        link_threads(self.participants.values(), Shared, self.survey)
         self.scope = SCOPE.get()
         self.wired_peers: dict[str, dict[str, list[str]]] = {name: {} for name in self.participants}
         """The processes that each field was filled in with."""

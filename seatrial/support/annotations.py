@@ -9,8 +9,8 @@ if sys.version_info >= (3, 14):
     from annotationlib import Format
 
 
-def class_annotations(cls: type) -> dict[str, Any]:
-    """Return a copy of a class's own annotations; undefined names become forward references."""
+def class_annotations(cls: Any) -> dict[str, Any]:
+    """Return a copy of a class's or function's annotations; undefined names become forward references."""
     if sys.version_info >= (3, 14):
         return inspect.get_annotations(cls, format=Format.FORWARDREF)
     return inspect.get_annotations(cls)

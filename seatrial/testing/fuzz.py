@@ -513,6 +513,7 @@ class _Runner:
                 assert models.current is not None
                 explain(found, models, self._failed.get(found, models.current), [*self._coverage.sizes])
                 self._coverage.add_failure(found)
+                models.current.case.review(found.violation)
             raise
 
 

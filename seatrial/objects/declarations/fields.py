@@ -6,13 +6,16 @@ from collections import ChainMap
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import KW_ONLY, MISSING, InitVar
 from functools import cache, cached_property, partial
-from types import BuiltinFunctionType, FrameType, MemberDescriptorType
+from inspect import getfile, getsourcelines
+from pathlib import Path
+from types import BuiltinFunctionType, CodeType, FrameType, MemberDescriptorType
 from typing import Any, ClassVar, NamedTuple, get_args, get_origin
 from weakref import WeakKeyDictionary
 
 import attrs
 
 from seatrial.objects.declarations.field_types import Scope, Undefined, alternatives, has_qualifier, resolve
+from seatrial.objects.declarations.marks import definitions_in_scope, marks_in_effect
 from seatrial.objects.declarations.usage import usage_of
 from seatrial.objects.inspection.origin import is_internal, location
 from seatrial.objects.state.scope import per_check
@@ -46,6 +49,8 @@ class DeclaredField(NamedTuple):
 class _Definition(NamedTuple):
     scope: Scope
     location: str
+    code: CodeType
+    neighbours: list[Any]
 
 
 _definitions = WeakKeyDictionary[type, _Definition]()
@@ -64,7 +69,10 @@ def declare(cls: Any, frame: FrameType) -> None:
         frame = frame.f_back
     local_names = {} if frame.f_locals is frame.f_globals else dict(frame.f_locals)
     where = f" ({location(frame.f_code, frame.f_lineno)})"
-    _definitions[cls] = _Definition(ChainMap(local_names, frame.f_globals), where)
+    neighbours = definitions_in_scope(frame.f_globals, cls.__qualname__)
+    used = marks_in_effect(cls)  # they stay used even if a test replaces their methods
+    neighbours[:] = [*(other for other in neighbours if other not in used), cls]
+    _definitions[cls] = _Definition(ChainMap(local_names, frame.f_globals), where, frame.f_code, neighbours)
     fields = _collect(cls)
     for name in class_annotations(cls):
         if name in fields and not hasattr(cls, name):
@@ -84,8 +92,23 @@ def scope_of(cls: type) -> Scope:
 
 
 def class_location(cls: type) -> str:
-    """Return `` (file, line N)`` for the definition of a process class."""
-    return _definitions[cls].location
+    """Return `` (file, line N)`` for the definition of a class. A helper class needs its source."""
+    if cls in _definitions:
+        return _definitions[cls].location
+    try:
+        return f" ({Path(getfile(cls)).name}, line {getsourcelines(cls)[1]})"
+    except (OSError, TypeError):
+        return ""
+
+
+def neighbours_of(cls: type) -> list[Any]:
+    """Return the `definitions_in_scope` of a process class, which include it. A mixin has only itself."""
+    return _definitions[cls].neighbours if cls in _definitions else [cls]
+
+
+def defining_code(cls: type) -> CodeType:
+    """Return the code of the module or function that defines a process class."""
+    return _definitions[cls].code
 
 
 def user_bases(cls: type) -> list[type]:
@@ -188,6 +211,11 @@ def may_be_wired(field: DeclaredField) -> bool:
     return isinstance(hint, type) and issubclass(hint, Named)
 
 
+def is_left_to_system(cls: type, name: str, field: DeclaredField) -> bool:
+    """Return whether `System` fills in a field unless the constructor gets a value for it."""
+    return field.options is None and class_attribute(cls, name) is UNKNOWN and may_be_wired(field)
+
+
 def _as_dataclass(cls: type, fields: Mapping[str, DeclaredField], *, init: bool) -> Any:
     """Return a dataclass with the same fields, whose constructor assigns UNKNOWN in place of defaults."""
     specifications = []
@@ -196,7 +224,7 @@ def _as_dataclass(cls: type, fields: Mapping[str, DeclaredField], *, init: bool)
         keywords: dict[str, Any] = {"default": default if pseudo_type else UNKNOWN}
         if field.options is not None:
             keywords |= {"init": field.options.init, "kw_only": field.options.kw_only}
-        elif default is UNKNOWN and may_be_wired(field):
+        elif is_left_to_system(cls, name, field):
             keywords["kw_only"] = True
         specifications.append((name, pseudo_type or Any, dataclasses.field(**keywords)))
     namespace = {"__doc__": cls.__name__}  # spares computing a signature

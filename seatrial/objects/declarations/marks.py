@@ -1,14 +1,16 @@
 """The decorators that mark methods as actions, and the lookup of actions through wrappers and overrides."""
 
+from collections import ChainMap
 from collections.abc import Callable, Iterator, Mapping
 from functools import WRAPPER_ASSIGNMENTS, partial, partialmethod, wraps
 from inspect import Parameter, currentframe, isgeneratorfunction
-from types import FunctionType, ModuleType, UnionType
-from typing import Any, TypeVar, overload
+from types import CodeType, FunctionType, ModuleType, UnionType
+from typing import Any, NamedTuple, TypeVar, overload
 from weakref import WeakKeyDictionary
 
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.inspection.bytecode import default_values, enclosing_variables
+from seatrial.objects.inspection.origin import is_internal, location, original_code, user_location
 from seatrial.objects.state.scope import per_check
 from seatrial.support.annotations import signature
 
@@ -26,6 +28,24 @@ _DESCRIPTORS = {staticmethod: "__func__", classmethod: "__func__", property: "fg
 
 _LOCAL_TYPES: WeakKeyDictionary[FunctionType, dict[str, Any]] = WeakKeyDictionary()
 
+_DEFINITIONS: dict[tuple[int, str], tuple[object, list[Any]]] = {}
+"""See `definitions_in_scope`. An entry keeps its module's globals alive, so that their id stays unique."""
+
+
+class Mark(NamedTuple):
+    """One decorator such as `may` on one function. It is the same for the function and for its wrappers."""
+
+    mode: str
+    code: CodeType
+    place: str
+    """The file and line. Code objects compare equal without their files."""
+
+    @property
+    def owner(self) -> str:
+        """The qualified name of the class in whose body the function is defined, or ""."""
+        parent = self.code.co_qualname.rpartition(".")[0]
+        return "" if parent.endswith("<locals>") else parent
+
 
 def may(method: M = NOTHING) -> M:
     """Mark an action that a process may take whenever it is enabled, or never.
@@ -38,7 +58,8 @@ def may(method: M = NOTHING) -> M:
         A marked copy of the method.
 
     Raises:
-        WrongUsage: If the decorator is not applied directly to a method.
+        WrongUsage: If the decorator is not applied directly to a method. From the check, if that is not a
+            method of a `Process` or `Shared` class.
 
     Example:
         >>> class Switch(Process):
@@ -114,7 +135,9 @@ def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
     if method is NOTHING:
         raise WrongUsage(f"@{mode}() has parentheses; write @{mode}")
     if not _is_method(method):
-        raise WrongUsage(f"@{mode} takes a method, not {method!r}; write @{mode} directly above a def")
+        raise WrongUsage(
+            f"@{mode} takes a method, not {method!r}; write @{mode} directly above a def ({user_location()})"
+        )
     marked: Any
     if isinstance(method, FunctionType):
         marked = FunctionType(
@@ -132,19 +155,50 @@ def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
         if isinstance(method, partialmethod):
             call.__doc__ = method.func.__doc__
         marked = call
-    marked.does = mode  # read by `_mark_of`
+    marked.does = mode  # read by `_mode_of_layer`
     marked.is_strongly_fair = strong
-    _LOCAL_TYPES[marked] = _enclosing_types(marked.__qualname__)
+    namespaces = _enclosing_namespaces(marked.__qualname__)
+    _LOCAL_TYPES[marked] = dict(ChainMap(*map(_types_in, namespaces)))
+    original = _innermost(marked)
+    # A test may patch a class for a while with ``may(step)``, where ``step`` is a plain function or a lambda.
+    is_call = ChainMap(*namespaces, original.__globals__).get(original.__name__) is method
+    if not is_call and original.__name__ != "<lambda>":
+        definitions_in_scope(original.__globals__, original.__qualname__).append(mark_of(marked))
     return marked
 
 
-def _enclosing_types(qualified_name: str) -> dict[str, Any]:
-    """Return the types in the scopes around a method that is being defined, for its string annotations."""
-    found: dict[str, Any] = {}
+def scope_name(qualified_name: str) -> str:
+    """Return the start of a qualified name that names the enclosing function; "" at the top of a module."""
+    function, separator, _ = qualified_name.rpartition("<locals>.")
+    return function + separator
+
+
+def definitions_in_scope(namespace: Mapping[str, Any], qualified_name: str) -> list[Any]:
+    """Return the list of unused marks and process classes of one function or module, oldest first.
+
+    The arguments are the globals and the name of any definition there. The list has even the marks of
+    functions that nothing refers to any more.
+    """
+    return _DEFINITIONS.setdefault((id(namespace), scope_name(qualified_name)), (namespace, []))[1]
+
+
+def mark_of(marked: Any) -> Mark:
+    """Return the mark of a function that a decorator such as `may` has returned."""
+    code = original_code(_innermost(marked).__code__)
+    return Mark(marked.does, code, f" ({location(code)})")
+
+
+def _innermost(marked: FunctionType) -> FunctionType:
+    return [layer for layer in _layers(marked, marked.__name__) if isinstance(layer, FunctionType)][-1]
+
+
+def _enclosing_namespaces(qualified_name: str) -> list[dict[str, Any]]:
+    """Return the variables of the classes and functions around a method that is being defined."""
+    found = []
     frame = currentframe()
     while frame is not None:
         if qualified_name.startswith(f"{frame.f_code.co_qualname}."):
-            found = _types_in(frame.f_locals) | found
+            found.append(frame.f_locals)
         frame = frame.f_back
     return found
 
@@ -188,7 +242,7 @@ def _layers(method: Any, name: str, seen: tuple[Any, ...] = ()) -> list[Any]:
     for value in held:
         if _is_method(value) and not any(value is other for other in seen):
             inner = _layers(value, name, seen)
-            if _is_definition(inner[-1], name) or any(map(_mark_of, inner)):
+            if _is_definition(inner[-1], name) or any(map(_mode_of_layer, inner)):
                 return [method, *inner]
     return [method]
 
@@ -197,7 +251,7 @@ def _is_definition(method: object, name: str) -> bool:
     return isinstance(method, FunctionType) and method.__code__.co_name == name
 
 
-def _mark_of(layer: object) -> str | None:
+def _mode_of_layer(layer: object) -> str | None:
     return getattr(layer, "does", None) if isinstance(layer, FunctionType) else None
 
 
@@ -216,12 +270,18 @@ def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
 
     The most derived one comes first, and is in effect.
     """
-    return [(base, layer) for base, layer in definitions_of(cls, name) if _mark_of(layer)]
+    return [(base, layer) for base, layer in definitions_of(cls, name) if _mode_of_layer(layer)]
+
+
+def marks_in_effect(cls: type) -> set[Mark]:
+    """Return the mark of each action that a class or a base defines. Of several, it is the outermost."""
+    bases = [base for base in cls.__mro__[:-1] if not is_internal(base.__module__)]
+    return {mark_of(layer) for base in bases for name in vars(base) for _, layer in marks_of(base, name)[:1]}
 
 
 def mode_of(cls: type, name: str) -> str | None:
     """Return ``"may"``, ``"will"``, ``"timeout"`` or ``"initially"`` for a marked method, and else None."""
-    return next((_mark_of(layer) for _, layer in marks_of(cls, name)), None)
+    return next((_mode_of_layer(layer) for _, layer in marks_of(cls, name)), None)
 
 
 def is_strong(cls: type, name: str) -> bool:

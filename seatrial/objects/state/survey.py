@@ -69,6 +69,7 @@ class ModelSurvey:
         self.generators: list[tuple[CodeType, dict[str, Any]]] = []
         """The code of each generator function, with its globals."""
         self._stored: set[str] = set()
+        self._names: set[str] = set()
         self._compared: set[str] = set()
         self._strings: set[str] = set()
         self._qualified_reads: set[str] = set()
@@ -94,9 +95,33 @@ class ModelSurvey:
         """Return whether any code but a constructor may assign an attribute of this name."""
         return attribute in self._stored or "*" in self._stored
 
+    def mentions(self, name: str) -> bool:
+        """Return whether any code uses an attribute, or a global or enclosing variable, of this name."""
+        return name in self._names
+
+    def values(self) -> list[Any]:
+        """Return everything that was found."""
+        return [value for value, _, _ in self._found.values()]
+
+    def classes(self) -> list[type]:
+        """Return the user's classes that were found."""
+        return [value for value in self.values() if isinstance(value, type) and not _is_foreign_class(value)]
+
+    def helper_classes(self) -> list[type]:
+        """Return the user's classes, other than processes, that have an instance or may get one in a step."""
+        instantiated = set(map(type, self.values()))
+        helpers = []
+        for cls in self.classes():
+            subclasses: list[type] = type.__subclasses__(cls)
+            is_mixin = any(issubclass(subclass, Named) for subclass in subclasses)
+            may_be_created = self.mentions(cls.__name__) and not is_mixin
+            if not issubclass(cls, Named) and (cls in instantiated or may_be_created):
+                helpers.append(cls)
+        return helpers
+
     def functions(self) -> set[FunctionType]:
         """Return the user's functions that were found."""
-        found = (value for value, _, _ in self._found.values() if isinstance(value, FunctionType))
+        found = (value for value in self.values() if isinstance(value, FunctionType))
         return {function for function in found if not _is_foreign(function.__globals__.get("__name__"))}
 
     def observes_order(self) -> bool:
@@ -215,6 +240,7 @@ class ModelSurvey:
             return
         facts = facts_of(code)
         self._namespaces[id(namespace)] = namespace
+        self._names |= facts.names.union(code.co_freevars)
         self._stored |= facts.reassigned_attributes
         if code.co_name not in CONSTRUCTORS and facts.names & {"setattr", "delattr", "vars", "__dict__"}:
             self._stored.add("*")  # any attribute

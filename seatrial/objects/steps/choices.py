@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 from enum import Enum
+from functools import cached_property
 from inspect import Parameter, unwrap
 from itertools import product
 from types import FunctionType, NoneType, SimpleNamespace, UnionType
@@ -32,7 +33,8 @@ def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argu
     """Return every combination of arguments. Raises WrongUsage if they cannot be enumerated."""
     cls = system.classes[process]
     if any(
-        isinstance(layer, staticmethod | classmethod | property) for _, layer in definitions_of(cls, method)
+        isinstance(layer, staticmethod | classmethod | property | cached_property)
+        for _, layer in definitions_of(cls, method)
     ):
         raise _action_error(
             cls, method, "is not an instance method; remove @staticmethod, @classmethod or @property"

@@ -57,9 +57,11 @@ def format_bounds(bounds: Mapping[str, str]) -> str:
 
 
 def labelled(case: Case, bounds: Mapping[str, int | str | None]) -> dict[str, str]:
+    """Return bounds by their labels, except those that have no effect on the system."""
     return {
         as_typed(label_of(case.scenario, name)): say("any") if value is None else Identifier(str(value))
         for name, value in bounds.items()
+        if not (value and case.scenario.ignores(case.whole_system, name))
     }
 
 

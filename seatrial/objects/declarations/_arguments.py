@@ -1,0 +1,82 @@
+"""Match the positional arguments of a process's constructor with the fields that `System` would fill in.
+
+Those fields are keyword-only in the generated constructor, so that ``Writer(True)`` skips ``store: Store``.
+"""
+
+from collections import ChainMap
+from typing import Any, Self, get_args, get_origin
+
+from seatrial.core.view import warn_without_raising
+from seatrial.objects.declarations.field_types import alternatives
+from seatrial.objects.declarations.fields import (
+    classes_by_name,
+    constructor_of,
+    defaults_of,
+    fields_of,
+    is_left_to_system,
+    scope_of,
+)
+from seatrial.objects.declarations.usage import usage_of
+from seatrial.objects.inspection.origin import user_location
+from seatrial.objects.state.values import Named
+
+
+def name_processes(cls: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
+    """Return the arguments of a constructor, with the processes among `args` moved to their keywords.
+
+    If each of those also suits its positional parameter, the arguments stay as they are, with a warning.
+    """
+    code = constructor_of(cls).__code__
+    targets = [name for name in code.co_varnames[1 : code.co_argcount] if name not in kwargs]
+    wired = [name for name, field in fields_of(cls).items() if is_left_to_system(cls, name, field)]
+    kept = []
+    named = dict(kwargs)
+    is_ambiguous = len(args) <= len(targets)
+    for index, value in enumerate(args):
+        name = next((name for name in wired if name not in named and _is_annotated(cls, name, value)), None)
+        if name is None:
+            kept.append(value)
+        else:
+            named[name] = value
+            is_ambiguous = is_ambiguous and _may_hold(cls, targets[index], value)
+    if is_ambiguous and len(kept) < len(args):
+        text = (
+            f"a positional argument of {cls.__name__} suits two fields, and skips the one without a default"
+        )
+        warn_without_raising(f"{text}; pass it by keyword ({user_location()})", stacklevel=1)
+        return args, kwargs
+    return tuple(kept), named
+
+
+def _is_annotated(cls: type, name: str, value: Any) -> bool:
+    """Return whether a value is a process, or a collection of them, of the type that a field declares."""
+    hint, owner, _ = fields_of(cls)[name]
+    is_collection = isinstance(value, list | tuple | set | frozenset | dict)
+    members = [value]
+    if is_collection:
+        members = list(value.values() if isinstance(value, dict) else value)
+    scope = ChainMap(classes_by_name(map(type, members)), dict(scope_of(owner)))
+    options = alternatives(hint, scope)
+    if is_collection:
+        options = [
+            item for option in options for arg in get_args(option) for item in alternatives(arg, scope)
+        ]
+    classes = [owner if option is Self else get_origin(option) or option for option in options]
+    return bool(classes) and all(
+        isinstance(member, Named) and any(base in classes for base in type(member).__mro__)
+        for member in members
+    )
+
+
+def _may_hold(cls: type, name: str, value: object) -> bool:
+    """Return whether a positional parameter may be meant for a process, or for a collection of them."""
+    if name not in fields_of(cls) or _is_annotated(cls, name, value):
+        return True
+    default = defaults_of(cls).get(name)
+    if not isinstance(value, Named) and not value:
+        return default is None or type(default) is type(value)
+    # A field that the methods change, such as ``seen = None``, is rarely a setting.
+    is_setting = fields_of(cls)[name].hint in (Any, object) and name not in usage_of(cls).assigned
+    return (
+        is_setting and (default is None or type(default) is type(value)) and name not in usage_of(cls).mutated
+    )
