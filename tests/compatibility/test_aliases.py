@@ -33,9 +33,9 @@ def test_old_names_resolve(module):
 
 
 def test_the_released_aliases_stay():
-    """The tests above see only the aliases that are still in the tables. Release 0.7 had so many."""
-    assert len(MODULES) >= 467
-    assert sum(map(len, NAMES.values())) >= 746
+    """The tests above see only the aliases that are still in the tables. Release 0.8 had so many."""
+    assert len(MODULES) >= 473
+    assert sum(map(len, NAMES.values())) >= 764
 
 
 def test_pickle_of_a_renamed_class_loads():

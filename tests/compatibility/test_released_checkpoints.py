@@ -35,6 +35,7 @@ FORMAT_2_VERSIONS = {
     "5a2424da": "0.5.0",
     "89badc2a": "0.6.0",
     "5df99881": "0.7.0",
+    "05c3acca": "0.8.0",
 }
 
 FRESH_RESULTS = {}
@@ -132,6 +133,11 @@ def test_format_2_resumes(name, release, tmp_path, run, fresh):
         ("5df99881/raft-simulation", "simulate raft --runs 8 --steps 50"),
         ("5df99881/stacked", "check kubernetes-stacked --max-depth 2"),
         ("5df99881/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("05c3acca/membership", "check raft-joint --no-deepen"),
+        ("05c3acca/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("05c3acca/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("05c3acca/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("05c3acca/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
@@ -141,7 +147,7 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh(command).json.get(key) == resumed.json.get(key)
 
 
-@pytest.mark.parametrize("release", ["5a2424da", "89badc2a", "5df99881"])
+@pytest.mark.parametrize("release", ["5a2424da", "89badc2a", "5df99881", "05c3acca"])
 def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)

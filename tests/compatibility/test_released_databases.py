@@ -25,6 +25,7 @@ FAILURES = {
     "5a2424da": SINCE_0_4,
     "89badc2a": SINCE_0_6,
     "5df99881": SINCE_0_6,
+    "05c3acca": SINCE_0_6,
 }
 
 

@@ -5,8 +5,10 @@ from pathlib import Path
 
 import pytest
 from seatrial import replay
+from seatrial.checker.trace.link import decode_link
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
+from seatrial.teaching.story_page import LiveStory
 
 LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
 SHORT = json.loads(Path(__file__).with_name("links-v2.json").read_text(encoding="utf-8"))
@@ -15,6 +17,9 @@ CITED = {
     for file in sorted(Path(__file__).parent.glob("*/links.json"))
     for identifier, link in json.loads(file.read_text(encoding="utf-8")).items()
 }
+RELEASE_0_8 = Path(__file__).with_name("05c3acca")
+PLAYED = json.loads((RELEASE_0_8 / "played-links.json").read_text(encoding="utf-8"))
+RUNNING = json.loads((RELEASE_0_8 / "running-links.json").read_text(encoding="utf-8"))
 
 
 @pytest.mark.parametrize("link", LINKS, ids=range(len(LINKS)))
@@ -36,3 +41,19 @@ def test_a_cited_link_replays_its_trace(identifier):
     replayed = replay(CITED[identifier])
     assert identifier == replayed.trace.id
     assert replayed.finding is not None
+
+
+@pytest.mark.parametrize("identifier", PLAYED)
+def test_a_link_of_version_3_repeats_the_moves_in_a_cluster(identifier):
+    fields = decode_link(PLAYED[identifier])
+    request = {**fields, "step": int(fields.get("step", 0)), "moves": fields["story"].split("/")}
+    saved = LiveStory.of("kubernetes-stacked").respond({**request, "wants": "trace"})
+    assert identifier == json.loads(saved["trace"])["id"]
+
+
+@pytest.mark.parametrize("identifier", RUNNING)
+def test_a_link_of_version_3_repeats_the_moves_in_the_running_raft(identifier):
+    page = RunningPage(Setup({"servers": 5}))
+    opened = page.respond({"wants": "open", "link": RUNNING[identifier]})
+    saved = page.respond({"wants": "trace", "run": opened["run"], "time": opened["time"]})
+    assert f"{identifier}.json" == saved["name"]

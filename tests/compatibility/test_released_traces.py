@@ -18,7 +18,7 @@ from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
 PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
-SINCE_0_3 = ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a", "5df99881"]
+SINCE_0_3 = ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a", "5df99881", "05c3acca"]
 
 
 def stored(suffix, releases=("f8a2c34", "34ba862")):

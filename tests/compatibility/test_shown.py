@@ -14,7 +14,7 @@ TOOL = runpy.run_path(str(ROOT / "tools" / "shown.py"))
 IMPORTS = TOOL["IMPORTS"].read_text(encoding="utf-8")
 CALLS = TOOL["CALLS"].read_text(encoding="utf-8")
 
-RELEASED_DIGEST = "812fd7310619f9f1"
+RELEASED_DIGEST = "dd4e9b4f9c6e1698"
 """Identifies the released lines of both lists. Change it only after ``tools/shown.py --release``."""
 
 
