@@ -11,6 +11,7 @@ from typing import Any, TypeVar
 from weakref import WeakSet
 
 C = TypeVar("C", bound=type)
+T = TypeVar("T")
 Function = Callable[..., Any]
 Arguments = tuple[Any, ...]
 
@@ -146,3 +147,12 @@ def accept_keywords(function: Function, names: Mapping[str, str]) -> Function:
 
     vars(call)["renamed_keywords"] = {**getattr(function, "renamed_keywords", {}), **names}
     return call
+
+
+def call_override(method: Callable[..., T], *arguments: Any, added: Any) -> T:
+    """Call a method. Omit the last argument, `added`, if an override for an earlier release lacks it."""
+    try:
+        signature(method).bind(*arguments, added)
+    except TypeError:
+        return method(*arguments)
+    return method(*arguments, added)

@@ -11,6 +11,7 @@ from seatrial.core._suggestion import Promise, Suggestion, suggest_command, sugg
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
 from seatrial.render.lines import HAN, Line, coloured, paragraph
+from seatrial.support.former import call_override
 from seatrial.support.text import Identifier, Text, say
 
 LABEL_WIDTH = 13
@@ -104,7 +105,7 @@ def model_of(case: Case) -> str | None:
 
 def scope_caveats_of(case: Case) -> list[Caveat]:
     """Return a caveat for each thing that the scenario says its model omits."""
-    omissions = case.scenario.describe_scope(case.parameters, case.mutant)[1:]
+    omissions = call_override(case.scenario.describe_scope, case.parameters, added=case.mutant)[1:]
     caveats: list[Caveat] = []
     for line in omissions:
         if isinstance(line, Identifier) and caveats:
@@ -127,7 +128,7 @@ def scope_lines_of(case: Case, *, is_answered: bool) -> Sequence[str]:
 
     A report `is_answered` if those omissions no longer matter, as when it has a counterexample.
     """
-    lines = case.scenario.describe_scope(case.parameters, case.mutant)
+    lines = call_override(case.scenario.describe_scope, case.parameters, added=case.mutant)
     return lines[:1] if is_answered else lines
 
 
