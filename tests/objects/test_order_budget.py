@@ -24,6 +24,8 @@ pytestmark = pytest.mark.filterwarnings("ignore:In some states")
 
 @pytest.fixture(autouse=True)
 def _small_budget(monkeypatch):
+    monkeypatch.setattr(_budget, "ALLOWANCE", 4000)
+    monkeypatch.setattr(_budget, "RESERVE", 4000)
     monkeypatch.setattr(_budget, "FREE_RUNS", 30)
     monkeypatch.setattr(_budget, "SHARE", 0)
 
@@ -118,7 +120,7 @@ def test_a_spent_budget_leaves_one_more_run_and_a_caveat(capsys):
 
 
 def test_a_budget_that_lasts_leaves_no_caveat(monkeypatch):
-    monkeypatch.setattr(_budget, "FREE_RUNS", 24 * LAST)
+    monkeypatch.undo()
     with warnings.catch_warnings(action="error"):
         assert () == check(planning(total)).result.sampled_orders
 
@@ -141,7 +143,8 @@ def test_the_setting_takes_only_a_truth_value():
 
 
 def test_a_lasting_dependence_that_reversing_hides_is_refused(monkeypatch):
-    monkeypatch.undo()  # the default budget and share
+    monkeypatch.undo()  # the default share
+    monkeypatch.setattr(_budget, "ALLOWANCE", 0)
 
     class Scheduler(Process):
         pods = frozenset({("a", "east"), ("b", "west"), ("c", "east")})
@@ -293,3 +296,84 @@ def test_apart_from_the_share_the_verdict_on_a_rare_state_does_not_depend_on_the
     larger = dict.fromkeys([2, 13], PODS | {("e", 5, "x")})
     model = fanning_out(step, rare_lane, larger if step is middle_of_five_if_late else {})
     assert {expected} == set(outcomes_of(model, tmp_path / "saved"))
+
+
+@pytest.mark.parametrize("is_property", [False, True])
+def test_a_small_search_compares_every_order_in_every_state(is_property, monkeypatch):
+    def in_one_order(pods, is_late):
+        return "y" if only_one_order(pods, is_late) else None
+
+    model = planning(in_one_order, is_property=is_property)
+    assert check(model).result.sampled_orders
+    monkeypatch.undo()
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(model)
+
+
+def replicated(versions, primary):
+    """Return a store whose last write reaches only the primary, and whose reads ask any two of three."""
+
+    class Replicas(Process):
+        def __init__(self):
+            self.names = {"n1", "n2", "n3"}
+            self.data = {name: dict.fromkeys("xyz", 0) for name in sorted(self.names)}
+            self.committed = dict.fromkeys("xyz", 0)
+            self.is_fresh = None
+
+        @may
+        def write(self):
+            key = choose("xyz")
+            require(self.committed[key] < versions)
+            self.committed[key] += 1
+            is_full = min(self.committed.values()) == versions
+            receivers = [primary] if is_full else sorted(self.names)
+            for name in receivers:
+                self.data[name][key] = self.committed[key]
+
+        @may
+        def read(self):
+            quorum = list(self.names)[:2]
+            seen = {key: max(self.data[name][key] for name in quorum) for key in "xyz"}
+            self.is_fresh = seen == self.committed
+
+    return scenario(lambda: System(store=Replicas()))
+
+
+@pytest.mark.parametrize("primary", ["n1", "n2", "n3"])
+@pytest.mark.parametrize("versions", [4, 6])
+def test_neither_a_bound_nor_a_name_hides_a_stale_quorum(versions, primary, monkeypatch):
+    monkeypatch.undo()
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(replicated(versions, primary))
+
+
+def test_beyond_the_allowance_other_orders_cost_at_most_twice_the_search(monkeypatch, capsys):
+    """The model reports its own runs. Only the limit on work applies, since every run counts as rare."""
+    monkeypatch.setattr(_budget, "RARE_RUNS", 10**9)
+    size, loops, steps = 10, 40, 150
+
+    class Meter(Process):
+        pods = frozenset(range(size))
+        clock = 0
+
+        @may
+        def bill(self):
+            require(self.clock < steps)
+            print("run")  # noqa: T201
+            for _ in range(loops):
+                sorted(self.pods)
+            self.clock += len(list(self.pods)[:1])
+
+    assert check(scenario(lambda: System(meter=Meter()))).result.sampled_orders
+    extra_runs = capsys.readouterr().out.count("run") - steps
+    allowed = _budget.ALLOWANCE / (size * loops) + 2 * size  # the last comparison is not cut short
+    assert steps <= extra_runs <= 2 * steps * 1.1 + allowed  # the search also stores each result
+
+
+def test_an_expensive_line_leaves_a_budget_for_a_later_one(monkeypatch):
+    monkeypatch.setattr(_budget, "RARE_RUNS", 10**9)
+    monkeypatch.setattr(_budget, "ALLOWANCE", 20_000)
+    monkeypatch.setattr(_budget, "RESERVE", 20_000)
+    assert check(planning(total)).result.sampled_orders
+    with pytest.raises(WrongUsage, match="depends on the iteration order"):
+        check(planning(second_on_another_line))

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import user_location
-from seatrial.objects.runtime._budget import other_plans
+from seatrial.objects.runtime._budget import count_search_run, other_plans
 from seatrial.objects.runtime.attempt import REVERSED, Attempt, Plan, current
 from seatrial.objects.runtime.watchdog import CallTimeoutError, call_with_timeout
 from seatrial.objects.state.identity import is_same
@@ -44,6 +44,7 @@ def evaluate(
     evaluation = _Evaluation(attempt, cache_key, subject, is_setup=is_setup)
     try:
         first, result = evaluation.run()
+        count_search_run(first)
         if first.choices or is_setup:
             return evaluation.compare_orders(first, result, key or (lambda value: value))
     except ModelError as error:

@@ -15,6 +15,7 @@ from seatrial.core.guard import Interruption
 from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain_slow_runs
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
+from seatrial.objects.runtime._budget import count_search_run
 from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current, skipping
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
@@ -116,9 +117,15 @@ class Runner:
             self._current["attempt"] = None
         if not (is_usual and self.is_open) or attempt.must_repeat:
             raise DetourError
-        if attempt.choices and not plan:
-            count_orders(attempt.choices, self._proof)
+        if not plan:
+            self._count(attempt)
         return result
+
+    def _count(self, attempt: Attempt) -> None:
+        """Count a run that the search itself needs, for the budget and for the notice of slow lines."""
+        count_search_run(attempt)
+        if attempt.choices:
+            count_orders(attempt.choices, self._proof)
 
 
 class ProvenRunner(Runner):
@@ -153,6 +160,7 @@ class ProvenRunner(Runner):
 
     def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
+        attempt.work = 0  # the idle attempt is reused
         result, is_usual = None, True
         self._runs += 1
         try:
@@ -183,8 +191,8 @@ class ProvenRunner(Runner):
             self._take_sample()
         if not (is_usual and self.is_open):
             raise DetourError
-        if attempt.choices and not plan:
-            count_orders(attempt.choices, self._proof)
+        if not plan:
+            self._count(attempt)
         return result
 
 

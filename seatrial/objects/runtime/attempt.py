@@ -72,6 +72,8 @@ class Attempt:
     """The number of alternatives and the source location of each choice point so far."""
     ties: tuple[tuple[int, int, int], ...] = ()
     """The results of `_ties_among` for the sets at those points."""
+    work = 0
+    """The work of the loops over sets so far; see `seatrial.objects.runtime._budget`."""
     unordered: frozenset[Hashable] = frozenset()
     """The field and keys of the dicts that are known to be filled in set order."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()

@@ -34,6 +34,12 @@ from seatrial.objects.runtime.proxy import Proxy, target_of
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
 """Modules that iterate during a call without showing the order to the model."""
 
+LOOP_WORK = 20
+"""Starting a loop over a set takes as long as visiting so many numbers or strings."""
+
+RECORD_WORK = 4
+"""So does visiting any other member, such as a tuple, which is slower to sort, hash and compare."""
+
 _COMBINERS = (
     "copy", "union", "intersection", "difference", "symmetric_difference",
     "__and__", "__rand__", "__or__", "__ror__", "__sub__", "__rsub__", "__xor__", "__rxor__",
@@ -69,10 +75,13 @@ def _base(container: Any) -> Any:
 
 
 def members(container: Any) -> list[Any]:
-    """Return the members of a stand-in in sorted order, without a choice point."""
+    """Return the members of a stand-in in sorted order, without a choice point, and count that as work."""
     if issubclass(type(container), Proxy):  # of an `UnorderedDict`, or of a large set
         container = target_of(container).items
-    return in_order(_base(container).__iter__(container))
+    items = in_order(_base(container).__iter__(container))
+    if items and (attempt := running_attempt()):
+        attempt.work += LOOP_WORK + len(items) * (1 if type(items[0]) in {int, str} else RECORD_WORK)
+    return items
 
 
 class SetIterator:
