@@ -183,9 +183,13 @@ class Case:
         return self.scenario.display_values(self.parameters)
 
     def parameters_at_zero(self) -> list[Parameter]:
-        """Return the parameters whose value is 0, which usually turns a fault or a feature off."""
+        """Return the parameters whose value 0 may turn a fault or a feature off."""
         values = self.values
-        return [parameter for parameter in self.scenario.parameters if values[parameter.name] == 0]
+        return [
+            parameter
+            for parameter in self.scenario.parameters
+            if values[parameter.name] == 0 and not self.scenario.ignores(self.whole_system, parameter.name)
+        ]
 
     @property
     def whole_system(self) -> System:
@@ -244,7 +248,10 @@ class Case:
     def review(self, violation: Violation | None) -> None:
         """Raise WrongUsage if a declaration that had no effect puts a result in doubt. Warn of any other."""
         is_unsafe = violation is not None and any(prop.name == violation.property for prop in self.checked)
-        self.scenario.review(self.whole_system, is_unsafe=is_unsafe)
+        for ignored in self.scenario.ignored_declarations(self.whole_system):
+            if ignored.may_hide_violation and not is_unsafe:
+                raise WrongUsage(str(ignored))
+            warn_without_raising(ignored, stacklevel=1)
 
     def survival_remark(self, runs: int) -> str:
         """Return the remark "It also survived in <this scenario>", for the main report of a mutant."""

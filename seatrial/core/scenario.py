@@ -11,7 +11,7 @@ from seatrial._compat.stored_names import current_property, with_current_keys
 from seatrial.core._exposure import Exposure
 from seatrial.core.console import Console
 from seatrial.core.encoding import Json
-from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
+from seatrial.core.errors import IgnoredDeclaration, WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.headline import Headline
 from seatrial.core.incidents import FailureModel
@@ -557,14 +557,12 @@ class Scenario:
         """Return the names of the message handlers that a search of `system` never ran, if known."""
         return ()
 
-    def review(self, system: System, *, is_unsafe: bool) -> None:
-        """Refuse, or warn of, the declarations that had no effect on a search of `system`.
-
-        `is_unsafe` tells whether the search has found a violation of a safety property.
-        """
+    def ignored_declarations(self, system: System) -> Sequence[IgnoredDeclaration]:
+        """Return the declarations of the model that have no effect on `system`."""
+        return ()
 
     def ignores(self, system: System, parameter: str) -> bool:
-        """Return whether a parameter is known to have no effect, so that a report must not claim it."""
+        """Return whether a parameter is known to have no effect, so that no report claims or suggests it."""
         return False
 
     def for_trace(self, actions: Sequence[Json]) -> "Scenario":

@@ -373,17 +373,17 @@ def _warn_of_key(part: Part, unmatched: str) -> None:
     )
 
 
-def warn_without_raising(message: str, stacklevel: int) -> None:
+def warn_without_raising(message: str | ModelWarning, stacklevel: int) -> None:
     """Warn of something that a valid program may do, so that an ``error`` filter only shows the warning."""
     try:
         warnings.warn(message, ModelWarning, stacklevel=stacklevel + 1)
-    except ModelWarning:
-        _show_once(message)
+    except ModelWarning as warning:
+        _show_once(str(warning), type(warning))
 
 
 @cache
-def _show_once(message: str) -> None:
-    warnings.showwarning(ModelWarning(message), ModelWarning, __file__, 0)
+def _show_once(message: str, category: Any) -> None:
+    warnings.showwarning(category(message), category, __file__, 0)
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:

@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.objects.declarations._arguments import name_processes
+from seatrial.objects.declarations._build import BUILD
 from seatrial.objects.declarations.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
@@ -113,9 +114,6 @@ def remote(process: T) -> T:
 MUTANT: ContextVar[type | None] = ContextVar("mutant", default=None)
 """The class that replaces its base class while a system is built."""
 
-CREATED: ContextVar[list[tuple["Participant", str]] | None] = ContextVar("created", default=None)
-"""The processes that the running scenario function has created, each with its file and line."""
-
 RESERVED = frozenset({
     "name_", "is_stopped", "reader_", "writer_", "role_", "defaults_",
     "names_", "place_", "is_stopped_", "links_", "system_", "has_aliases_", "borrowed_", "shown_",
@@ -163,8 +161,8 @@ class Participant(Named):
         process: Participant = object.__new__(actual)
         object.__setattr__(process, "defaults_", {})
         set_role(process, NEW, partial(_read_new, process), partial(_write_new, process))
-        if (created := CREATED.get()) is not None:
-            created.append((process, user_location()))
+        if build := BUILD.get():
+            build.created[id(process)] = process, user_location()
         return process
 
     def __init__(self, /, *args: Any, **kwargs: Any) -> None:
@@ -259,8 +257,8 @@ def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[in
             raise ModelError(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
         return process
     clone = Participant.__new__(type(process))
-    if created := CREATED.get():  # a template need not be in the system
-        created[:] = [entry for entry in created if entry[0] is not process]
+    if build := BUILD.get():  # a template need not be in the system
+        build.created.pop(id(process), None)
     if memo is not None:
         memo[id(process)] = clone
     get_fields(clone).update(copy_fields(get_fields(process)))

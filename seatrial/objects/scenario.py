@@ -13,7 +13,7 @@ from attrs import frozen
 from seatrial.core import system as core
 from seatrial.core._argument import Argument
 from seatrial.core.encoding import Json, encode
-from seatrial.core.errors import ModelError, WrongUsage, unknown_name
+from seatrial.core.errors import IgnoredDeclaration, ModelError, WrongUsage, unknown_name
 from seatrial.core.interpreter import require_tested_python
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.parameter import Parameter
@@ -22,6 +22,7 @@ from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.construction.budgets import Surroundings
+from seatrial.objects.declarations._build import BUILD, Build
 from seatrial.objects.declarations.fields import user_bases
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.guard.determinism import evaluate
@@ -30,8 +31,8 @@ from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
 from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
-from seatrial.objects.process import CREATED, MUTANT, Participant, Process, handler_names, mutant_base
-from seatrial.objects.review import review
+from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
+from seatrial.objects.review import ignored_declarations
 from seatrial.objects.review._build import is_idle_parameter
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
@@ -40,7 +41,7 @@ from seatrial.objects.steps.actions import ANY_ACTION, compile_system, kind_name
 from seatrial.objects.steps.anonymous import Mailbox
 from seatrial.objects.steps.events import Dequeue, Do, Offer, With, call_of
 from seatrial.objects.steps.start import Unstarted
-from seatrial.objects.system import MAILBOX, Build, State, System
+from seatrial.objects.system import MAILBOX, State, System
 from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
@@ -145,7 +146,7 @@ class Scenario:
         if getattr(function, "__name__", "<lambda>") == "<lambda>":  # anonymous, so number the repeats
             earlier = sum(property_name(definition.function) == name for definition in self.definitions)
             name += f"-{earlier + 1}" if earlier else ""
-        if CREATED.get() is not None and any(definition.name == name for definition in self.definitions):
+        if BUILD.get() and any(definition.name == name for definition in self.definitions):
             raise WrongUsage(
                 f"{name} is added each time a system is built; define it after the scenario function"
             )
@@ -180,19 +181,19 @@ class Scenario:
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
-            created: list[tuple[Participant, str]] = []
-            CREATED.set(created)
+            build = Build(self, parameters, created={}, ambiguous=[])
+            BUILD.set(build)
             system = call(self.make, **self.arguments(parameters))
             if not isinstance(system, System):
                 found = "None" if system is None else f"a {type(system).__name__}"
                 raise WrongUsage(
                     f"{self.name}{defined_at(self.make)} returns {found}; return one System(...)"
                 )
-            system.build = Build(self, parameters, mutant, created)
+            system.build = build
             return system
 
         token = MUTANT.set(mutant)
-        created_token = CREATED.set(None)
+        build_token = BUILD.set(None)
         try:
             system = evaluate(attempt, _initial_states, is_setup=True)
         except (ModelError, WrongUsage) as error:
@@ -200,7 +201,7 @@ class Scenario:
             raise WrongUsage(f"{error} ({where})" if where else str(error)) from None
         finally:
             MUTANT.reset(token)
-            CREATED.reset(created_token)
+            BUILD.reset(build_token)
         if mutant is not None and not any(
             isinstance(process, mutant) for process in system.participants.values()
         ):
@@ -412,8 +413,8 @@ class _Compiled(CoreScenario):
         received = {handlers.get(key) for key in objects.received}
         return sorted(set(handlers.values()) - received)
 
-    def review(self, system: core.System, *, is_unsafe: bool) -> None:
-        review(_objects_of(system), is_unsafe=is_unsafe)
+    def ignored_declarations(self, system: core.System) -> Sequence[IgnoredDeclaration]:
+        return ignored_declarations(_objects_of(system))
 
     def ignores(self, system: core.System, parameter: str) -> bool:
         return is_idle_parameter(_objects_of(system), parameter)

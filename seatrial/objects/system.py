@@ -6,7 +6,7 @@ from collections.abc import Callable, Hashable, Iterable, Mapping, Sequence
 from functools import cache, cached_property
 from keyword import iskeyword
 from operator import attrgetter
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar
 
 import attrs
 from attrs import frozen
@@ -19,6 +19,7 @@ from seatrial.core.system import check_process_count
 from seatrial.objects.construction.budgets import Budgets, check_budget
 from seatrial.objects.construction.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.construction.wiring import wire
+from seatrial.objects.declarations._build import Build
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
     class_attribute,
@@ -126,15 +127,6 @@ def with_links(state: State, links: Any) -> State:
         state.place_, state.is_stopped_, links, state.borrowed_, state.system_, state.has_aliases_,
         *state.snapshots_of_(),
     )  # fmt: skip
-
-
-class Build(NamedTuple):
-    """A call of a scenario function, and the processes that it has created; see `CREATED`."""
-
-    scenario: Any
-    parameters: Mapping[str, Any]
-    mutant: type | None
-    created: list[tuple[Participant, str]]
 
 
 class System:

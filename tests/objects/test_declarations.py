@@ -315,11 +315,7 @@ DURABLE_PLACES = {
         {"above": PART, "body": "count = 0\npart = None", "step": "self.part = Part()"},
     ),
     "helper of a shared object": (WARNED, {"above": PART, "body": "count = 0", "shared": "part = Part()"}),
-    "shared object": (WARNED, {"body": "count = 0", "shared": "count: HERE = 0"}),
-    "shared object with a volatile field": (
-        REFUSED,
-        {"body": "count = 0", "shared": "count: HERE = 0\ncache = 0", "step": "self.disk.cache = 1"},
-    ),
+    "shared object": (REFUSED, {"body": "count = 0", "shared": "count: HERE = 0"}),
 }
 
 

@@ -28,6 +28,7 @@ from seatrial import (
     require,
     scenario,
 )
+from seatrial.core.errors import IgnoredDeclaration
 
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
 
@@ -137,8 +138,8 @@ def test_an_argument_that_suits_two_fields_keeps_its_released_meaning():
 
 @pytest.mark.parametrize("create", [lambda store: Writer(store=store), lambda _: Writer()])
 def test_a_wired_process_that_is_not_in_the_system_is_refused(create):
-    def make(size=1):
-        store = Store(size)
+    def make():
+        store = Store()
         create(store)
         return System(store=store, writer=Writer())
 
@@ -147,8 +148,8 @@ def test_a_wired_process_that_is_not_in_the_system_is_refused(create):
 
 
 def test_a_forgotten_list_of_processes_is_refused():
-    def make(count=1):
-        _ = [Writer() for _ in range(count)]
+    def make():
+        _ = [Writer() for _ in range(2)]
         return System(store=Store(), writer=Writer())
 
     with pytest.raises(WrongUsage, match="a Writer is created"):
@@ -169,21 +170,20 @@ def exchanged(atomic=True):
     return System(store=Store(), writer=[plain, careful][atomic])
 
 
-def sliced_from_names(count=1):
-    first = Writer()
-    second = Writer()
-    third = Writer()
-    return System(store=Store(), writers=[first, second, third][:count])
-
-
 def copied():
     template = Writer()
     return System(store=Store(), writers=[copy.copy(template), copy.deepcopy(template)])
 
 
-@pytest.mark.parametrize("make", [switched, sliced, sliced_from_names, exchanged, copied])
-def test_a_process_may_be_left_out_on_purpose(make):
-    check(model_of(make))
+@pytest.mark.parametrize("make", [switched, sliced, exchanged])
+def test_a_parameter_may_leave_a_process_out(make):
+    with pytest.warns(IgnoredDeclaration, match="a Writer is created") as caught:
+        check(model_of(make))
+    assert len(caught) == 1
+
+
+def test_a_template_need_not_be_in_the_system():
+    check(model_of(copied))
 
 
 def test_a_process_that_may_be_harmless_is_a_warning():
@@ -223,6 +223,7 @@ class Fragile(Process):
 
 IDLE_FAULTS = {
     "crashes, not passed on": lambda crashes=1: System(store=Store(), writer=Writer()),
+    "crashes, by an action": lambda crashes=1: System(store=Store(), node=Fragile(crashes)),
     "crashes, no process": lambda crashes=1: System(store=Clock(), crashes=crashes),
     "stops, no process": lambda stops=1: System(store=Clock(), stops=stops),
     "losses, no message": lambda losses=1: System(store=Store(), writer=Writer(), losses=losses),
@@ -238,21 +239,54 @@ ACTION_KINDS = {"losses": ["lose"], "duplicates": ["duplicate"], "partitions": [
 @pytest.mark.parametrize("case", IDLE_FAULTS)
 def test_a_report_claims_no_fault_that_cannot_occur(case):
     fault = case.partition(",")[0]
-    with pytest.warns(ModelWarning, match=rf"{fault} has no effect.*; .*line \d+"):
+    with pytest.warns(IgnoredDeclaration, match=rf"{fault} cannot occur without .*; .*line \d+") as caught:
         report = check(model_of(IDLE_FAULTS[case]), never=ACTION_KINDS.get(fault, ()))
+    assert len(caught) == 1
     assert fault not in " ".join(report.as_json()["answer"]["checked"])
 
 
-@pytest.mark.parametrize(
-    "make",
-    [
-        lambda crashes=1: System(store=Store(), writer=Writer(), crashes=crashes),
-        lambda crashes=1: System(store=Store(), node=Fragile(crashes)),
-    ],
-    ids=["by System", "by an action"],
-)
-def test_a_report_claims_a_fault_that_can_occur(make):
-    assert "with crashes 1" in str(check(model_of(make)))
+def test_a_report_claims_a_fault_that_can_occur():
+    model = model_of(lambda crashes=1: System(store=Store(), writer=Writer(), crashes=crashes))
+    assert "with crashes 1" in str(check(model))
+
+
+def test_only_a_fault_that_can_occur_is_suggested():
+    def make(crashes=0, losses=0):
+        return System(store=Store(), writer=Writer(), crashes=crashes, losses=losses)
+
+    case = check(model_of(make)).case
+    assert [parameter.name for parameter in case.parameters_at_zero()] == ["crashes"]
+
+
+def test_the_scenario_function_gets_only_the_given_parameters():
+    seen = set()
+
+    def make(crashes=1, count=1):
+        seen.add((crashes, count))
+        return System(store=Store(), writers=[Writer(), Writer()][:count])
+
+    with pytest.warns(IgnoredDeclaration):
+        str(check(model_of(make), deepen=False))
+    assert seen == {(1, 1)}
+
+
+def test_a_program_can_list_the_warnings_of_a_report():
+    class Mirror(Process):
+        primary: Store
+        backup: Store | None = None
+
+    def make(crashes=1):
+        store = Store()
+        Lock()
+        return System(store=store, writer=Writer(), mirror=Mirror(store))
+
+    with warnings.catch_warnings(record=True, action="error") as caught:
+        case = check(model_of(make)).case
+    listed = case.scenario.ignored_declarations(case.whole_system)
+    assert len(listed) == 3
+    assert [(IgnoredDeclaration, str(ignored)) for ignored in listed] == [
+        (warning.category, str(warning.message)) for warning in caught
+    ]
 
 
 def test_durable_and_restart_need_no_crashes():
@@ -339,7 +373,8 @@ def test_only_the_faulty_models_of_a_module_are_refused(load):
         with pytest.raises(WrongUsage, match=f"@may has no effect on {name}"):
             check(module.model_of(cls), crashes=0)
     for cls in (module.First, module.Last):
-        check(module.model_of(cls), crashes=0)
+        with pytest.warns(IgnoredDeclaration):
+            check(module.model_of(cls), crashes=0)
 
 
 def test_a_test_may_replace_an_action(monkeypatch):
@@ -414,5 +449,5 @@ def test_the_command_line(load, capsys, command):
     assert result.code == 2
     assert "@may has no effect on expire" in error
     output = run_in_process(capsys, *command, f"{name}:first")
-    assert "warning: the parameter crashes has no effect" in output.err
+    assert "warning: the fault crashes cannot occur" in output.err
     assert "with crashes" not in output.out

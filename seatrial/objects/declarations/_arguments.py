@@ -6,7 +6,9 @@ Those fields are keyword-only in the generated constructor, so that ``Writer(Tru
 from collections import ChainMap
 from typing import Any, Self, get_args, get_origin
 
+from seatrial.core.errors import IgnoredDeclaration
 from seatrial.core.view import warn_without_raising
+from seatrial.objects.declarations._build import BUILD
 from seatrial.objects.declarations.field_types import alternatives
 from seatrial.objects.declarations.fields import (
     classes_by_name,
@@ -28,24 +30,28 @@ def name_processes(cls: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> 
     """
     code = constructor_of(cls).__code__
     targets = [name for name in code.co_varnames[1 : code.co_argcount] if name not in kwargs]
-    wired = [name for name, field in fields_of(cls).items() if is_left_to_system(cls, name, field)]
     kept = []
     named = dict(kwargs)
     is_ambiguous = len(args) <= len(targets)
     for index, value in enumerate(args):
-        name = next((name for name in wired if name not in named and _is_annotated(cls, name, value)), None)
-        if name is None:
-            kept.append(value)
+        for name, field in fields_of(cls).items():
+            if name not in named and is_left_to_system(cls, name, field) and _is_annotated(cls, name, value):
+                named[name] = value
+                is_ambiguous = is_ambiguous and _may_hold(cls, targets[index], value)
+                break
         else:
-            named[name] = value
-            is_ambiguous = is_ambiguous and _may_hold(cls, targets[index], value)
-    if is_ambiguous and len(kept) < len(args):
-        text = (
-            f"a positional argument of {cls.__name__} suits two fields, and skips the one without a default"
-        )
-        warn_without_raising(f"{text}; pass it by keyword ({user_location()})", stacklevel=1)
-        return args, kwargs
-    return tuple(kept), named
+            kept.append(value)
+    if not is_ambiguous or len(kept) == len(args):
+        return kept, named
+    warning = IgnoredDeclaration(
+        f"a positional argument of {cls.__name__} suits two fields, and skips the one without a default; "
+        f"pass it by keyword ({user_location()})"
+    )
+    if build := BUILD.get():
+        build.ambiguous.append(warning)
+    else:
+        warn_without_raising(warning, stacklevel=1)
+    return args, kwargs
 
 
 def _is_annotated(cls: type, name: str, value: Any) -> bool:
@@ -73,10 +79,8 @@ def _may_hold(cls: type, name: str, value: object) -> bool:
     if name not in fields_of(cls) or _is_annotated(cls, name, value):
         return True
     default = defaults_of(cls).get(name)
-    if not isinstance(value, Named) and not value:
-        return default is None or type(default) is type(value)
     # A field that the methods change, such as ``seen = None``, is rarely a setting.
-    is_setting = fields_of(cls)[name].hint in (Any, object) and name not in usage_of(cls).assigned
-    return (
-        is_setting and (default is None or type(default) is type(value)) and name not in usage_of(cls).mutated
-    )
+    changed = usage_of(cls).assigned | usage_of(cls).mutated
+    is_setting = fields_of(cls)[name].hint in (Any, object) and name not in changed
+    is_empty = not isinstance(value, Named) and not value
+    return (default is None or type(default) is type(value)) and (is_setting or is_empty)

@@ -50,7 +50,9 @@ class _Definition(NamedTuple):
     scope: Scope
     location: str
     code: CodeType
+    """That of the module or function that defines the class."""
     neighbours: list[Any]
+    """Its `definitions_in_scope`, which include the class."""
 
 
 _definitions = WeakKeyDictionary[type, _Definition]()
@@ -69,7 +71,7 @@ def declare(cls: Any, frame: FrameType) -> None:
         frame = frame.f_back
     local_names = {} if frame.f_locals is frame.f_globals else dict(frame.f_locals)
     where = f" ({location(frame.f_code, frame.f_lineno)})"
-    neighbours = definitions_in_scope(frame.f_globals, cls.__qualname__)
+    neighbours = definitions_in_scope(frame.f_code.co_filename, cls.__qualname__)
     used = marks_in_effect(cls)  # they stay used even if a test replaces their methods
     neighbours[:] = [*(other for other in neighbours if other not in used), cls]
     _definitions[cls] = _Definition(ChainMap(local_names, frame.f_globals), where, frame.f_code, neighbours)
@@ -101,14 +103,9 @@ def class_location(cls: type) -> str:
         return ""
 
 
-def neighbours_of(cls: type) -> list[Any]:
-    """Return the `definitions_in_scope` of a process class, which include it. A mixin has only itself."""
-    return _definitions[cls].neighbours if cls in _definitions else [cls]
-
-
-def defining_code(cls: type) -> CodeType:
-    """Return the code of the module or function that defines a process class."""
-    return _definitions[cls].code
+def definition_of(cls: type) -> _Definition:
+    """Return where a process class is defined."""
+    return _definitions[cls]
 
 
 def user_bases(cls: type) -> list[type]:

@@ -1,6 +1,6 @@
 """The decorators that mark methods as actions, and the lookup of actions through wrappers and overrides."""
 
-from collections import ChainMap
+from collections import ChainMap, defaultdict
 from collections.abc import Callable, Iterator, Mapping
 from functools import WRAPPER_ASSIGNMENTS, partial, partialmethod, wraps
 from inspect import Parameter, currentframe, isgeneratorfunction
@@ -10,7 +10,7 @@ from weakref import WeakKeyDictionary
 
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.inspection.bytecode import default_values, enclosing_variables
-from seatrial.objects.inspection.origin import is_internal, location, original_code, user_location
+from seatrial.objects.inspection.origin import is_internal, original_code, user_location
 from seatrial.objects.state.scope import per_check
 from seatrial.support.annotations import signature
 
@@ -28,8 +28,7 @@ _DESCRIPTORS = {staticmethod: "__func__", classmethod: "__func__", property: "fg
 
 _LOCAL_TYPES: WeakKeyDictionary[FunctionType, dict[str, Any]] = WeakKeyDictionary()
 
-_DEFINITIONS: dict[tuple[int, str], tuple[object, list[Any]]] = {}
-"""See `definitions_in_scope`. An entry keeps its module's globals alive, so that their id stays unique."""
+_DEFINITIONS: dict[tuple[str, str], list[Any]] = defaultdict(list)
 
 
 class Mark(NamedTuple):
@@ -37,14 +36,6 @@ class Mark(NamedTuple):
 
     mode: str
     code: CodeType
-    place: str
-    """The file and line. Code objects compare equal without their files."""
-
-    @property
-    def owner(self) -> str:
-        """The qualified name of the class in whose body the function is defined, or ""."""
-        parent = self.code.co_qualname.rpartition(".")[0]
-        return "" if parent.endswith("<locals>") else parent
 
 
 def may(method: M = NOTHING) -> M:
@@ -159,37 +150,33 @@ def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
     marked.is_strongly_fair = strong
     namespaces = _enclosing_namespaces(marked.__qualname__)
     _LOCAL_TYPES[marked] = dict(ChainMap(*map(_types_in, namespaces)))
-    original = _innermost(marked)
+    mark = mark_of(marked)
     # A test may patch a class for a while with ``may(step)``, where ``step`` is a plain function or a lambda.
-    is_call = ChainMap(*namespaces, original.__globals__).get(original.__name__) is method
-    if not is_call and original.__name__ != "<lambda>":
-        definitions_in_scope(original.__globals__, original.__qualname__).append(mark_of(marked))
+    is_call = ChainMap(*namespaces, marked.__globals__).get(marked.__name__) is method
+    if not is_call and marked.__name__ != "<lambda>":
+        definitions_in_scope(mark.code.co_filename, mark.code.co_qualname).append(mark)
     return marked
 
 
-def scope_name(qualified_name: str) -> str:
-    """Return the start of a qualified name that names the enclosing function; "" at the top of a module."""
-    function, separator, _ = qualified_name.rpartition("<locals>.")
-    return function + separator
-
-
-def definitions_in_scope(namespace: Mapping[str, Any], qualified_name: str) -> list[Any]:
+def definitions_in_scope(file: str, qualified_name: str) -> list[Any]:
     """Return the list of unused marks and process classes of one function or module, oldest first.
 
-    The arguments are the globals and the name of any definition there. The list has even the marks of
-    functions that nothing refers to any more.
+    `qualified_name` is that of any definition there. The list has even the marks of functions that nothing
+    refers to any more.
     """
-    return _DEFINITIONS.setdefault((id(namespace), scope_name(qualified_name)), (namespace, []))[1]
+    return _DEFINITIONS[file, qualified_name.rpartition("<locals>")[0]]
 
 
 def mark_of(marked: Any) -> Mark:
     """Return the mark of a function that a decorator such as `may` has returned."""
-    code = original_code(_innermost(marked).__code__)
-    return Mark(marked.does, code, f" ({location(code)})")
+    functions = [layer for layer in _layers(marked, marked.__name__) if isinstance(layer, FunctionType)]
+    return Mark(marked.does, original_code(functions[-1].__code__))
 
 
-def _innermost(marked: FunctionType) -> FunctionType:
-    return [layer for layer in _layers(marked, marked.__name__) if isinstance(layer, FunctionType)][-1]
+def owner_of(code: CodeType) -> str:
+    """Return the qualified name of the class in whose body a function is defined, or ""."""
+    parent = code.co_qualname.rpartition(".")[0]
+    return "" if parent.endswith("<locals>") else parent
 
 
 def _enclosing_namespaces(qualified_name: str) -> list[dict[str, Any]]:
@@ -273,9 +260,9 @@ def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
     return [(base, layer) for base, layer in definitions_of(cls, name) if _mode_of_layer(layer)]
 
 
-def marks_in_effect(cls: type) -> set[Mark]:
-    """Return the mark of each action that a class or a base defines. Of several, it is the outermost."""
-    bases = [base for base in cls.__mro__[:-1] if not is_internal(base.__module__)]
+def marks_in_effect(*classes: type) -> set[Mark]:
+    """Return the mark of each action that some classes or their bases define; of several, the outermost."""
+    bases = {base for cls in classes for base in cls.__mro__[:-1] if not is_internal(base.__module__)}
     return {mark_of(layer) for base in bases for name in vars(base) for _, layer in marks_of(base, name)[:1]}
 
 

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterable, Iterator
 from itertools import takewhile
+from types import CodeType
 from typing import Any
 
-from seatrial.objects.declarations.fields import class_attribute, defining_code, neighbours_of, user_bases
+from seatrial.core.errors import IgnoredDeclaration
+from seatrial.objects.declarations.fields import class_attribute, definition_of, user_bases
 from seatrial.objects.declarations.marks import (
-    INITIALLY,
     MAY,
     WILL,
     Mark,
@@ -15,15 +16,15 @@ from seatrial.objects.declarations.marks import (
     mark_of,
     marks_in_effect,
     may,
+    owner_of,
     timeout,
     will,
 )
 from seatrial.objects.declarations.usage import functions_of
-from seatrial.objects.inspection.bytecode import Body, defined_at, layers
+from seatrial.objects.inspection.bytecode import Body, defined_at
 from seatrial.objects.inspection.instructions import facts_of, nested_code
+from seatrial.objects.inspection.origin import location
 from seatrial.objects.process import Participant, is_method
-from seatrial.objects.review._ignored import Doubt, Ignored
-from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.system import System
 
 PROPERTY_DECORATORS = frozenset(
@@ -31,85 +32,57 @@ PROPERTY_DECORATORS = frozenset(
 )
 
 
-def ignored_marks(system: System) -> Iterator[Ignored]:
+def ignored_marks(system: System) -> Iterator[IgnoredDeclaration]:
     """Yield the marked functions in or beside a model that are no action of a process class."""
     survey = system.survey
-    in_effect = {
-        mark for cls in survey.classes() if issubclass(cls, Participant) for mark in marks_in_effect(cls)
-    }
-    held = {mark for cls in survey.helper_classes() for mark in marks_in_effect(cls)}
-    reached = _marks_in(survey)
+    classes = [cls for cls in survey.classes() if issubclass(cls, Participant)]
+    in_effect = marks_in_effect(*classes)
+    held = marks_in_effect(*survey.helper_classes())
+    found = {mark_of(function) for function in survey.functions() if hasattr(function, "is_strongly_fair")}
+    for body in Body.of(system.build.scenario.make, ()):
+        inside = definitions_in_scope(body.code.co_filename, f"{body.code.co_qualname}.<locals>")
+        found |= _leading_marks(inside, body.code)
+    above = set[Mark]()
     bases = {base for cls in system.classes.values() for base in user_bases(cls)}
-    beside = {mark for cls in bases for mark in _marks_beside(cls, reached | in_effect)}
-    for make in layers(system.build.scenario.make):
-        beside.update(_first_marks(definitions_in_scope(make.__globals__, f"{make.__qualname__}.<locals>.")))
-    # A function above all classes cannot have slipped out of one. It may be meant for those of other modules.
-    leading = {mark for cls in bases for mark in _first_marks(neighbours_of(cls)) if not mark.owner}
-    owners = {"", *(base.__qualname__ for base in bases)}
-    for mark in sorted(((reached | beside) - in_effect) | held, key=str):
+    for cls in bases.intersection(classes):
+        _, _, code, neighbours = definition_of(cls)
+        index = neighbours.index(cls)
+        above |= _leading_marks(reversed(neighbours[:index]), code)
+        found |= _leading_marks(neighbours[index + 1 :], code)
+    for mark in sorted((found | above) - in_effect | held, key=str):
+        owner = owner_of(mark.code)
         modes = {other.mode for other in in_effect if other.code == mark.code} - {mark.mode}
+        is_needed = not survey.mentions(mark.code.co_name)  # or else it serves as a plain function
         if modes:
             problem = f"it also has @{min(modes)}; keep one of the two"
-        elif mark.owner and mark.owner in owners:
-            problem = (
-                "another definition hides it; rename it, or use functools.wraps in the decorators above it"
-            )
+            is_needed = {mark.mode, *modes} != {MAY, WILL}
+        elif owner in {base.__qualname__ for base in bases}:
+            problem = "another definition hides it; rename it, or use functools.wraps in the decorators above"
         else:
             problem = "it is not a method of a Process or Shared class; move it into the body of one"
-        doubt = Doubt.ANY_VERDICT if modes or mark.mode == INITIALLY else Doubt.SAFETY
-        is_unused = mark not in held and (mark.owner not in owners or mark in leading - reached)
-        is_called = not modes and survey.mentions(mark.code.co_name)  # as a plain function
-        if is_unused or is_called or {mark.mode, *modes} == {MAY, WILL}:
-            doubt = Doubt.NONE
-        yield Ignored(
-            f"@{mark.mode} has no effect on {mark.code.co_name}, because {problem}{mark.place}", doubt
+            # A function above a class has not slipped out of it, and an unused helper is harmless.
+            is_needed &= mark in held or (mark in found and not owner)
+        yield IgnoredDeclaration(
+            f"@{mark.mode} has no effect on {mark.code.co_name}, because {problem} ({location(mark.code)})",
+            may_hide_violation=is_needed,
         )
 
 
-def _marks_in(survey: ModelSurvey) -> set[Mark]:
-    return {mark_of(function) for function in survey.functions() if hasattr(function, "is_strongly_fair")}
+def _leading_marks(definitions: Iterable[Any], code: CodeType) -> set[Mark]:
+    """Return the marks before the first class. Those outside `code` are outdated, as in a notebook."""
+    marks = takewhile(lambda definition: isinstance(definition, Mark), definitions)
+    return {mark for mark in marks if mark.code in nested_code(code)}
 
 
-def _marks_beside(cls: type, known: set[Mark]) -> set[Mark]:
-    """Return the unknown marks that are written in or next to a class, unless another model has them."""
-    definitions = neighbours_of(cls)
-    index = definitions.index(cls)
-    # A function between two classes belongs to the first.
-    marks = {mark for mark in _first_marks(reversed(definitions[:index])) if mark.owner}
-    marks.update(mark for mark in _first_marks(definitions) if not mark.owner)
-    marks.update(_first_marks(definitions[index + 1 :]))
-    # Those of other code are left over from an earlier version, as in a notebook.
-    marks = {mark for mark in marks - known if mark.code in nested_code(defining_code(cls))}
-    for other in definitions[index:] + definitions[:index]:
-        if marks and isinstance(other, type):
-            marks -= _marks_in(ModelSurvey([other]))
-    return marks
-
-
-def _first_marks(definitions: Iterable[Any]) -> Iterator[Mark]:
-    """Yield the marks that come before the first class."""
-    return takewhile(lambda definition: isinstance(definition, Mark), definitions)
-
-
-def nested_decorators(system: System) -> Iterator[Ignored]:
+def nested_decorators(system: System) -> Iterator[IgnoredDeclaration]:
     """Yield the methods that contain a marked function, and the functions that contain a property.
 
     Such a definition may follow a ``return`` and never run, so only the outer function's code shows it.
     """
-    for cls in dict.fromkeys(system.classes.values()):
+    for cls in system.classes.values():
         for _, function in functions_of(cls):
-            facts = facts_of(function.__code__)
-            for name, value in Body.of(function, ())[0].variables.items():
-                for decorator in (may, will, timeout, initially):
-                    is_variable = name in facts.globals or name not in facts.attributes  # not self.timeout
-                    is_qualified = f"{name}.{decorator.__name__}" in facts.qualified_reads
-                    found = getattr(value, decorator.__name__, None) if is_qualified else value
-                    if (
-                        is_variable
-                        and found is decorator
-                        and is_method(class_attribute(cls, function.__name__))
-                    ):
-                        yield _nested(decorator.__name__, function)
+            if is_method(class_attribute(cls, function.__name__)):
+                yield from (_nested(name, function) for name in _marks_used_by(function))
     scenario = system.build.scenario
     for outer in (scenario.make, *(definition.function for definition in scenario.definitions)):
         for body in Body.of(outer, ()):
@@ -118,8 +91,20 @@ def nested_decorators(system: System) -> Iterator[Ignored]:
                     yield _nested(f"{scenario.name}.{name}", body.function)
 
 
-def _nested(decorator: str, outer: Any) -> Ignored:
-    text = (
-        f"@{decorator} has no effect inside {outer.__name__}; indent it like that function{defined_at(outer)}"
+def _marks_used_by(function: Any) -> Iterator[str]:
+    """Yield the name of each decorator such as `may` that a function refers to, also as ``seatrial.may``."""
+    facts = facts_of(function.__code__)
+    for name, value in Body.of(function, ())[0].variables.items():
+        is_variable = name in facts.globals or name not in facts.attributes  # not self.timeout
+        for decorator in (may, will, timeout, initially):
+            mode = decorator.__name__
+            found = getattr(value, mode, None) if f"{name}.{mode}" in facts.qualified_reads else value
+            if is_variable and found is decorator:
+                yield mode
+
+
+def _nested(decorator: str, outer: Any) -> IgnoredDeclaration:
+    return IgnoredDeclaration(
+        f"@{decorator} has no effect inside {outer.__name__}; indent it like that one{defined_at(outer)}",
+        may_hide_violation=True,
     )
-    return Ignored(text, Doubt.SAFETY)

@@ -110,14 +110,12 @@ class ModelSurvey:
     def helper_classes(self) -> list[type]:
         """Return the user's classes, other than processes, that have an instance or may get one in a step."""
         instantiated = set(map(type, self.values()))
-        helpers = []
-        for cls in self.classes():
-            subclasses: list[type] = type.__subclasses__(cls)
-            is_mixin = any(issubclass(subclass, Named) for subclass in subclasses)
-            may_be_created = self.mentions(cls.__name__) and not is_mixin
-            if not issubclass(cls, Named) and (cls in instantiated or may_be_created):
-                helpers.append(cls)
-        return helpers
+        return [
+            cls
+            for cls in self.classes()
+            if not issubclass(cls, Named)
+            and (cls in instantiated or (self.mentions(cls.__name__) and cls not in self._process_bases))
+        ]
 
     def functions(self) -> set[FunctionType]:
         """Return the user's functions that were found."""
