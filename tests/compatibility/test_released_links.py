@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 from seatrial import replay
-from seatrial.checker.trace.link import decode_link
+from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.trace.link import decode_link, encode_link
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory
@@ -41,6 +42,14 @@ def test_a_cited_link_replays_its_trace(identifier):
     replayed = replay(CITED[identifier])
     assert identifier == replayed.trace.id
     assert replayed.finding is not None
+
+
+@pytest.mark.parametrize("identifier", [name for name, link in CITED.items() if "trace=short." in link])
+def test_a_trace_keeps_its_short_link(identifier):
+    """A correction of the model must not lengthen the link of a trace that needs the earlier model."""
+    link = encode_link({"trace": shortest_field(replay(CITED[identifier]).trace)})
+    assert len(link) < 1.2 * len(CITED[identifier])  # versions of zlib differ a little
+    assert identifier == replay(link).trace.id
 
 
 @pytest.mark.parametrize("identifier", PLAYED)

@@ -15,7 +15,7 @@ from hashlib import sha256
 
 from seatrial._compat.corrections import current_model, earlier_models
 from seatrial._compat.hooks import hook
-from seatrial.checker.case import make_case, recorded_case
+from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.scripting.run import Run
@@ -55,11 +55,18 @@ def shortest_field(trace: Trace) -> str:
     console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
     if console is None or not console.is_default or case.is_outdated or trace.loop is not None:
         return whole  # the cluster's page, which opens short links, cannot play it
-    with suppress(WrongUsage):  # such as a trace of an earlier model, or one that goes on after a violation
-        short = {**content, "actions": list(_abbreviate(Run(case), trace)), "steps": []}
-        expand(short)
-        return min(whole, SHORT + pack(short, SHORT_DICTIONARY), key=len)
+    for number in _model_numbers(case):
+        with suppress(WrongUsage):  # such as a trace of another model, or one that goes on after a violation
+            run = Run(on_model(case, number))
+            short = {**content, "actions": list(_abbreviate(run, trace)), "steps": []}
+            expand(short)
+            return min(whole, SHORT + pack(short, SHORT_DICTIONARY), key=len)
     return whole
+
+
+def _model_numbers(case: Case) -> list[int]:
+    """Return the numbers of the versions of a case's model, newest first."""
+    return [current_model(), *earlier_models(case.scenario)]
 
 
 def _abbreviate(run: Run, trace: Trace) -> Iterator[Json]:
@@ -93,7 +100,7 @@ def expand(content: Json) -> Json:
         case = make_case(name, parameters, content["mutant"])
         if len(content["actions"]) > MAX_ITEMS:
             raise damaged_link()
-        for number in (current_model(), *earlier_models(case.scenario)):
+        for number in _model_numbers(case):
             with suppress(WrongUsage):
                 actions = _expand_on(Run(on_model(case, number)), content["actions"])
                 if trace_id(name, content["parameters"], content["mutant"], actions) == content["id"]:
