@@ -82,13 +82,22 @@ def pytest_generate_tests(metafunc: pytest.Metafunc) -> None:
         return
     is_taken: dict[str, bool] = {}
     for mark in test.iter_markers("parametrize"):
-        names = mark.kwargs.get("argnames") or mark.args[0]
-        if isinstance(names, str):
-            names = names.replace(",", " ").split()
-        if not mark.kwargs.get("indirect"):
-            is_taken |= {name: name in metafunc.fixturenames for name in names}
+        is_taken |= {name: name in metafunc.fixturenames for name in _direct_names(mark)}
     test.parent.stash[_MARK_ARGUMENTS] = is_taken
     metafunc.fixturenames += [name for name in is_taken if not is_taken[name]]
+
+
+def _direct_names(mark: pytest.Mark) -> Sequence[str]:
+    """Return the argument names of a ``parametrize`` mark, except those that it declares indirect."""
+    # Older versions of pytest also take `indirect` by position.
+    given = dict(zip(("argnames", "argvalues", "indirect"), mark.args, strict=False), **mark.kwargs)
+    names: Sequence[str] = given["argnames"]
+    if isinstance(names, str):
+        names = names.replace(",", " ").split()
+    indirect = given.get("indirect")
+    if isinstance(indirect, Sequence):
+        return [name for name in names if name not in indirect]
+    return () if indirect else names
 
 
 @pytest.hookimpl(tryfirst=True)

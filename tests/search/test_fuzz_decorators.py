@@ -116,6 +116,41 @@ def test_an_indirect_argument_still_needs_its_fixture(tmp_path):
     assert "uses no fixture 'mutant'" in run(tmp_path, {"test_mine.py": HEADER + test}, code=2)
 
 
+PARTLY_INDIRECT = """
+class Sized(Brief):
+    settings = settings(max_examples=20, stateful_step_count=10, derandomize=True, phases=[Phase.generate])
+
+    @pytest.fixture(autouse=True)
+    def size(self, request):
+        self.parameters = {"servers": request.param}
+
+    @invariant()
+    def has_that_size(self):
+        assert len(self.cluster.servers) == 2
+
+CASES = [(2, "quorum-half"), (2, None)]
+"""
+
+INDIRECT_MARKS = {
+    "List": ['"size,mutant", CASES, indirect=["size"]'],
+    "Tuples": ['("size", "mutant"), CASES, indirect=("size",)'],
+    "Keywords": ['argnames="size, mutant", argvalues=CASES, indirect=["size"]'],
+    "Stacked": ['"size", [2], indirect=True', '"mutant", ["quorum-half", None], indirect=[]'],
+}
+
+
+def test_the_direct_arguments_of_a_partly_indirect_mark_are_settings(tmp_path):
+    source = HEADER + PARTLY_INDIRECT
+    for name, marks in INDIRECT_MARKS.items():
+        source += "".join(f"@pytest.mark.parametrize({mark})\n" for mark in reversed(marks))
+        source += f"class Test{name}(Sized): pass\n"
+    output = run(tmp_path, {"test_mine.py": source}, "-v", code=1)
+    cases = ["[2-quorum-half] FAILED", "[2-None] PASSED"]
+    assert [f"Test{name}{case}" for name in INDIRECT_MARKS for case in cases] == outcomes(output)
+    assert "Violated: election-safety" in output
+    assert "goes only to the fixture" not in output
+
+
 STORED = """
 def nobody_leads(cluster):
     return not cluster.leaders
