@@ -378,11 +378,12 @@ def warn_without_raising(message: str | ModelWarning, stacklevel: int) -> None:
     try:
         warnings.warn(message, ModelWarning, stacklevel=stacklevel + 1)
     except ModelWarning as warning:
-        _show_once(str(warning), type(warning))
+        category: type = type(warning)
+        _show_once(str(warning), category)
 
 
 @cache
-def _show_once(message: str, category: Any) -> None:
+def _show_once(message: str, category: type[ModelWarning]) -> None:
     warnings.showwarning(category(message), category, __file__, 0)
 
 
