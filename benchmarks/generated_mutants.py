@@ -24,7 +24,7 @@ from mutation_operators import variants_of
 
 from seatrial import CheckFailed, WrongUsage, check
 from seatrial.checker._phases import further
-from seatrial.checker._phases.run import options_for
+from seatrial.checker._phases.run import search_with
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.fuzzing.plan import Plan
@@ -110,8 +110,8 @@ def finder_of(mutant: type[Raft], *, is_quick: bool) -> str:
             "duplicates": 3,
             "in-flight": None,
         }
-        options = options_for(reduction)
-        if search_once("raft", given, mutant=mutant, limits=Limits(states=6_000), **options).trace:
+        search = search_with(reduction)
+        if search_once("raft", given, mutant=mutant, limits=Limits(states=6_000), search=search).trace:
             return f"a search with {bounds}"
     return HARMLESS
 

@@ -15,7 +15,7 @@ from itertools import product
 from comparison import tools
 from comparison.spaces import ONGARO, Space
 
-from seatrial.checker._phases.run import options_for
+from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
@@ -46,7 +46,7 @@ def by_terms(servers: int, elections: int) -> list[str]:
 def search_by_terms(servers: int, elections: int) -> None:
     parameters = {"servers": servers, "terms": elections, "requests": elections, "in-flight": None}
     report = check(
-        "raft", parameters, never=("leader-replaced", "entry-overwritten"), **options_for(CONTESTED)
+        "raft", parameters, never=("leader-replaced", "entry-overwritten"), search=search_with(CONTESTED)
     )
     print(json.dumps(report.as_json()))
     sys.exit(report.exit_code)

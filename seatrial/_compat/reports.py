@@ -1,4 +1,4 @@
-"""The report for a program that asks for a property by its name in release 0.2."""
+"""Reports and searches as programs for earlier releases ask for them."""
 
 from copy import copy
 from typing import Any, TypeVar
@@ -7,7 +7,9 @@ from attrs import evolve, fields
 
 from seatrial._compat.table import PROPERTIES
 from seatrial._compat.two_names import ByProperty, PropertyNames, old_spelling, support_yaml
+from seatrial.checker._phases.run import search_with
 from seatrial.checker.report import Report
+from seatrial.core.reduction import Reduction
 
 T = TypeVar("T")
 
@@ -76,3 +78,8 @@ def _replace(record: T, **changes: object) -> T:
     for name, value in changes.items():
         object.__setattr__(changed, name, value)
     return changed
+
+
+def options_for(reduction: Reduction | None) -> dict[str, Any]:
+    """Return the arguments with which `checker.check.check` uses a reduction."""
+    return {} if reduction is None else {"search": search_with(reduction)}

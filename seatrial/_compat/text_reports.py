@@ -4,10 +4,12 @@ from collections.abc import Iterator
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Survival
+from seatrial.core._note import Output, select, texts_of
 from seatrial.render.language import ENGLISH
 from seatrial.render.text._answer import sentence_lines
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.report import rule_notes
-from seatrial.render.text.survival import code_caveats, survival_scope, table_lines, unfinished_lines
+from seatrial.render.text.survival import code_caveats, table_lines, unfinished_lines
 from seatrial.support.text import say
 
 MAX_LINES = 12
@@ -25,6 +27,12 @@ def with_next_step(text: str, step: str | None, language: str = ENGLISH) -> str:
 def rule_lines(report: Report, language: str = ENGLISH) -> Iterator[str]:
     for note in rule_notes(report):
         yield from sentence_lines(note, language)
+
+
+def survival_scope(report: Report) -> Iterator[str]:
+    assumptions = report.survival.assumptions if report.survival else ()
+    lines = texts_of(select(answer_of(report).notes, Output.LINE))
+    return (line for line in lines if line not in assumptions)
 
 
 def survival_caveats(report: Report, survival: Survival) -> Iterator[str]:

@@ -3,7 +3,7 @@
 import re
 import sys
 from collections import Counter
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import repeat
 from operator import is_
@@ -20,8 +20,10 @@ from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import ReplayedStory, Start, inherited_properties, recorded_run, start_of
-from seatrial.checker.trace._readings import open_readings, warn_of_reading
+from seatrial.checker.trace._choices import Choices
+from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
+from seatrial.core._note import Note, NoteKind, Output, ReportContext, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -111,7 +113,7 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
 
 
 def try_related(
-    settings: CaseSettings, attempt: Callable[[CaseSettings], T], on_refusal: Callable[[str], None]
+    settings: CaseSettings, attempt: Callable[[CaseSettings], T], on_refusal: Callable[[Note], None]
 ) -> Iterator[T]:
     """Yield the result of `attempt` for each related scenario.
 
@@ -121,7 +123,8 @@ def try_related(
         try:
             yield attempt(other)
         except WrongUsage as error:
-            on_refusal(say("{} could not run: {}.", other.scenario, str(error).rstrip(".?")))
+            text = say("{} could not run: {}.", other.scenario, str(error).rstrip(".?"))
+            on_refusal(Note(NoteKind.REMARK, text))
 
 
 @former_fields(watch="rule_monitor", apart="secondary")
@@ -139,9 +142,8 @@ class Case:
         coverage: Records which rules are called, if there is no mutant.
         secondary: Properties that get a verdict of their own, such as availability beside safety.
         start: The run after which `system` begins, if the user gave one.
-        warnings: Findings beside the verdict. They are the first `remarks`.
-        fixed: The capacities that the user has set to their defaults, which `parameters` therefore omits.
-        ambiguous: The parameters whose values a stored run of an earlier release has left open.
+        notes: The notes that searches and phases have added; see `all_notes`.
+        choices: Which of the settings that `parameters` omits the user has given.
         origin: The settings from which it was built, with their names resolved.
     """
 
@@ -157,20 +159,19 @@ class Case:
     coverage: RuleCoverage | None = None
     secondary: tuple[Property, ...] = ()
     start: Start | None = None
-    warnings: tuple[str, ...] = ()
-    fixed: tuple[str, ...] = ()
-    ambiguous: tuple[str, ...] = field(default=(), kw_only=True)
+    notes: tuple[Note, ...] = ()
+    choices: Choices = field(factory=Choices)
     origin: CaseSettings | None = field(default=None, kw_only=True, eq=False)
 
     def rebuilt(self, values: Mapping[str, object], **changes: Any) -> "Case":
         """Return this case with other parameter values, and any `changes` to its other settings.
 
-        The values are seatrial's choice rather than the user's, so they add nothing to `fixed`.
+        The values are seatrial's choice rather than the user's, so they add nothing to `choices`.
         """
         assert self.origin is not None
         given = {**self.values, **values}
         case = build_case(evolve(self.origin, given=given, **changes))
-        return evolve(case, fixed=self.fixed, ambiguous=self.ambiguous)
+        return evolve(case, choices=self.choices)
 
     @property
     def values(self) -> dict[str, Any]:
@@ -198,8 +199,8 @@ class Case:
 
     @property
     def chosen_parameters(self) -> Mapping[str, int | None]:
-        """The values from which to build this case again: its `parameters`, and those that are `fixed`."""
-        return _with_fixed(self.scenario, self.parameters, self.fixed)
+        """The values from which to build this case again: its `parameters`, and its `choices`."""
+        return self.choices.added_to(self.parameters, self.scenario)
 
     @property
     def added(self) -> list[str]:
@@ -232,18 +233,37 @@ class Case:
         }
         return values | {name: value for name, value in settings.items() if value}
 
-    def remarks(self) -> list[str]:
-        """Return the scenario's remarks for a report, and where the runs start."""
-        remarks = [*self.warnings, *self.scenario.remarks(self.parameters)]
+    @property
+    def fixed(self) -> tuple[str, ...]:
+        return self.choices.fixed
+
+    @property
+    def warnings(self) -> tuple[str, ...]:
+        """The texts of the `notes`."""
+        return tuple(texts_of(select(self.notes, Output.REPORT)))
+
+    @property
+    def context(self) -> ReportContext:
+        return ReportContext(self.parameters, self.mutant, self.origin.given if self.origin else {})
+
+    def all_notes(self, context: ReportContext | None = None) -> Iterator[Note]:
+        """Yield the `notes`, those of the scenario, and those on how the case differs from a plain one."""
         if self.origin and self.origin.asked:
             names = Identifier(self.name), Identifier(self.origin.asked)
-            remarks.insert(0, say("The mutant ran in {}, because {} may not exercise its change.", *names))
+            text = say("The mutant ran in {}, because {} may not exercise its change.", *names)
+            yield Note(NoteKind.REMARK, text)
+        yield from self.notes
+        yield from self.scenario.report_notes(context or self.context)
         if self.is_outdated:
-            remarks.append(OLDER_MODEL)
+            yield Note(NoteKind.REMARK, OLDER_MODEL)
         if self.start is not None:
-            length, trace = len(self.start.actions), self.start.trace.id
-            remarks.append(say("only runs that continue {} after step {} were checked", trace, length))
-        return remarks
+            steps = len(self.start.actions)
+            text = say("only runs that continue {} after step {} were checked", self.start.trace.id, steps)
+            yield Note(NoteKind.REMARK, text)
+
+    def remarks(self) -> list[str]:
+        """Return the sentences that directly follow the verdict, which are ``remarks`` in JSON."""
+        return texts_of(select(self.all_notes(), Output.JSON, [NoteKind.REMARK, NoteKind.SURVIVOR]))
 
     def review(self, violation: Violation | None) -> None:
         """Raise WrongUsage if a declaration that had no effect puts a result in doubt. Warn of any other."""
@@ -253,14 +273,15 @@ class Case:
                 raise WrongUsage(str(ignored))
             warn_without_raising(ignored, stacklevel=1)
 
-    def survival_remark(self, runs: int) -> str:
-        """Return the remark "It also survived in <this scenario>", for the main report of a mutant."""
-        if not runs:
-            return say("It also survived a search of {}.", Identifier(self.name))
-        return say("It also survived in {} (random runs: {}).", Identifier(self.name), f"{runs:,}")
+    def survival_note(self, runs: int) -> Note:
+        """Return the note "It also survived in <this scenario>", for the main report of a mutant."""
+        text = say("It also survived a search of {}.", Identifier(self.name))
+        if runs:
+            text = say("It also survived in {} (random runs: {}).", Identifier(self.name), f"{runs:,}")
+        return Note(NoteKind.SURVIVOR, text)
 
-    def with_remarks(self, *remarks: str) -> "Case":
-        return evolve(self, warnings=(*self.warnings, *remarks))
+    def with_notes(self, *notes: Note) -> "Case":
+        return evolve(self, notes=(*self.notes, *notes))
 
     def __repr__(self) -> str:
         return f"Case(name={self.name!r}, parameters={self.parameters!r}, mutant={self.mutant!r})"
@@ -283,9 +304,8 @@ class Case:
         parameters = self.scenario.to_stored(self.parameters)
         trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
         source = prop.source if prop else None
-        readings = self.scenario.former_readings(parameters)
-        defaults = tuple(name for name in readings if name not in {*self.fixed, *self.ambiguous})
-        return evolve(trace, captions=captions, property_source=source, fixed=self.fixed, defaults=defaults)
+        trace = evolve(trace, captions=captions, property_source=source)
+        return self.choices.written_to(trace, self.scenario)
 
     def without_secondary(self) -> "Case":
         """Return a copy in which violations of `secondary` properties do not stop the search."""
@@ -335,10 +355,10 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
         raise WrongUsage(f"cannot start {name} from {trace.id}; that is a run of {trace.scenario}")
     remember_if_fixed(trace)  # the report names it by its id
     values = {**_recorded_values(scenario, trace), **settings.given}
-    readings = open_readings(trace, scenario, settings.given)
+    ambiguous = Choices.read(trace, scenario, settings.given).ambiguous
     if is_new:  # a search over events has replayed the story already, and compares the verdicts instead
         story = ReplayedStory(run, inherited_properties(story, trace))
-        for parameter, value in readings.items():
+        for parameter, value in ambiguous:
             if value != scenario.with_defaults(values)[parameter]:
                 warn_of_reading(trace, scenario, values, parameter, value)
     settings = evolve(settings, given=values, mutant=settings.mutant or trace.mutant, start_from=story)
@@ -348,7 +368,8 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
         unchecked = [prop for prop in case.without_secondary().checked if prop.source or not story.is_checked]
         start = start_of(run, case.system, unchecked)
         liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
-        return evolve(case, system=start.rest(), liveness=liveness, start=start, ambiguous=tuple(readings))
+        choices = evolve(case.choices, ambiguous=ambiguous)
+        return evolve(case, system=start.rest(), liveness=liveness, start=start, choices=choices)
 
     try:
         return continued_on(scenario)
@@ -375,19 +396,12 @@ def recorded_case(trace: Trace) -> Case:
     """Build the case in which a trace was recorded."""
     scenario = find_scenario(scenario_name(trace.scenario))
     case = make_case(trace.scenario, _recorded_values(scenario, trace), trace.mutant)
-    return evolve(case, ambiguous=tuple(open_readings(trace, scenario, ())))
+    return evolve(case, choices=evolve(case.choices, ambiguous=Choices.read(trace, scenario).ambiguous))
 
 
 def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
     """Return the parameters of a trace, with those that it has fixed at their defaults."""
-    return _with_fixed(scenario, scenario.from_stored(trace.parameters), trace.fixed)
-
-
-def _with_fixed(scenario: Scenario, values: Mapping[str, Any], fixed: Collection[str]) -> Mapping[str, Any]:
-    if not fixed:
-        return values
-    defaults = scenario.with_defaults(values)
-    return {**values, **{name: value for name, value in defaults.items() if name in fixed}}
+    return Choices(trace.fixed).added_to(scenario.from_stored(trace.parameters), scenario)
 
 
 @contextmanager
@@ -512,7 +526,7 @@ def _assemble(
         rule_monitor,
         coverage,
         secondary,
-        fixed=fixed,
+        choices=Choices(fixed),
         origin=origin,
     )
 

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Container, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
-from typing import Any
+from typing import Any, NamedTuple
 
 from attrs import evolve
 
@@ -51,6 +51,20 @@ VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the search in `confirm_vacuity`. It follows random runs, so it must stay short. The figure is
 arbitrary: a larger one detects vacuity in larger models."""
 
+CaseSearch = Callable[[Case, Limits, ProgressCallback], Result]
+"""A search that takes the place of the engine."""
+
+
+class SearchOptions(NamedTuple):
+    """How to run one search. The fields are the arguments of `check` with the same names."""
+
+    limits: Limits = Limits()
+    engine: Engine = Engine()
+    fair: bool = True
+    on_progress: ProgressCallback = ignore_progress
+    never: Collection[str] = ()
+    open_checkpoint: CheckpointOpener | None = None
+
 
 def check(
     scenario: Scenario | str,
@@ -62,7 +76,7 @@ def check(
     on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
     open_checkpoint: CheckpointOpener | None = None,
-    search: Callable[[Case, Limits, ProgressCallback], Result] | None = None,
+    search: CaseSearch | None = None,
     **more: Any,
 ) -> Report:
     """Search every reachable state of a scenario for a property violation.
@@ -83,8 +97,14 @@ def check(
     Raises:
         WrongUsage: A name is unknown, or a value is invalid.
     """
+    options = SearchOptions(limits, engine, fair, on_progress, never, open_checkpoint)
+    return check_case(CaseSettings(scenario, given or {}, **more), options, search)
+
+
+def check_case(settings: CaseSettings, options: SearchOptions, search: CaseSearch | None = None) -> Report:
+    """Like `check`, with typed records in place of its arguments."""
+    limits, engine, fair, on_progress, never, open_checkpoint = options
     deadline = time_limit(limits.seconds)
-    settings = CaseSettings(scenario, given or {}, **more)
     settings = _with_exposing_faults(settings, has_checkpoint=open_checkpoint is not None)
     selection = settings.property
     try:

@@ -18,6 +18,7 @@ from seatrial.checker.trace.library import search_results
 from seatrial.checker.trace.link import is_built_in, is_link
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
@@ -190,8 +191,8 @@ def command_line(verb: str, scenario: str, mutant: str | None, *options: str) ->
 
 def how_to_repeat(
     verb: str, case: Case, given: Mapping[str, object], options: Iterable[tuple[str, object]]
-) -> list[str]:
-    """Return two remarks, a lead-in and the command that repeats a finding in the scenario of `case`.
+) -> list[Note]:
+    """Return a note with the command that repeats a finding in the scenario of `case`.
 
     The list is empty unless seatrial chose that scenario for the mutant, and a command can name the mutant.
     """
@@ -199,7 +200,8 @@ def how_to_repeat(
         return []
     words = [*options_of(case.scenario, given, always=given)]
     words += [word for name, value in options if value is not None for word in (name, str(value))]
-    return [say("To repeat this finding:"), Identifier(command_line(verb, case.name, case.mutant, *words))]
+    command = Identifier(command_line(verb, case.name, case.mutant, *words))
+    return [Note(NoteKind.REMARK, say("To repeat this finding:"), command)]
 
 
 def options_of(

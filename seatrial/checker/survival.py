@@ -6,7 +6,7 @@ from functools import cached_property
 from attrs import field, frozen
 
 from seatrial.checker.trace.file import Trace
-from seatrial.core._caveat import Caveat
+from seatrial.core._note import Note
 from seatrial.core.encoding import Json
 from seatrial.core.incidents import Effect
 from seatrial.support.text import Identifier, joined, say
@@ -103,7 +103,7 @@ class Survival:
     violation: Finding | None = None
     assumptions: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
-    caveats: tuple[Caveat, ...] = ()
+    caveats: tuple[Note, ...] = ()
     explanation: str | None = None
     remedy: str | None = None
     layout: tuple[str, ...] = ()

@@ -8,8 +8,9 @@ from typing import Any
 import click
 from attrs import evolve
 
-from seatrial.checker._phases import modes, run_check
-from seatrial.checker._phases.question import Extent, Listener, Question
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.question import Listener
+from seatrial.checker._phases.request import question_of
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import CheckpointOpener
@@ -36,14 +37,14 @@ from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
+from seatrial.core._note import Output, select, texts_of
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
-from seatrial.registry.modules import is_reference
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.text._answer import Answer
 from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.further import cut_short_warning
 from seatrial.render.text.summary import render_report, summarize
 from seatrial.support.platform import cpu_count
 from seatrial.support.shrinking import keeping_failure
@@ -62,12 +63,6 @@ Exit codes:
 
 REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"})
 """The options that do not affect the search."""
-
-MODE_OPTIONS = frozenset(
-    {"max_states", "max_depth", "max_memory", "time_limit", "engine", "should_deepen", "cluster"}
-    | {"checkpoint", "resume"}
-)
-"""The options with which a user asks for a search of all states, even of a whole cluster."""
 
 
 @click.command(cls=LimitedCommand, epilog=EXIT_CODES)
@@ -165,15 +160,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     """
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj
-    chooses_mode = events is None and _search_options().keys().isdisjoint(MODE_OPTIONS)
-    chooses_mode = chooses_mode and modes.can_choose(model, given)
-    if events is None and not chooses_mode:
-        refuse_events_parameters(given)
-        if categories is not None:
-            raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
     given = with_resumed_model(scenario, given)
-    if not _search_options():
-        refuse_oversized(model, given)
     limits = Limits(
         states=max_states,
         seconds=time_limit,
@@ -181,28 +168,40 @@ def check(  # noqa: PLR0917  # click passes every option by name
         depth=max_depth,
         deadlock=deadlock,
     )
-    search_engine = Engine(engine, workers, symmetry, cluster=cluster)
+    question = question_of(
+        CaseSettings(scenario, given, mutant, property_name, properties, start_from, coverage),
+        deepen=should_deepen,
+        limits=limits,
+        engine=Engine(engine, workers, symmetry, cluster=cluster),
+        never=never,
+        events=events,
+        categories=None if categories is None else read_names(categories),
+        names_engine=is_given("engine"),
+        fair=not no_fairness,
+        open_checkpoint=open_checkpoint,
+        processes=workers if is_given("workers") else cpu_count(),
+    )
+    if not question.may_search_events:
+        refuse_events_parameters(given)
+        if categories is not None:
+            raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
+    if not _search_options():
+        refuse_oversized(model, given)
     if should_deepen:
         _check_deepen_options(open_checkpoint, start_from)
     if events is not None:
         _check_event_options(engine, should_deepen=bool(should_deepen))
-        should_deepen = False
-    if chooses_mode and workers > 1:
+    if question.chooses_mode and workers > 1:
         print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))
-    is_own_mutant = is_reference(mutant)
-    extent = _extent(
-        should_deepen=should_deepen, by_default=is_own_mutant and not (given or start_from or open_checkpoint)
-    )
-    deepens = extent in {Extent.DEFAULT_DEEPENING, Extent.REQUESTED_DEEPENING}
     has_limit = max_states or max_depth or time_limit
     is_planned = (
         has_limit
         or open_checkpoint
         or cluster
-        or deepens
-        or chooses_mode
+        or question.extent.deepens
+        or question.chooses_mode
         or is_routine(model, given, _search_options())
     )
     advice = quicker_commands(model, given, _search_options())
@@ -216,22 +215,6 @@ def check(  # noqa: PLR0917  # click passes every option by name
         def on_search_end(result: Result, is_first: bool) -> None:  # noqa: FBT001  # a callback
             forecast.end_search(result.seconds, will_restart=result.stop is not None and is_first)
 
-        question = Question(
-            settings=CaseSettings(scenario, given, mutant, property_name, properties, start_from, coverage),
-            extent=extent,
-            limits=limits,
-            first_limits=limits,
-            engine=search_engine,
-            never=never,
-            events=events,
-            categories=None if categories is None else read_names(categories),
-            fair=not no_fairness,
-            open_checkpoint=open_checkpoint,
-            chooses_mode=chooses_mode,
-            may_reduce=not (is_given("engine") or open_checkpoint or cluster or start_from),
-            may_reduce_first=not deepens,
-            processes=workers if is_given("workers") else cpu_count(),
-        )
         listener = Listener(
             on_search_start=on_search_start,
             on_progress=show_progress if is_planned else forecast,
@@ -240,37 +223,6 @@ def check(  # noqa: PLR0917  # click passes every option by name
         )
         report = run_check(question, listener)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
-    _publish_report(
-        report,
-        form,
-        output,
-        language,
-        verbose=verbose,
-        coverage=coverage,
-        can_resume=can_resume,
-    )
-    _print_notices(
-        report, workers, is_bare_trace=form in TRACE_FORMATS and output is None, can_resume=can_resume
-    )
-    return INTERRUPTED if shrinking.is_interrupted else report.exit_code
-
-
-def _extent(*, should_deepen: bool | None, by_default: bool) -> Extent:
-    if should_deepen is None:
-        return Extent.DEFAULT_DEEPENING if by_default else Extent.FURTHER_SEARCHES
-    return Extent.REQUESTED_DEEPENING if should_deepen else Extent.ONE_SEARCH
-
-
-def _publish_report(
-    report: Report,
-    form: str | None,
-    output: Path | None,
-    language: str | None,
-    *,
-    verbose: bool,
-    coverage: bool,
-    can_resume: bool,
-) -> None:
     answer = answer_of(report, is_saved=output is not None)
     if can_resume:  # a notice says how
         answer = evolve(answer, next_step=None)
@@ -278,16 +230,21 @@ def _publish_report(
     text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
     summary = None if verbose or coverage else partial(summarize, report, language=chosen, answer=answer)
     publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
+    is_bare_trace = form in TRACE_FORMATS and output is None
+    _print_notices(report, answer, workers, is_bare_trace=is_bare_trace, can_resume=can_resume)
+    return INTERRUPTED if shrinking.is_interrupted else report.exit_code
 
 
-def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_resume: bool) -> None:
+def _print_notices(
+    report: Report, answer: Answer, workers: int, *, is_bare_trace: bool, can_resume: bool
+) -> None:
     if is_bare_trace and report.violated_without_mutant:
         print_error(
             f"the mutant {report.case.mutant} always agreed with the correct rule, "
             "so it did not cause this trace"
         )
-    if warning := cut_short_warning(report):
-        print_error(warning if report.result.method or report.survival else f"{warning}, or pass --no-deepen")
+    for text in texts_of(select(answer.notes, Output.NOTICE)):
+        print_error(text)
     if workers > 1 and report.result.method and not report.other_searches:
         print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
     if can_resume:

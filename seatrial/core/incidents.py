@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Generic, Literal, Protocol, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 
@@ -194,9 +194,9 @@ class FailureModel(Protocol):
         """Return lines for the report that say what the answer assumes, and what the search leaves out."""
 
     @classmethod
-    def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Caveat]:
+    def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Note]:
         """Return the items of `assumptions`."""
-        return [Caveat(CaveatKind.ASSUMPTION, line) for line in cls.assumptions(values, is_new=is_new)]
+        return [Note(NoteKind.ASSUMPTION, line) for line in cls.assumptions(values, is_new=is_new)]
 
     @staticmethod
     def diagnose(

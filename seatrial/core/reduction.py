@@ -8,6 +8,7 @@ from attrs import Factory, define, field, frozen
 
 from seatrial.core.property import Property
 from seatrial.core.system import Action, System
+from seatrial.support.text import say
 
 RandomSource = Random
 """The checker seeds it. A scenario creates none of its own."""
@@ -67,6 +68,7 @@ class Reduction:
         is_main: Whether it takes the place of the first search.
         is_restricted: Whether it has a bound that is no parameter, which the description names.
         bounds: For reports, the bounds that replace a parameter or add to them. None is no limit.
+        name: A noun phrase for it, as the subject of a sentence.
     """
 
     engine: str
@@ -75,3 +77,4 @@ class Reduction:
     is_main: bool = False
     is_restricted: bool = False
     bounds: Mapping[str, int | None] = field(factory=dict, hash=False)
+    name: str = field(default=say("a reduced search"), kw_only=True)

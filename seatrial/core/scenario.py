@@ -2,13 +2,15 @@
 
 # ruff: noqa: ARG002  # default implementations of hooks ignore their arguments
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
+from seatrial._compat.report_hooks import ReportHooks
 from seatrial._compat.stored_names import current_property, with_current_keys
 from seatrial.core._exposure import Exposure
+from seatrial.core._note import Note, ReportContext
 from seatrial.core.console import Console
 from seatrial.core.encoding import Json
 from seatrial.core.errors import IgnoredDeclaration, WrongUsage, check_tuple, unknown_name
@@ -344,7 +346,7 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     apart="independent_properties",
 )
 @frozen(repr=False)
-class Scenario:
+class Scenario(ReportHooks):
     """A parameterized system with the properties that it must satisfy.
 
     Args:
@@ -435,10 +437,6 @@ class Scenario:
         """Return the scenarios in which a check of this one tries a mutant, in order."""
         return (self,)
 
-    def survivor_remarks(self, mutant: str) -> Sequence[str]:
-        """Return remarks for a mutant that passed, naming the features that this scenario left out."""
-        return ()
-
     def exposures(self) -> Mapping[str, Exposure]:
         """Return, by name, how random runs find some mutants. Those of other scenarios are listed too."""
         return {}
@@ -464,6 +462,10 @@ class Scenario:
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
         """Return the parameters of each cluster size for sampled runs, except those the user has `given`."""
         return ()
+
+    def describe_groups(self, groups: Sequence[Mapping[str, int]]) -> str | None:
+        """Return a phrase for the sizes among some `sampled_groups`, if they have any."""
+        return None
 
     def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
         """Return the searches with a `reduction` that suit these parameter values."""
@@ -529,21 +531,9 @@ class Scenario:
         """Return a weakness that follows from the user's parameters alone. ``check`` prints it first."""
         return None
 
-    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:
-        """Return additional lines for the report. Called after the search."""
-        return ()
-
-    def describe_scope(self, parameters: Mapping[str, Any], mutant: str | None = None) -> Sequence[str]:
-        """Return lines for a text report on what is modelled, and then on what is not checked.
-
-        A line may be a command that checks an omission. Include `mutant` in that command, so that it checks
-        the mutated rules.
-        """
-        return ()
-
-    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
-        """Return sentences that keep a check without a violation from being misread."""
-        return ()
+    def report_notes(self, context: ReportContext) -> Iterable[Note]:
+        """Return the scenario's notes for a report, such as its model and its omissions, after a search."""
+        return self._notes_from_hooks(context)
 
     def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
         """Return the witnesses, properties and action kinds that cannot occur at this size."""

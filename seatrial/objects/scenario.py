@@ -12,6 +12,7 @@ from attrs import frozen
 
 from seatrial.core import system as core
 from seatrial.core._argument import Argument
+from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import IgnoredDeclaration, ModelError, WrongUsage, unknown_name
 from seatrial.core.interpreter import require_tested_python
@@ -373,22 +374,19 @@ class _Compiled(CoreScenario):
         required = set(self.action_kinds or ["deliver", ANY_ACTION]) - super().not_required(values)
         return self.not_required(values) - required
 
-    def remarks(self, parameters: Mapping[str, Any]) -> Sequence[str]:  # noqa: ARG002  # compiled for them
-        return [
-            say("{} was not checked: it has no possible argument, such as another process", Identifier(kind))
-            for kind in self.impossible_kinds
-        ]
-
-    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:  # noqa: ARG002  # as above
-        hints = []
-        if not self.action_kinds and not has_moved:
-            hints.append(
-                say("No method is an action. Put @may above each one that a process can start by itself.")
+    def report_notes(self, context: ReportContext) -> Iterator[Note]:
+        yield from super().report_notes(context)
+        for kind in self.impossible_kinds:
+            text = say(
+                "{} was not checked: it has no possible argument, such as another process", Identifier(kind)
             )
+            yield Note(NoteKind.REMARK, text)
+        if not self.action_kinds and not context.has_moved:
+            text = say("No method is an action. Put @may above each one that a process can start by itself.")
+            yield Note(NoteKind.CONCLUSION, text)
         if not self.has_property:
             decorator = Identifier(f"@{getattr(self.source.make, '__name__', 'SCENARIO')}.always")
-            hints.append(say("To declare a property, put {} above a function.", decorator))
-        return hints
+            yield Note(NoteKind.CONCLUSION, say("To declare a property, put {} above a function.", decorator))
 
     def stored_payload(self, message: Json) -> Json:
         match message:

@@ -1,11 +1,12 @@
 """Derive scenarios such as ``raft@etcd``, which replace the model's servers with real nodes."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from copy import copy
 from functools import cache
 
 from attrs import evolve, field, frozen
 
+from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, Values
 from seatrial.core.process import Message
@@ -111,8 +112,13 @@ class RealScenario(Scenario):
             evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
         )
 
-    def remarks(self, parameters: Values) -> Sequence[str]:
-        """Return report notes on coverage gaps, the implementation and the number of driver requests."""
+    def report_notes(self, context: ReportContext) -> Iterator[Note]:
+        for text in self._describe_driver(context.parameters):
+            yield Note(NoteKind.REMARK, text)
+        yield from super().report_notes(context)
+
+    def _describe_driver(self, parameters: Values) -> Sequence[str]:
+        """Return sentences on coverage gaps, the implementation and the number of driver requests."""
         capacity = parameters["in-flight"]
         over_capacity = [] if capacity is None else [f"more than {capacity} messages at once"]
         untried = ", ".join(

@@ -56,7 +56,8 @@ class Story(Cluster):
         story = object.__new__(cls)
         settings = CaseSettings(case.scenario, {}, case.mutant, name=case.name)
         story._begin(case.scenario, settings, given_parameters(case))  # our own class
-        story._run.given = evolve(story._run.given, ambiguous=case.ambiguous)
+        choices = evolve(story._run.given.choices, ambiguous=case.choices.ambiguous)
+        story._run.given = evolve(story._run.given, choices=choices)
         return story
 
     @classmethod

@@ -1,6 +1,5 @@
 """The sampled searches that follow the examples of a `Fuzz` test."""
 
-from functools import partial
 from itertools import chain
 from pathlib import Path
 
@@ -13,7 +12,7 @@ from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.search._stop import CTRL_C
-from seatrial.core.view import warn_without_raising
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Model, Models
@@ -57,7 +56,7 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
     if not finding.is_unsafe and fuzz.recovery_steps is None:
         lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
-    warn_without_raising("\n".join(lines), 1)
+    coverage.notes.append(Note(NoteKind.WARNING, "\n".join(lines), outputs=Output.WARNING))
 
 
 def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
@@ -67,7 +66,7 @@ def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: floa
     related = try_related(
         models.sizes.settings,
         lambda settings: build_case(evolve(settings, given=given, is_random=False)),
-        partial(warn_without_raising, stacklevel=1),
+        lambda note: coverage.notes.append(Note(NoteKind.WARNING, note.text, outputs=Output.WARNING)),
     )
     for case in chain([model.case], related):
         samples = sample(

@@ -52,7 +52,11 @@ ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
 def row_of(stats: Statistics) -> Row:
     """Return the row for the statistics of a `Fuzz` test."""
     series = [stats, *(stats[key] for key in ("wide", "steered") if key in stats)]
-    notes = [*_describe_recoveries([stats]), *filter(None, [stats.get("mutated rule")])]
+    notes = [
+        *_describe_recoveries([stats]),
+        *filter(None, [stats.get("mutated rule")]),
+        *stats.get("notes", ()),
+    ]
     if stats.get("inconclusive"):
         notes.append(_count_recoveries([stats]))
     unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
@@ -193,6 +197,7 @@ def _describe_scope(group: Group) -> Iterator[str]:
         yield f"faults that were off: {', '.join(off)}"
     yield from _describe_recoveries(group)
     yield from dict.fromkeys(stats["mutated rule"] for stats in group if "mutated rule" in stats)
+    yield from _names(group, "notes")
 
 
 def _describe_recoveries(group: Group) -> Iterator[str]:

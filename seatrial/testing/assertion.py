@@ -1,6 +1,5 @@
 """`seatrial.check`: run an exhaustive search as an assertion in a test."""
 
-import warnings
 from collections.abc import Collection, Iterable, Mapping
 from contextlib import suppress
 from typing import Any
@@ -8,8 +7,8 @@ from typing import Any
 from attrs import evolve
 
 from seatrial._compat.reports import spelled_as_asked
-from seatrial.checker._phases import modes, run_check
-from seatrial.checker._phases.question import Extent, Question
+from seatrial.checker._phases import run_check
+from seatrial.checker._phases.request import PYTHON_SECONDS, question_of
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
 from seatrial.checker.narration.narrator import narrate
@@ -23,7 +22,7 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import warn_if_outdated
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage, unknown_name
+from seatrial.core.errors import CheckFailed, WrongUsage, unknown_name
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
@@ -33,12 +32,11 @@ from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
-from seatrial.render.text._check_answer import answer_of, sampling_warning
-from seatrial.render.text.further import cut_short_warning
-from seatrial.render.text.report import NO_PROPERTY
+from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import render_report
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.text import say
+from seatrial.testing._warnings import warn_of
 
 RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The keyword arguments of `check` that are not scenario parameters."""
@@ -48,7 +46,7 @@ class _Default(int):
     """An integer whose type marks it as a default, to tell it from the same number that a caller passes."""
 
 
-FIRST_SECONDS = _Default(60)
+FIRST_SECONDS = _Default(PYTHON_SECONDS)
 TOTAL_SECONDS = 600
 """The default limits. With added properties, further searches can take 30 times as long as the first."""
 
@@ -123,25 +121,25 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
         parameters["deepen"] = deepen
         deepen = None if deepen else False
-    has_limit = not isinstance(seconds, _Default) or deepen is not None
-    chooses_mode = (
-        not has_limit and parameters.get("events") is None and modes.can_choose(resolved, parameters)
-    )
-    events, categories = _pop_event_options(resolved, parameters, chooses_mode=chooses_mode)
-    extent = _extent(deepen=deepen, has_one_search=events is not None or start_from is not None)
+    events, categories = _pop_event_options(resolved, parameters)
     try:
-        with deadline, parameter_values(resolved, parameters) as values:
-            question = Question(
-                settings=CaseSettings(scenario, values, mutant, target, properties, start_from),
-                extent=extent,
+        with parameter_values(resolved, parameters) as values:
+            question = question_of(
+                CaseSettings(scenario, values, mutant, target, properties, start_from),
+                deepen=deepen,
                 limits=Limits(seconds=requested_seconds),
-                first_limits=Limits(seconds=seconds if events is None else requested_seconds),
                 engine=Engine(symmetric=symmetry),
                 never=never,
                 events=events,
                 categories=categories,
-                chooses_mode=chooses_mode,
+                lifts_time_limit=seconds is None,
+                is_from_python=True,
             )
+        if not question.may_search_events:
+            _refuse_event_options(resolved, parameters, categories)
+        if deepen and not question.extent.deepens:
+            warn_without_raising("deepen=True has no effect with events or start_from; remove it", 3)
+        with deadline, parameter_values(resolved, parameters):  # which spells options as keywords in errors
             report = run_check(question)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
@@ -152,7 +150,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         cause = cause_of(case.scenario, case.system, violation) if violation else None
         raise CheckFailed(_failure_message(report), report) from cause
     if target is None:
-        _warn_of_gaps(report, extent, parameters)
+        warn_of(answer_of(report).notes, report.case.name, stacklevel=3)
     elif not _is_violated(report, target):
         raise CheckFailed(
             f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
@@ -160,35 +158,24 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     return spelled_as_asked(report, violates)
 
 
-def _pop_event_options(
-    resolved: Scenario, parameters: dict[str, Any], *, chooses_mode: bool
-) -> tuple[int | None, list[str] | None]:
+def _pop_event_options(resolved: Scenario, parameters: dict[str, Any]) -> tuple[int | None, list[str] | None]:
     """Remove ``events`` and ``categories`` from the parameters of a whole cluster, and return them."""
     __tracebackhide__ = True
     is_cluster = resolved.failure_model() is not None
     events = parameters.pop("events", None) if is_cluster else None
     categories = parameters.pop("categories", None) if is_cluster else None
-    has_events = events is not None or chooses_mode
-    if not has_events:
-        refuse_without_events(resolved.parameters, parameters)
     if categories is None:
         return events, None
-    if not has_events:
-        raise WrongUsage("categories selects the failures of a search with events; add events=1")
     if not isinstance(categories, Iterable):
         raise WrongUsage(f'invalid categories: {categories!r}; pass their names, such as ["host"]')
     return events, read_names(categories) if isinstance(categories, str) else list(categories)
 
 
-def _extent(*, deepen: bool | None, has_one_search: bool) -> Extent:
-    """Return which searches `check` runs for its `deepen` argument. `has_one_search` overrides that."""
-    if has_one_search:
-        if deepen:
-            warn_without_raising("deepen=True has no effect with events or start_from; remove it", 4)
-        return Extent.ONE_SEARCH
-    if deepen is None:
-        return Extent.FURTHER_SEARCHES
-    return Extent.REQUESTED_DEEPENING if deepen else Extent.ONE_SEARCH
+def _refuse_event_options(resolved: Scenario, parameters: Mapping[str, Any], categories: object) -> None:
+    """Raise WrongUsage for an argument that only a search over events reads."""
+    refuse_without_events(resolved.parameters, parameters)
+    if categories is not None:
+        raise WrongUsage("categories selects the failures of a search with events; add events=1")
 
 
 def _is_violated(report: Report, target: str) -> bool:
@@ -197,26 +184,6 @@ def _is_violated(report: Report, target: str) -> bool:
     is_goal = report.survival is not None and target in report.survival.goals
     names = [target] if is_goal else [prop.name for prop in find_properties(report.case.scenario, target)]
     return any(statuses.get(name) == "violated" for name in names)
-
-
-def _warn_of_gaps(report: Report, extent: Extent, parameters: Mapping[str, Any]) -> None:
-    """Warn the caller of `check` if a pass covers less than it seems to."""
-    name = report.case.name
-    if not report.case.scenario.has_property:
-        warnings.warn(f"{name}: {NO_PROPERTY}", ModelWarning, stacklevel=4)
-    if extent is Extent.REQUESTED_DEEPENING and report.deepened is None:
-        warn_without_raising(f"{name}: deepen=True found nothing to deepen; set other parameters yourself", 4)
-    if report.survival and parameters.get("zones") == 1:
-        warn_without_raising("with one zone, its loss is not checked; it would stop everything", 4)
-    for lapse in report.survival.lapses if report.survival else ():
-        warn_without_raising(f"{name}: {lapse}", 4)
-    if gap := sampling_warning(report):
-        warn_without_raising(f"{name}: {gap}", 4)
-    if report.samples and report.samples.finding:
-        warn_without_raising(f"{name}: {' '.join(report.case.warnings)}", 4)
-    if warning := cut_short_warning(report):
-        alternative = "first_nodes" if report.survival else "deepen=False"
-        warnings.warn(f"{warning}, or pass {alternative}", ModelWarning, stacklevel=4)
 
 
 def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:

@@ -11,6 +11,7 @@ from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.core._note import CAVEATS, Note, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.registry.catalogue import property_name
@@ -63,6 +64,7 @@ class Coverage:
         samples: The results of the sampled searches, which try other sizes.
         sampled_scenarios: The names of the scenarios that those searches ran.
         survivor: The calls of the mutated rule, if all runs passed.
+        notes: The notes for the test's warnings and for pytest's summary.
     """
 
     def __init__(self, models: Models) -> None:
@@ -75,6 +77,7 @@ class Coverage:
         self.samples: Samples | None = None
         self.sampled_scenarios: list[str] = []
         self.survivor: RuleCalls | None = None
+        self.notes: list[Note] = []
         self._faults_off: list[list[str]] = []
         self._taken, self._recoveries = Counter[str](), Counter[bool]()
         self._reached: set[str] = set()
@@ -104,6 +107,7 @@ class Coverage:
         """Record the coverage of a finished run, and add it to the totals of its series."""
         case = model.case
         if model.size not in series.sizes:
+            self.notes += [note for note in case.all_notes() if note not in self.notes]
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
@@ -213,6 +217,7 @@ class Coverage:
             "recovery goals": {key: sorted(names - self._violated) for key, names in self._goals.items()},
             "allows outages": case.scenario.failure_model() is not None,
             "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
+            "notes": without_templates(texts_of(select(self.notes, Output.SUMMARY, CAVEATS))),
         }
         return {
             "scenario": name,

@@ -70,6 +70,7 @@ from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import warn_of_stray_checks
+from seatrial.testing._warnings import warn_of
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
@@ -299,6 +300,7 @@ class _Runner:
             type(self._test).fuzzed = self._coverage.statistics()
             models.release()
             wide.release()
+        warn_of(self._coverage.notes, models.sizes.scenario.name, stacklevel=1)
         self._coverage.assert_reached()
 
     def _effort(self) -> float:

@@ -12,7 +12,7 @@ from console import run_in_process
 from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
 from seatrial.checker.case import recorded_case
 from seatrial.checker.start import recorded_run
-from seatrial.checker.trace._readings import open_readings
+from seatrial.checker.trace._choices import Choices
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import named_traces
 from seatrial.checker.trace.recent import remember
@@ -149,7 +149,7 @@ def test_a_run_that_continues_an_old_story_is_still_ambiguous(tmp_path):
 
 def test_a_given_capacity_leaves_the_health_check_open(tmp_path):
     trace = evolve(load(old_story("proxy_asks_readyz", tmp_path)), fixed=("capacity",))
-    assert ["health-check"] == list(open_readings(trace, find_scenario(STACKED), ()))
+    assert ["health-check"] == list(dict(Choices.read(trace, find_scenario(STACKED)).ambiguous))
 
 
 def test_a_new_story_with_the_same_id_does_not_end_the_warning(tmp_path, monkeypatch):
@@ -173,7 +173,9 @@ def test_the_id_in_a_report_warns_if_it_opens_the_story_with_a_given_capacity(tm
 
 def test_no_built_in_story_is_ambiguous():
     traces = [load(file) for file in named_traces().values()]
-    assert [] == [trace.id for trace in traces if open_readings(trace, find_scenario(trace.scenario), ())]
+    assert [] == [
+        trace.id for trace in traces if Choices.read(trace, find_scenario(trace.scenario)).ambiguous
+    ]
 
 
 def test_random_runs_name_an_open_setting(tmp_path, capsys):

@@ -114,7 +114,7 @@ def test_a_spent_budget_leaves_one_more_run_and_a_caveat(capsys):
         report = check(planning(total))
     assert LAST + 1 == report.result.states
     assert capsys.readouterr().out.count("run") < 5 * LAST
-    [caveat] = [caveat for caveat in answer_of(report).caveats if caveat.kind.value == "set-orders"]
+    [caveat] = [caveat for caveat in answer_of(report).notes if caveat.kind.value == "set-orders"]
     assert line in caveat.text
     assert "compare_all_orders=True" in caveat.text
 

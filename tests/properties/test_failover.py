@@ -1,6 +1,7 @@
 """``kubernetes-failover`` fails without each thing that a failover needs. The manifest pins that it holds."""
 
 import pytest
+from searches import scope_lines
 
 from seatrial import Cluster
 from seatrial.checker.check import check
@@ -45,5 +46,5 @@ def test_standby_binds_the_pod_that_the_leader_left_pending():
 
 
 def test_report_states_the_timing_assumptions():
-    _, assumptions = FAILOVER.describe_scope({})
+    _, assumptions = scope_lines(FAILOVER, {})
     assert "leases that expire and requests that time out while cp1 is up" in assumptions

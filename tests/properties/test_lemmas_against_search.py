@@ -7,11 +7,11 @@ from itertools import combinations_with_replacement
 
 import pytest
 import z3
+from searches import check_sequences
 
 from seatrial import Cluster, NotPossible
 from seatrial.checker.case import make_case
 from seatrial.checker.sequences import graph_of
-from seatrial.checker.sequences.search import check_sequences
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas import placement, replacement, topology
 

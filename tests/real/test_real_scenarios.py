@@ -103,7 +103,7 @@ def test_etcd_is_safe_and_conforms() -> None:
     assert ("holds", 31_318, 84_351) == (report.verdict, report.result.states, report.result.transitions)
     assert {"is it safe?": "yes", "is it the model?": "yes"} == report.answers()
     assert {"holds"} == set(report.property_statuses().values())
-    untried, _, remark = report.case.scenario.remarks(report.case.parameters)
+    untried, _, remark = report.case.remarks()
     assert untried.startswith("not tried: more than 3 messages at once, crashes, losses, ")
     assert remark.startswith("real code: go.etcd.io/raft/v3 v3.7.0; 300 node states, ")
 

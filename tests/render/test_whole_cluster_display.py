@@ -3,6 +3,8 @@
 from itertools import combinations, product
 from random import Random
 
+from searches import scope_lines
+
 from seatrial import Cluster, replay
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.runs import states_of
@@ -65,7 +67,7 @@ def test_an_isolated_external_member_marks_the_api_servers():
 
 
 def test_control_planes_and_spares_are_not_counted_as_workers():
-    modelled = FULL_CLUSTERS[0].describe_scope({"workers": 2, "spare-hosts": 1})[0]
+    modelled = scope_lines(FULL_CLUSTERS[0], {"workers": 2, "spare-hosts": 1})[0]
     assert "3 control-plane nodes with stacked etcd, a load balancer and 2 worker nodes" in modelled
     assert "spare hosts: 1" in modelled
     assert "down from the start" not in modelled

@@ -5,6 +5,7 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 from picture_files import picture_svg
+from searches import scope_lines
 
 from seatrial.checker.case import make_case
 from seatrial.core.console import Call
@@ -68,7 +69,7 @@ def test_other_endpoints_are_in_no_zone(endpoint, name, note):
 
 
 def test_a_compact_cluster_is_described_without_workers():
-    line = STACKED.describe_scope({"workers": 0})[0]
+    line = scope_lines(STACKED, {"workers": 0})[0]
     assert line.startswith("modelled: 3 control-plane nodes with stacked etcd and a load balancer;")
     assert "the control-plane nodes run the pods" in line
 
@@ -79,4 +80,4 @@ def test_a_compact_cluster_is_described_without_workers():
 )
 def test_the_endpoint_is_described(endpoint, phrase):
     layout = layout_of(STACKED.with_defaults(STACKED.complete({"api-endpoint": endpoint})))
-    assert phrase in modelled(layout.spec, endpoint=layout.endpoint)
+    assert phrase in modelled(layout.spec, endpoint=layout.endpoint)[0].text

@@ -4,11 +4,11 @@ from collections import Counter
 from itertools import product
 
 import pytest
+from searches import check_sequences
 
 from seatrial import CheckFailed, Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits
-from seatrial.checker.sequences.search import check_sequences
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements

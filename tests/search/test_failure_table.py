@@ -8,19 +8,19 @@ from functools import partial
 
 import pytest
 from attrs import evolve
+from searches import check_sequences
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.reading import fields_read
-from seatrial.checker.sequences.search import check_sequences
 from seatrial.checker.trace.file import serialize
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import proxy_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.render.text.further import cut_short_warning
+from seatrial.render.text.further import cut_short_notes
 from seatrial.scenarios.kubernetes.whole import timers
 from seatrial.scenarios.kubernetes.whole.settled_key import COARSE_FIELDS, coarse_key
 
@@ -340,7 +340,7 @@ def test_a_limit_that_suffices_for_one_placement_still_does():
     report = search(layout, limits=Limits(states=one.result.states + 1))
     assert "holds" == report.verdict
     assert "UNFINISHED" in str(report)
-    assert "differ only in names" in cut_short_warning(report)
+    assert "differ only in names" in next(cut_short_notes(report)).text
     assert search(layout).cut_short_by is None
 
 

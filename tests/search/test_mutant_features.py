@@ -17,6 +17,7 @@ from seatrial.checker.case import CaseSettings, build_case, follow_mutant, make_
 from seatrial.checker.check import check as search
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.cli.help import help_data
+from seatrial.core._note import ReportContext, texts_of
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
 from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft
@@ -217,7 +218,8 @@ def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
         if preset in {"raft", "raft-faults", "raft-partition"}:
             assert is_tested, entry.name
         elif not is_tested:
-            remarks = " ".join(scenario.survivor_remarks(entry.name))
+            context = ReportContext(scenario.complete({}), entry.name, is_survivor=True)
+            remarks = " ".join(texts_of(scenario.report_notes(context)))
             assert scenario.summary in remarks
             assert "seatrial check raft." in remarks
 

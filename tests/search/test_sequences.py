@@ -6,6 +6,7 @@ from operator import attrgetter
 
 import pytest
 from cluster_properties import a_pod_is_running, hosts_are_up, replicas_are_spread
+from searches import check_sequences as search
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.case import make_case
@@ -13,7 +14,6 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
-from seatrial.checker.sequences.search import check_sequences as search
 from seatrial.checker.sequences.search import explore, merging_for
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay

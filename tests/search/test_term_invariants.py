@@ -9,7 +9,7 @@ from attrs import evolve
 
 from seatrial import check
 from seatrial.checker._phases import reduced
-from seatrial.checker._phases.run import options_for
+from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check as search_once
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
@@ -236,7 +236,9 @@ def no_lucky_runs(monkeypatch):
 
 
 def by_terms(function, **given):
-    return search_once("raft", {"in-flight": None, **given}, properties=[function], **options_for(CONTESTED))
+    return search_once(
+        "raft", {"in-flight": None, **given}, properties=[function], search=search_with(CONTESTED)
+    )
 
 
 @pytest.mark.parametrize("function", [*OF_EACH_SERVER, *OF_LOGS, *OTHERS, lambda cluster: True])

@@ -9,7 +9,7 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, check, replay
-from seatrial.checker._phases.run import options_for
+from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check as search_once
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.scenario import FurtherSearch
@@ -31,7 +31,7 @@ def short_search_for_a_cited_trace(monkeypatch):
 
 def by_terms(mutant=None, name="raft", given=(), **options):
     return search_once(
-        name, {"in-flight": None, **dict(given)}, mutant=mutant, **options, **options_for(CONTESTED)
+        name, {"in-flight": None, **dict(given)}, mutant=mutant, **options, search=search_with(CONTESTED)
     )
 
 
@@ -343,4 +343,4 @@ def test_an_interruption():
 
 def test_an_error_in_a_reduction_is_a_doubt():
     reduction = evolve(CONTESTED, explore=lambda _: 1 / 0)
-    assert "ZeroDivisionError" in search_once("raft", **options_for(reduction)).result.doubt
+    assert "ZeroDivisionError" in search_once("raft", search=search_with(reduction)).result.doubt

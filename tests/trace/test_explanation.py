@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 from click.testing import CliRunner
+from searches import scope_lines
 
 from seatrial import CheckFailed, Cluster
 from seatrial.checker.case import make_case
@@ -194,7 +195,7 @@ def test_a_python_model_has_no_scope():
 
 def scope_of(name, given):
     scenario = next(scenario for scenario in SCENARIOS if scenario.name == name)
-    return scenario.describe_scope(scenario.complete(given))
+    return scope_lines(scenario, scenario.complete(given))
 
 
 @pytest.mark.parametrize(
@@ -275,7 +276,7 @@ def test_verbose_is_never_ignored(options):
 )
 def test_the_scope_has_every_node_and_fault(name, phrase):
     case = make_case(f"kubernetes-{name}", {})
-    assert phrase in case.scenario.describe_scope(case.parameters)[0]
+    assert phrase in scope_lines(case.scenario, case.parameters)[0]
 
 
 @pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from console import SUPPORT_DIR as SUPPORT
 from console import CliResult
+from searches import scope_lines
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import search_case
@@ -121,7 +122,7 @@ def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_
     script.Refuses = type("Refuses", (Kubernetes,), {})
     monkeypatch.setitem(sys.modules, "__main__", script)
     monkeypatch.chdir(tmp_path)
-    *_, command = find_scenario("kubernetes-stacked").describe_scope({}, "__main__:Refuses")
+    *_, command = scope_lines(find_scenario("kubernetes-stacked"), {}, "__main__:Refuses")
     assert "seatrial check kubernetes-stacked --events 1 --mutant script.py:Refuses" == command
     simulation = command_line("simulate", "raft", "__main__:Refuses")
     assert "seatrial simulate raft --mutant script.py:Refuses" == simulation
@@ -129,7 +130,7 @@ def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_
 
 def test_no_command_is_suggested_for_a_mutant_that_cannot_be_imported():
     mutant = LocalName.of(type("Refuses", (Kubernetes,), {}), "Refuses")
-    *_, advice = find_scenario("kubernetes-external").describe_scope({"control-planes": 2}, mutant)
+    *_, advice = scope_lines(find_scenario("kubernetes-external"), {"control-planes": 2}, mutant)
     settings = "seatrial check kubernetes-external --control-planes 2 --events 1"
     assert f"call check() with the same mutant, and the settings of {settings}" == advice
 

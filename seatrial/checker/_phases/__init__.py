@@ -10,13 +10,14 @@ runs, which also check that the group recovers, come next. With a mutant of the 
 until a minute has passed.
 
 The first search may turn out to be large, and a simple bug should not have to wait for it. `first.search`
-then *postpones* it, and `Known.is_early` is true: the phases that look for such bugs run with a share of the
-time limit, and those that need the first search's result return their argument. The list is then run again,
-and `first.search` finishes that search. `Searches` keeps the results, so that none is repeated.
+then *postpones* it, and `EARLY_PHASES` look for such bugs with a share of the time limit. If they find none,
+`first.search` runs again and finishes that search. `Searches` keeps the results, so that none is repeated.
 
 To add a phase, write such a function in a module of this package, and give it a place in `PHASES`.
 """
 
+from collections.abc import Callable, Sequence
+from itertools import cycle
 from time import monotonic
 
 from attrs import evolve
@@ -42,17 +43,29 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import time_limit
 
+Phase = Callable[[Question, Known], Known]
+
+
+def _search_first(question: Question, known: Known) -> Known:
+    """Run the first search. If it is postponed, run `EARLY_PHASES` until one of them has an answer."""
+    known = first.search(question, known)
+    for phase in cycle(EARLY_PHASES):
+        result = known.report.result
+        if not known.is_postponed or result.violated or result.interrupted:
+            break
+        known = _run_phases(question, known, [phase])
+    return known
+
+
 PHASES = (
     # The search that the user has asked for. Only this one can make a check VACUOUS.
-    first.search,
+    _search_first,
     # If it started from a story that is ambiguous: the same search with the story's other meaning.
     readings.compare,
     # With a time limit: the further searches below, until half of the time has passed.
     further.search_until_halfway,
-    # Random runs, if the time may run out before their turn: with a time limit, or if the first is postponed.
-    sampled.sample_early,
-    # If the first search is postponed: the same search with fewer servers.
-    smaller.search,
+    # With a time limit: random runs, because the time may run out before their turn.
+    sampled.sample_halfway,
     # The scenario's further searches, which cover what the bounds of the first leave out.
     further.search,
     # After a violation: a plain breadth-first search with the user's bounds, for the shortest trace.
@@ -65,9 +78,21 @@ PHASES = (
     deepened.search,
     # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
     progress.check,
-    # Remarks: the command that repeats a related scenario's finding, or what a surviving mutant was spared.
+    # Notes: the command that repeats a related scenario's finding, or what a surviving mutant was spared.
     advice.add,
 )
+
+EARLY_PHASES = (
+    # Random runs at the user's size.
+    sampled.sample_early,
+    # The first search with a smaller group.
+    smaller.search,
+    # The scenario's further searches.
+    further.search_early,
+    # The first search in full. If a reduction gives no verdict, the engine's search may be postponed too.
+    first.search,
+)
+"""The phases that run while the first search is postponed."""
 
 PHASES_WITHOUT_MODE = (
     # All states within a small budget, if the options might let that search finish or find a violation.
@@ -90,12 +115,14 @@ def run_check(question: Question, listener: Listener = Listener()) -> Report:  #
     question = evolve(question, settings=follow_mutant(question.settings))
     deepening_deadline = time_limit(question.limits.seconds or deepened.DEFAULT_SECONDS)
     with time_limit(question.limits.seconds):
-        known = _run_phases(question, Known(Searches(question, listener), deepening_deadline))
+        known = Known(Searches(question, listener), deepening_deadline)
+        known = _run_phases(question, known, PHASES_WITHOUT_MODE if question.chooses_mode else PHASES)
     return evolve(known.report, total_seconds=monotonic() - started)
 
 
-def _run_phases(question: Question, known: Known) -> Known:
-    for phase in PHASES_WITHOUT_MODE if question.chooses_mode else PHASES:
+def _run_phases(question: Question, known: Known, phases: Sequence[Phase]) -> Known:
+    """Run some phases in order, until Ctrl-C."""
+    for phase in phases:
         try:
             known = phase(question, known)
         except KeyboardInterrupt:  # an engine catches it by itself, to keep its counts
@@ -104,4 +131,4 @@ def _run_phases(question: Question, known: Known) -> Known:
             known = known.with_report(stopped(known.report, CTRL_C))
         if known.has_report and known.report.result.interrupted:
             return sampled.with_samples(question, known)  # the early ones may have found something
-    return _run_phases(question, known) if known.is_early else known
+    return known

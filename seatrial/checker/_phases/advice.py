@@ -2,17 +2,20 @@
 
 from collections.abc import Iterator
 
+from attrs import evolve
+
 from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker.case import Case
+from seatrial.core._note import Note, NoteKind
 from seatrial.support.text import Identifier, listed, say
 
 
 def add(question: Question, known: Known) -> Known:
-    """Add remarks to the report of a check with a mutant."""
+    """Add notes to the report of a check with a mutant."""
     report = known.report
-    if known.is_early or report.case.mutant is None or report.case.witness:
+    if report.case.mutant is None or report.case.witness:
         return known
     finding = finding_of(report)
     if (report.trace or finding) and question.settings.properties:
@@ -22,14 +25,14 @@ def add(question: Question, known: Known) -> Known:
 
         case = finding.case if finding and finding.case else report.case
         command = how_to_repeat("check", case, question.given, [("--property", question.settings.property)])
-        return known.with_remarks(*command)
+        return known.with_notes(*command)
     if has_passed(report):
-        return known.with_remarks(*why_it_survived(question, report.case))
+        return known.with_notes(*why_it_survived(question, report.case))
     return known
 
 
-def why_it_survived(question: Question, case: Case) -> Iterator[str]:
-    """Yield remarks on why a mutant may have passed: a fault or a feature was left out."""
+def why_it_survived(question: Question, case: Case) -> Iterator[Note]:
+    """Yield notes on why a mutant may have passed: a fault or a feature was left out."""
     off = [
         Identifier(parameter.shown_name)
         for parameter in case.parameters_at_zero()
@@ -37,7 +40,8 @@ def why_it_survived(question: Question, case: Case) -> Iterator[str]:
         if parameter.is_fault or parameter.wide != 0 or parameter.default_value(case.values) != 0
     ]
     if off:
-        yield say("Your options turn off {}, which may hide a bug.", listed(off))
+        yield Note(NoteKind.SURVIVOR, say("Your options turn off {}, which may hide a bug.", listed(off)))
     is_followed = question.settings.related or question.settings.asked
     if case.mutant and not is_followed and not case.scenario.find_mutation_test(case.mutant):
-        yield from case.scenario.survivor_remarks(case.mutant)
+        notes = case.scenario.report_notes(evolve(case.context, is_survivor=True))
+        yield from (note for note in notes if note.kind is NoteKind.SURVIVOR)

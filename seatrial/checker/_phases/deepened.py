@@ -24,6 +24,7 @@ from seatrial.checker.search.budget import Budget, LimitReached, ending_early, t
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of, usage
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import say
 
@@ -66,7 +67,7 @@ def search(question: Question, known: Known) -> Known:
     if result.verdict in EXHAUSTED and not result.method and question.allows_deepening and not is_requested:
         known = known.with_report(evolve(known.report, can_deepen=True))
     found = known.report
-    if known.is_early or not (is_requested or question.extent is Extent.DEFAULT_DEEPENING):
+    if not question.extent.deepens:
         return known
     if result.verdict in EXHAUSTED:
         # After a stall, the user has something to fix, and should not wait for the whole minute.
@@ -116,7 +117,9 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
     runs = 0
     frontier = Frontier(first, tries_parameters=is_requested)
     if frontier.smallest() is None:
-        return evolve(first, case=first.case.with_remarks(NOTHING_GROWS)) if is_requested else first
+        warning = f"{first.case.name}: deepen=True found nothing to deepen; set other parameters yourself"
+        notes = Note(NoteKind.REMARK, NOTHING_GROWS), Note(NoteKind.WARNING, warning, outputs=Output.WARNING)
+        return evolve(first, case=first.case.with_notes(*notes)) if is_requested else first
     with suppress(KeyboardInterrupt, LimitReached), keeping_failure() as shrinking:
         while (increments := frontier.smallest()) is not None and budget.seconds_left:
             found = None
@@ -142,7 +145,7 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
     return evolve(
         best,
         deepened=frontier.summary(increments, runs),
-        case=evolve(best.case, warnings=first.case.warnings),
+        case=evolve(best.case, notes=first.case.notes),
         samples=first.samples,
         other_searches=first.other_searches,
         cut_short_by=first.cut_short_by,

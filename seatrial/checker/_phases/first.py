@@ -49,8 +49,8 @@ def search(question: Question, known: Known) -> Known:
     values = scenario.complete(given)
     doubt: str | None = None
     if reduced := _main_reduction(question, scenario, values):
-        if mutant is None and _is_too_slow(reduced, known):
-            doubt = say("a search term by term needs --max-states above {}", f"{SMALL_LIMIT:,}")
+        if mutant is None and reduced.reduction and _is_too_slow(reduced, known):
+            doubt = say("{} needs --max-states above {}", reduced.reduction.name, f"{SMALL_LIMIT:,}")
             return known.with_report(with_doubt(searches.run(plain), doubt))
         known = _run_or_postpone(known, reduced, LARGE_REDUCED_STATES)
         doubt = known.report.result.doubt

@@ -4,7 +4,7 @@ They look only for violations. Whether the expected things happened is judged on
 `further_plan` chooses them.
 """
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 
 from attrs import evolve
 
@@ -27,10 +27,16 @@ SHARE_FOR_SAMPLES = 0.1
 
 
 def search(question: Question, known: Known) -> Known:
-    """Run the further searches, if the first one has passed or is postponed."""
-    if question.extent is Extent.ONE_SEARCH or not (known.is_early or leaves_room(known.report)):
+    """Run the further searches, if the first one has passed."""
+    if question.extent is Extent.ONE_SEARCH or not leaves_room(known.report):
         return known
     return known.with_report(run_jobs(question, known, known.report, may_reduce=question.may_reduce))
+
+
+def search_early(question: Question, known: Known) -> Known:
+    """Run the further searches before a postponed first search, within a share of the time limit."""
+    report = run_jobs(question, known, known.report, may_reduce=question.may_reduce, is_early=True)
+    return known.with_report(report)
 
 
 def search_until_halfway(question: Question, known: Known) -> Known:
@@ -58,22 +64,30 @@ def leaves_room(first: Report) -> bool:
 
 
 def run_jobs(
-    question: Question, known: Known, first: Report, *, may_reduce: bool, reserved_seconds: float = 0
+    question: Question,
+    known: Known,
+    first: Report,
+    *,
+    may_reduce: bool,
+    reserved_seconds: float = 0,
+    is_early: bool = False,
 ) -> Report:
     """Run the further searches until one finds a violation. Skip those that a finished one contains.
 
-    No search starts once less than `reserved_seconds` of the time limit is left.
+    No search starts once less than `reserved_seconds` of the time limit is left. Searches that are early
+    share a part of that limit.
     """
     budget = Budget()
     limits = question.later_limits
     jobs, skipped = plan_jobs(first, question.given, may_reduce=may_reduce)
     first = evolve(first, skipped_searches=tuple(skipped))
+    search = known.searches.run_early if is_early else known.searches.run
     done: list[tuple[Job, SearchSummary]] = []
     try:
         while jobs and budget.seconds_left >= reserved_seconds:
             known.searches.expect([job.run(limits) for job in _expected(jobs, first.case)])
             job = jobs.pop(0)
-            report = _run_job(known, job, job.run(limits))
+            report = _run_job(search, job, job.run(limits))
             result = report.result
             if result.violated:
                 known.searches.expect(())
@@ -105,9 +119,8 @@ def run_jobs(
     return first
 
 
-def _run_job(known: Known, job: Job, run: SearchRun) -> Report:
+def _run_job(search: Callable[[SearchRun], Report], job: Job, run: SearchRun) -> Report:
     """Run a job. If its reduction cannot decide it, the engine tries the same bounds."""
-    search = known.searches.run_early if known.is_early else known.searches.run
     report = search(run)
     doubt = report.result.doubt
     if doubt and not _has_added(job, report) and (report.result.states or job.is_only_cover):

@@ -10,6 +10,7 @@ from seatrial.checker._phases.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Verdict
+from seatrial.core._note import Note
 from seatrial.support.text import say
 
 FIRST_PURPOSE = say("the first search")
@@ -46,17 +47,12 @@ class Known:
         assert self._report is not None, "the first phase sets it"
         return self._report
 
-    @property
-    def is_early(self) -> bool:
-        """Whether the first search is still to be finished, because nothing has found a violation."""
-        return self.is_postponed and not self.report.result.violated
-
     def with_report(self, report: Report) -> "Known":
         return evolve(self, report=report)
 
-    def with_remarks(self, *remarks: str) -> "Known":
-        """Add sentences to those that follow the verdict of the report."""
-        return self.with_report(evolve(self.report, case=self.report.case.with_remarks(*remarks)))
+    def with_notes(self, *notes: Note) -> "Known":
+        """Add notes to the report."""
+        return self.with_report(evolve(self.report, case=self.report.case.with_notes(*notes)))
 
 
 def has_passed(report: Report) -> bool:

@@ -14,7 +14,7 @@ from time import sleep
 
 from attrs import Factory, define, evolve
 
-from seatrial.checker._phases.run import SearchRun, options_for
+from seatrial.checker._phases.run import SearchRun, search_with
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
@@ -55,7 +55,7 @@ class _Child:
 class ParallelSearches:
     """Runs up to `workers` searches at once.
 
-    `search` takes a `SearchRun`, and arguments of `check` to replace.
+    `search` takes a `SearchRun`, and may take another `on_progress`, or a `search` to use instead.
 
     The plan ends with the largest searches. They start first, so that all processes end together, unless the
     check `may_end_early`, at a violation or a time limit.
@@ -111,8 +111,8 @@ class ParallelSearches:
             return child.summary.result
         self._workers = 1
         self.expect(())
-        result: Result = options_for(run.reduction)["search"](case, limits, on_progress)
-        return result
+        assert run.reduction is not None
+        return search_with(run.reduction)(case, limits, on_progress)
 
     def _poll_until_end(self, child: _Child, on_progress: ProgressCallback) -> None:
         while child.is_running:

@@ -15,6 +15,7 @@ from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
 from seatrial.checker.case import Case, build_case
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import is_reference
 from seatrial.support.text import Identifier, say
@@ -27,7 +28,7 @@ MAX_SECONDS = 30
 
 
 def check(question: Question, known: Known) -> Known:
-    """Add two remarks to the report if a user's mutant stalls: the finding, and a command that shows it.
+    """Add a note to the report if a user's mutant stalls, with a command that shows the run.
 
     If the runs violate a checked property, that becomes the verdict, unless the user has chosen the bounds.
     A violation during a recovery, which obeys no bounds, is only a remark.
@@ -54,7 +55,8 @@ def check(question: Question, known: Known) -> Known:
                 options = options_of(scenario, parameters, always=scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
                 command = command_line("simulate", case.name, case.mutant, *options, *plan)
-                return known.with_remarks(say("{} To see the run:", finding.sentence), Identifier(command))
+                text = say("{} To see the run:", finding.sentence)
+                return known.with_notes(Note(NoteKind.REMARK, text, Identifier(command)))
     return known
 
 

@@ -21,10 +21,14 @@ class Extent(Enum):
     REQUESTED_DEEPENING = auto()
     """Then raise every parameter that sets a bound or a fault budget."""
 
+    @property
+    def deepens(self) -> bool:
+        return self in {Extent.DEFAULT_DEEPENING, Extent.REQUESTED_DEEPENING}
+
 
 @frozen(kw_only=True)
 class Question:
-    """The settings of a check. Those without a description are arguments of `checker.check.check`.
+    """The settings of a check. `request.question_of` builds them, and describes those that are not listed.
 
     Attributes:
         settings: The model to check.
@@ -59,6 +63,10 @@ class Question:
     def given(self) -> Mapping[str, object]:
         """The parameters that the user has set."""
         return self.settings.given
+
+    @property
+    def may_search_events(self) -> bool:
+        return self.events is not None or self.chooses_mode
 
     @property
     def is_restricted(self) -> bool:

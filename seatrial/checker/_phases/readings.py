@@ -6,7 +6,8 @@ from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.search.verdict import Verdict
-from seatrial.checker.trace._readings import open_readings, warn_of_reading
+from seatrial.checker.trace._choices import Choices
+from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.core.errors import WrongUsage
 
 
@@ -16,7 +17,7 @@ def compare(question: Question, known: Known) -> Known:
     case = report.case
     if question.events is None or case.start is None or report.result.verdict is Verdict.INCOMPLETE:
         return known
-    for name, value in open_readings(case.start.trace, case.scenario, question.given).items():
+    for name, value in Choices.read(case.start.trace, case.scenario, question.given).ambiguous:
         if value == case.values[name]:
             continue
         with suppress(WrongUsage):  # the story's steps rule that setting out

@@ -15,6 +15,7 @@ from seatrial.checker.case import Case, build_case, try_related
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Result, Verdict
+from seatrial.core._note import Note
 
 MAX_STATES = 2_000_000
 """The limit on the first search of a related scenario, for which the user's bounds may be far too large."""
@@ -23,22 +24,22 @@ MAX_STATES = 2_000_000
 def check(question: Question, known: Known) -> Known:
     """Check each related scenario until one has a violation, or a limit ends the check."""
     report = known.report
-    if known.is_early or not has_passed(report) or report.case.has_own_bounds:
+    if not has_passed(report) or report.case.has_own_bounds:
         return known
-    remarks: list[str] = []
-    for case in try_related(question.settings, build_case, remarks.append):
+    notes: list[Note] = []
+    for case in try_related(question.settings, build_case, notes.append):
         other = _check_case(question, known.with_report(report), case)
         if other.result.violated:
             return known.with_report(other)
         if sampled.finding_of(other):
             report = evolve(report, samples=other.samples)
-            remarks += other.case.warnings
+            notes += other.case.notes
         elif other.samples or other.result.states:  # after a stall, with --no-deepen, nothing has run
-            remarks.append(case.survival_remark(other.samples.runs if other.samples else 0))
+            notes.append(case.survival_note(other.samples.runs if other.samples else 0))
         report = _with_limit_of(question, report, other)
         if report.cut_short_by or report.result.stop:
             break
-    return known.with_report(report).with_remarks(*remarks)
+    return known.with_report(report).with_notes(*notes)
 
 
 def _check_case(question: Question, known: Known, case: Case) -> Report:

@@ -2,10 +2,10 @@
 
 from collections.abc import Mapping
 from functools import partial
-from typing import Any
 
 from attrs import evolve, field, frozen
 
+from seatrial.checker.check import CaseSearch
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.reduction import Reduction
 
@@ -33,10 +33,8 @@ class SearchRun:
         return evolve(self, limits=evolve(self.limits, states=min(self.limits.states or states, states)))
 
 
-def options_for(reduction: Reduction | None) -> dict[str, Any]:
-    """Return the arguments with which `checker.check.check` uses a reduction."""
-    if reduction is None:
-        return {}
+def search_with(reduction: Reduction) -> CaseSearch:
+    """Return the search that uses a reduction in place of the engine."""
     from seatrial.checker._phases.reduced import search_reduced  # noqa: PLC0415  # it loads the simulation, too
 
-    return {"search": partial(search_reduced, reduction)}
+    return partial(search_reduced, reduction)

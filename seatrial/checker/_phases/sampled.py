@@ -16,6 +16,7 @@ from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.trust import trust_options
+from seatrial.core._note import Note, NoteKind
 from seatrial.registry.local import LocalName
 from seatrial.support.text import Identifier, say
 
@@ -23,16 +24,18 @@ RUNS = 600
 """The random runs with the user's properties, first with the bounds of the check and then with wide ones."""
 
 
-def sample_early(question: Question, known: Known) -> Known:
-    """Make random runs before searches that may not finish, within a share of the time limit.
+def sample_halfway(question: Question, known: Known) -> Known:
+    """With a time limit, make random runs before the further searches use up its second half."""
+    if question.limits.seconds and has_passed(known.report):
+        return run_samples(question, known, EARLY_SHARE)
+    return known
 
-    Those are a large first search by the engine, and the further searches in the second half of that limit.
-    """
+
+def sample_early(question: Question, known: Known) -> Known:
+    """Make random runs before a large first search by the engine, within a share of the time limit."""
     report = known.report
     case = report.case
-    if question.limits.seconds and has_passed(report):
-        return run_samples(question, known, EARLY_SHARE)
-    if not known.is_early or report.result.method or not case.scenario.smaller_groups(case.parameters):
+    if report.result.method or not case.scenario.smaller_groups(case.parameters):
         return known
     if case.added and not question.is_restricted and (found := _sample_added_properties(question, case)):
         return known.with_report(found_after(report, found))
@@ -43,8 +46,6 @@ def sample_early(question: Question, known: Known) -> Known:
 
 def sample(question: Question, known: Known) -> Known:
     """Run the sampled searches if the others have passed, and add all samples to the report."""
-    if known.is_early:
-        return known
     if has_passed(known.report):
         known = run_samples(question, known, share=1)
     return with_samples(question, known)
@@ -108,8 +109,11 @@ def with_samples(question: Question, known: Known) -> Known:
         ):  # the samples had only a share of it
             limit = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
         report = evolve(report, cut_short_by=limit.text)
-    warnings = (*(_warning_of(finding, report.case) if finding else ()), *report.case.warnings)
-    return known.with_report(evolve(report, case=evolve(report.case, warnings=warnings), samples=samples))
+    if finding:
+        report = evolve(
+            report, case=evolve(report.case, notes=(*_notes_of(finding, report.case), *report.case.notes))
+        )
+    return known.with_report(evolve(report, samples=samples))
 
 
 def finding_of(report: Report) -> Finding | None:
@@ -117,15 +121,16 @@ def finding_of(report: Report) -> Finding | None:
     return report.samples.finding if report.samples else None
 
 
-def _warning_of(finding: Finding, case: Case) -> list[str]:
-    """Return the remarks that describe a finding, and say how to see its run."""
+def _notes_of(finding: Finding, case: Case) -> list[Note]:
+    """Return the notes that describe a finding, and say how to see its run."""
+    note = Note(NoteKind.REMARK, finding.sentence)
     if isinstance(case.mutant, LocalName) or isinstance(case.name, LocalName):
-        return [finding.sentence, say("To see the run, print report.samples.finding.trace.")]
+        return [note, Note(NoteKind.REMARK, say("To see the run, print report.samples.finding.trace."))]
     if finding.trace is None:
-        return [finding.sentence]
+        return [note]
     remember(finding.trace.as_json())
     command = f"seatrial show {finding.trace.id}{trust_options(case.name, case.mutant)}"
-    return [say("{} To see the run:", finding.sentence), Identifier(command)]
+    return [Note(NoteKind.REMARK, say("{} To see the run:", finding.sentence), Identifier(command))]
 
 
 def violation_report(finding: Finding) -> Report:

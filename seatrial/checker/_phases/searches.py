@@ -1,17 +1,17 @@
 """Run the exhaustive searches that the phases ask for, number them, and keep their results."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from functools import partial
-from typing import Any
 
-from attrs import asdict, evolve
+from attrs import evolve
 
 from seatrial.checker._phases.parallel import ParallelSearches
 from seatrial.checker._phases.question import Listener, Question
-from seatrial.checker._phases.run import SearchRun, options_for
-from seatrial.checker.check import check as check_states
+from seatrial.checker._phases.run import SearchRun, search_with
+from seatrial.checker.check import CaseSearch, SearchOptions, check_case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
+from seatrial.checker.search.verdict import ProgressCallback
 
 EARLY_SHARE = 0.25
 """The share of a time limit for early samples, and for the searches while the first one is postponed."""
@@ -73,21 +73,24 @@ class Searches:
         self._parallel.expect(pending)
 
 
-def _search(question: Question, run: SearchRun, **replaced: Any) -> Report:
-    search: Callable[..., Report] = check_states
-    if question.events is not None:
-        from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
-
-        search = partial(check_sequences, events=question.events, categories=question.categories)
+def _search(
+    question: Question, run: SearchRun, on_progress: ProgressCallback, search: CaseSearch | None = None
+) -> Report:
     settings = evolve(question.settings, given=run.given)
     if run.omits_added:
         settings = evolve(settings, properties=())
-    return search(
+    options = SearchOptions(
         limits=run.limits,
         engine=question.engine if run.is_first else evolve(question.engine, cluster=None),
         fair=question.fair,
+        on_progress=on_progress,
         never=question.never if run.is_first else (),
         open_checkpoint=question.open_checkpoint if run.is_first else None,
-        **asdict(settings, recurse=False),
-        **options_for(run.reduction) | replaced,
     )
+    if question.events is None:
+        if search is None and run.reduction is not None:
+            search = search_with(run.reduction)
+        return check_case(settings, options, search)
+    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
+
+    return check_sequences(settings, options, question.events, question.categories)

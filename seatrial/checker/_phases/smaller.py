@@ -19,8 +19,6 @@ def search(_: Question, known: Known) -> Known:
 
     That verdict says nothing about the user's size, so it does not change the verdict of the check.
     """
-    if not known.is_early:
-        return known
     first = known.postponed[-1]
     case = known.report.case
     largest = None

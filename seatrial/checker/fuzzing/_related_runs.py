@@ -10,6 +10,7 @@ from seatrial.checker.case import CaseSettings, follow_mutant, try_related
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
 from seatrial.checker.reproduction import how_to_repeat
+from seatrial.core._note import Note
 
 RUNS_SHARE = 0.02
 MIN_RUNS = 20
@@ -33,22 +34,22 @@ def simulate_with_related(
     report = simulate(first.scenario, given, plan, asked=first.asked, properties=properties, **options)
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
     options.update(open_checkpoint=None, asked=scenario)
-    remarks: list[str] = []
+    notes: list[Note] = []
     if not _is_final(report):
         for other in try_related(
             first,
             lambda related: simulate(
                 related.scenario, given, short, properties=related.properties, **options
             ),
-            remarks.append,
+            notes.append,
         ):
             if _is_final(other):
                 report = other
                 break
-            remarks.append(other.case.survival_remark(other.simulation.runs))
+            notes.append(other.case.survival_note(other.simulation.runs))
     if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
-        remarks = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
-    return evolve(report, case=report.case.with_remarks(*remarks))
+        notes = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
+    return evolve(report, case=report.case.with_notes(*notes))
 
 
 def _is_final(report: SimulationReport) -> bool:

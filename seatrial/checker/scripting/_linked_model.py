@@ -18,4 +18,4 @@ def on_model(case: Case, number: int | str) -> Case:
     if scenario is case.scenario:
         return case
     earlier = make_case(scenario, case.chosen_parameters, case.mutant, name=case.name)
-    return evolve(earlier, ambiguous=case.ambiguous)
+    return evolve(earlier, choices=case.choices)

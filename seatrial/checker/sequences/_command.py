@@ -5,6 +5,7 @@ from contextlib import suppress
 from itertools import product
 from typing import Any
 
+from seatrial.checker.case import CaseSettings
 from seatrial.checker.reproduction import command_line, options_of
 from seatrial.checker.search.budget import time_limit
 from seatrial.checker.trace.file import Trace
@@ -18,13 +19,13 @@ MAX_SECONDS = 60.0
 
 def event_command(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``check --events`` command that finds the trace, if there is one."""
-    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads the engines
+    from seatrial.checker.check import SearchOptions  # noqa: PLC0415  # it loads the engines
+    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415
 
     with time_limit(MAX_SECONDS):
         for (given, events), selected in product(_event_settings(trace, scenario), (None, trace.property)):
-            report = check_sequences(
-                trace.scenario, given, events=events, mutant=trace.mutant, property=selected
-            )
+            settings = CaseSettings(trace.scenario, given, trace.mutant, selected)
+            report = check_sequences(settings, SearchOptions(), events)
             if report.result.interrupted:
                 raise KeyboardInterrupt
             if report.result.stopped_by:

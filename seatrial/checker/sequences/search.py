@@ -7,11 +7,10 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case, CaseSettings, build_case
-from seatrial.checker.check import assert_replays
+from seatrial.checker.check import SearchOptions, assert_replays
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search import reference
 from seatrial.checker.search.budget import LimitReached, time_limit
-from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import (
@@ -19,7 +18,6 @@ from seatrial.checker.search.verdict import (
     ProgressCallback,
     Result,
     Verdict,
-    ignore_progress,
 )
 from seatrial.checker.sequences.answer import covered_events, first_outage, survival_of
 from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, needs_settling
@@ -31,7 +29,6 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import FailureModel, Merging
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, Branching, System
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.text import Identifier, say
@@ -55,29 +52,18 @@ class _Search:
 
 
 def check_sequences(
-    scenario: Scenario | str,
-    given: Mapping[str, object] | None = None,
-    *,
-    events: int,
-    categories: Collection[str] | None = None,
-    limits: Limits = Limits(),
-    engine: Engine = Engine(),
-    fair: bool = True,
-    on_progress: ProgressCallback = ignore_progress,
-    never: Collection[str] = (),
-    open_checkpoint: CheckpointOpener | None = None,
-    **more: Any,
+    settings: CaseSettings, options: SearchOptions, events: int, categories: Collection[str] | None = None
 ) -> Report:
     """Search every sequence of `events` incidents. A violation ends the search, but an outage does not.
 
-    `categories` selects the failures. The other arguments are those of `seatrial.checker.check.check`.
+    `categories` selects the failures.
     """
+    limits, engine, fair, on_progress, never, open_checkpoint = options
     _check_options(engine, limits, fair=fair, has_checkpoint=open_checkpoint is not None)
     deadline = time_limit(limits.seconds)
-    given = given or {}
+    given = settings.given
     if type(events) is not int or not 1 <= events <= MAX_EVENTS:
         raise WrongUsage(f"invalid --events: {events}; use an integer from 1 to {MAX_EVENTS}")
-    settings = CaseSettings(scenario, given, **more)
     story = None if settings.start_from is None else ReplayedStory.of(settings.start_from)
     if story is not None and (given or settings.mutant):  # its steps may then lead to other states
         story = evolve(story, is_checked=False)

@@ -1,27 +1,9 @@
-"""Warn about a stored run whose meaning depends on the release that saved it.
-
-A trace omits an optional parameter that has its default. Release 0.7 changed the meaning of two omissions, so
-an older file does not say which meaning it has. Newer files say so in `Trace.defaults`.
-"""
-
-from collections.abc import Collection
+"""Warn about a stored run whose meaning depends on the release that saved it; see `Choices`."""
 
 from seatrial.checker.trace.file import Trace
 from seatrial.core.parameter import Values
 from seatrial.core.scenario import Scenario
 from seatrial.core.view import warn_without_raising
-
-
-def open_readings(trace: Trace, scenario: Scenario, given: Collection[str]) -> dict[str, int]:
-    """Return the parameters that an older trace leaves ambiguous, each with its other possible value.
-
-    A parameter is ambiguous if the trace omits it, and an earlier release gave that omission another meaning.
-    It is left out if the trace's ``fixed`` or ``defaults`` names it, or if the user has `given` it.
-    """
-    readings = scenario.former_readings(trace.parameters)
-    return {
-        name: value for name, value in readings.items() if name not in {*trace.fixed, *trace.defaults, *given}
-    }
 
 
 def warn_of_reading(

@@ -74,10 +74,15 @@ class Topology:
         numbers = f"{self.control_planes}-{self.members}" if self.kind is Kind.EXTERNAL else self.members
         return f"{self.kind}-{numbers}"
 
-    def __str__(self) -> str:
+    @property
+    def size(self) -> str:
+        """The number of control-plane nodes and, if they are separate, of etcd members, as in "2 + 3"."""
         if self.kind is Kind.EXTERNAL:
-            return f"external, {self.control_planes} + {self.members}"
-        return f"{self.kind}, {self.control_planes}"
+            return f"{self.control_planes} + {self.members}"
+        return str(self.control_planes)
+
+    def __str__(self) -> str:
+        return f"{self.kind}, {self.size}"
 
 
 def single() -> Topology:

@@ -2,27 +2,23 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from attrs import evolve
+
 from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import suggest_options
 from seatrial.render.lines import format_parameters, names_of
 from seatrial.render.text import report as sentences
-from seatrial.render.text._answer import (
-    Answer,
-    brief,
-    liveness_caveat,
-    model_of,
-    scope_caveats_of,
-    scope_lines_of,
-)
+from seatrial.render.text._answer import Answer, liveness_caveat, story_caveat
 from seatrial.render.text.further import (
     NETWORK_PARAMETERS,
     all_searches,
     bounds_in_words,
     count_unfinished,
+    cut_short_notes,
     doubt_line,
     first_search,
     format_bounds,
@@ -31,7 +27,7 @@ from seatrial.render.text.further import (
     real_bounds,
 )
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
-from seatrial.render.text.survival import code_caveats, survival_scope, unfinished_lines
+from seatrial.render.text.survival import code_caveats, survival_notes, unfinished_lines
 from seatrial.support.text import clauses, joined, say
 
 MAX_NAMES = 3
@@ -40,35 +36,61 @@ MAX_NAMES = 3
 
 def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
     """Build the `Answer` for a check's report. If `is_saved`, it does not suggest saving the trace."""
-    model = model_of(report.case)
-    if report.survival:
-        model = brief(next(survival_scope(report)))
-    elif model and report.other_searches and not report.trace:
-        model = say("{} (in the first search)", model)
     return Answer(
         headline=sentences.headline(report),
         colour=_colour(report),
-        findings=[*_findings(report)],
-        model=model,
+        notes=[*_notes(report)],
         checked=[
             _main_search(report),
             *_explored(report),
             *_other_searches(report),
             *_sampled_searches(report),
         ],
-        caveats=[*_omissions(report), *_method_caveats(report)],
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report, is_saved=is_saved),
-        scope_lines=_scope_lines(report),
-        scope_caveats=report.survival.caveats if report.survival else (),
     )
 
 
-def _scope_lines(report: Report) -> Sequence[str]:
-    """Say what was modelled and, unless a search of states has a trace, what was not checked."""
+def _notes(report: Report) -> Iterator[Note]:
+    """Yield all notes of a report. Each output shows those of one kind in this order."""
+    case = report.case
+    result = report.result
+    context = evolve(case.context, has_moved=result.transitions > 0)
+    if report.survival:  # events replace the budgets of faults
+        faults = {parameter.name: 0 for parameter in case.scenario.parameters if parameter.is_fault}
+        context = evolve(context, parameters={**case.parameters, **faults})
+    own = [*case.all_notes(context)]
+    if answers := sentences.separate_answers(report):
+        yield Note(NoteKind.REMARK, answers)
+    for note in own:
+        if note.kind is NoteKind.MODEL and note.outputs & Output.REPORT and _has_other_models(report):
+            yield evolve(note, text=say("{} (in the first search)", note.text))
+        elif _applies(note, report):
+            yield note
     if report.survival:
-        return [*survival_scope(report), *report.survival.assumptions]
-    return scope_lines_of(report.case, is_answered=report.trace is not None)
+        yield from survival_notes(report, report.survival)
+    yield from _coverage_warnings(report)
+    if result.verdict is Verdict.VACUOUS:
+        yield Note(
+            NoteKind.REMARK, say("This is not a pass: too little has happened to test the properties.")
+        )
+    if result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
+        yield from (note for note in own if note.kind is NoteKind.CONCLUSION)
+    for text in _diagnostics(report):
+        yield Note(NoteKind.REMARK, text)
+    yield from _omissions(report)
+    yield from _method_caveats(report)
+
+
+def _has_other_models(report: Report) -> bool:
+    return bool(report.other_searches and not report.trace and not report.survival)
+
+
+def _applies(note: Note, report: Report) -> bool:
+    """Return whether a note of the case has its place before those of the search."""
+    if note.kind is NoteKind.SCOPE:  # a counterexample makes it needless, and events have their own
+        return report.trace is None and report.survival is None
+    return note.kind is not NoteKind.CONCLUSION
 
 
 def _colour(report: Report) -> str:
@@ -81,31 +103,27 @@ def _colour(report: Report) -> str:
     return "yellow" if count_unfinished(report) or report.case.mutant or is_doubtful else "green"
 
 
-def _findings(report: Report) -> Iterator[str]:
-    case = report.case
-    yield from sentences.remarks(report)
-    if report.survival:
-        yield from report.survival.summary
-        yield from report.survival.layout
-    if warning := sampling_warning(report):
-        yield warning
-    if report.result.verdict is Verdict.VACUOUS:
-        yield say("This is not a pass: too little has happened to test the properties.")
-    if report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
-        yield from case.scenario.conclusions(case.parameters, has_moved=report.result.transitions > 0)
+def _coverage_warnings(report: Report) -> Iterator[Note]:
+    name = report.case.name
+    if not report.case.scenario.has_property:
+        yield Note(NoteKind.NO_PROPERTY, f"{name}: {sentences.NO_PROPERTY}", outputs=Output.WARNING)
+    if options := only_sampled(report):
+        text = say(
+            "The verdict does not cover {}, which events cannot use. Random runs have tried it.", options
+        )
+        yield Note(NoteKind.REMARK, text)
+        yield Note(NoteKind.WARNING, f"{name}: {text}", outputs=Output.WARNING)
+    if report.samples and report.samples.finding:
+        yield Note(NoteKind.WARNING, f"{name}: {' '.join(report.case.warnings)}", outputs=Output.WARNING)
+    yield from cut_short_notes(report)
+
+
+def _diagnostics(report: Report) -> Iterator[str]:
     notes = [*sentences.rule_notes(report)]
     if notes and report.trace is None and report.samples and report.samples.finding:
         yield say("The following concerns only the exhaustive searches:")
     yield from notes
     yield from sentences.growth_lines(report)
-
-
-def sampling_warning(report: Report) -> str | None:
-    """Name the options that the verdict does not cover, if there are any."""
-    options = only_sampled(report)
-    if not options:
-        return None
-    return say("The verdict does not cover {}, which events cannot use. Random runs have tried it.", options)
 
 
 def _properties(names: Sequence[str]) -> str:
@@ -149,8 +167,7 @@ def _sampled_searches(report: Report) -> Iterator[str]:
     text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
     if options := only_sampled(report):
         text = say("{}, with {}", text, options)
-    sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
-    yield say("{}, with up to {} servers", text, max(sizes)) if sizes else text
+    yield clauses(text, report.case.scenario.describe_groups([search.group for search in samples.searches]))
 
 
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
@@ -172,61 +189,59 @@ def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str,
     return say("{}, reaching {}, but not all bounds at once", subject, extremes)
 
 
-def _omissions(report: Report) -> Iterator[Caveat]:
-    if report.survival:
-        yield from report.survival.caveats
+def _omissions(report: Report) -> Iterator[Note]:
     if report.trace is None:
         yield from _unsearched(report)
         if report.result.verdict is not Verdict.INCOMPLETE:  # otherwise they may still occur
             yield from _unexercised(report)
     elif report.case.witness is None and (report.survival is None or report.survival.violation):
         text = say("whether there are other bugs, because the search stops at the first")
-        yield Caveat(CaveatKind.OTHER_BUGS, text)
+        yield Note(NoteKind.OTHER_BUGS, text)
 
 
-def _unsearched(report: Report) -> Iterator[Caveat]:
+def _unsearched(report: Report) -> Iterator[Note]:
     if report.survival is None:
-        yield from scope_caveats_of(report.case)
+        yield from story_caveat(report.case)
         if not report.result.liveness:
             yield liveness_caveat(report.case)
-        yield Caveat(CaveatKind.BOUNDS, say("runs beyond these bounds"))
+        yield Note(NoteKind.BOUNDS, say("runs beyond these bounds"))
     if count := count_unfinished(report):
         text = say(
             "the rest of {} UNFINISHED search" if count == 1 else "the rest of {} UNFINISHED searches", count
         )
-        yield Caveat(CaveatKind.UNFINISHED, text)
+        yield Note(NoteKind.UNFINISHED, text)
     if count := sum(search.omits_added and not search.result.stopped_by for search in report.other_searches):
-        yield Caveat(CaveatKind.PROPERTIES, say("your properties in {} of the further searches", count))
+        yield Note(NoteKind.PROPERTIES, say("your properties in {} of the further searches", count))
     if report.samples and report.samples.stopped_by:
-        yield Caveat(CaveatKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
+        yield Note(NoteKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
     if report.samples and report.case.added and not report.samples.has_added:
-        yield Caveat(CaveatKind.PROPERTIES, say("your properties in the sampled runs"))
+        yield Note(NoteKind.PROPERTIES, say("your properties in the sampled runs"))
     if report.skipped_searches:
-        yield Caveat(CaveatKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
+        yield Note(NoteKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
     if untriggered := report.result.untriggered:
         text = say("{} (its condition never occurred)", names_of(untriggered))
-        yield Caveat(CaveatKind.PROPERTIES, text)
+        yield Note(NoteKind.PROPERTIES, text)
 
 
-def _unexercised(report: Report) -> Iterator[Caveat]:
+def _unexercised(report: Report) -> Iterator[Note]:
     case = report.case
     impossible = case.scenario.impossible(case.parameters)
     unchecked = sentences.with_status(report, "unchecked")
     if names := [name for name in unchecked if name not in impossible]:
-        yield Caveat(CaveatKind.PROPERTIES, _properties(names))
+        yield Note(NoteKind.PROPERTIES, _properties(names))
     actions = sentences.untaken_actions(report)
     witnesses = sentences.unreached_witnesses(report) if report.result.verdict is Verdict.HOLDS else ()
     if names := [name for name in (*unchecked, *witnesses, *actions) if name in impossible]:
-        yield Caveat(CaveatKind.INAPPLICABLE, say("at this size: {}", names_of(names)))
+        yield Note(NoteKind.INAPPLICABLE, say("at this size: {}", names_of(names)))
     if names := [name for name in actions if name not in impossible]:
-        yield Caveat(CaveatKind.ACTIONS, say("these actions, which never occurred: {}", names_of(names)))
+        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", names_of(names)))
     if names := [name for name in witnesses if name not in impossible]:
-        yield Caveat(CaveatKind.WITNESSES, say("these situations, which no run reached: {}", names_of(names)))
+        yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(names)))
     if missed := case.scenario.never_received(case.system):
-        yield Caveat(CaveatKind.MESSAGES, say("the handling of {} (never received)", names_of(missed)))
+        yield Note(NoteKind.MESSAGES, say("the handling of {} (never received)", names_of(missed)))
 
 
-def _method_caveats(report: Report) -> Iterator[Caveat]:
+def _method_caveats(report: Report) -> Iterator[Note]:
     lines = [*method_lines(report)]
     if report.trace is None:
         lines += [doubt_line(search.result) for search in report.other_searches if search.result.doubt]
@@ -241,14 +256,14 @@ def _method_caveats(report: Report) -> Iterator[Caveat]:
     if report.survival:
         lines += [*unfinished_lines(report, report.survival), *code_caveats(report)]
     for line in dict.fromkeys(lines):
-        yield Caveat(CaveatKind.METHOD, line)
+        yield Note(NoteKind.METHOD, line)
     sampled = {line for search in all_searches(report) for line in search.result.sampled_orders}
     if sampled and report.trace is None:
-        yield Caveat(CaveatKind.SET_ORDERS, describe_sampled_orders(sorted(sampled)))
+        yield Note(NoteKind.SET_ORDERS, describe_sampled_orders(sorted(sampled)))
     if report.result.collision_probability >= sentences.NEGLIGIBLE_PROBABILITY:
-        yield Caveat(CaveatKind.COLLISION, sentences.describe_collision(report.result))
+        yield Note(NoteKind.COLLISION, sentences.describe_collision(report.result))
     for line in sentences.fairness_lines(report):
-        yield Caveat(CaveatKind.FAIRNESS, line)
+        yield Note(NoteKind.FAIRNESS, line)
 
 
 def _next_step(report: Report, *, is_saved: bool) -> str | None:

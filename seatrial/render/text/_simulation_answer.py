@@ -7,11 +7,11 @@ from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._note import Note, NoteKind
 from seatrial.render.language import Glossed
 from seatrial.render.lines import names_of
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, liveness_caveat, model_of, scope_caveats_of, scope_lines_of
+from seatrial.render.text._answer import Answer, liveness_caveat, story_caveat
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import subject_of, suggest_never
@@ -21,14 +21,6 @@ from seatrial.support.text import Identifier, listed, say
 
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
     """Build the `Answer` for a simulation's report. If `is_saved`, it does not suggest saving the trace."""
-    findings = report.case.remarks()
-    unmet = report.simulation.unmet
-    if unmet and unmet.kind is FindingKind.STALL and not checks_availability(report):
-        findings.insert(0, say("This protocol can stop making progress."))
-    if report.rule_calls and not has_failed(report):
-        findings.append(describe_survivor(report.rule_calls))
-        if exposure := describe_exposure(report.case):
-            findings.append(exposure)
     step: str | None
     if report.verdict is Verdict.VACUOUS:
         step = say(
@@ -39,16 +31,30 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
     return Answer(
         headline=say("{}: {}", subject_of(report.case), _verdict(report)),
         colour="red" if report.verdict is Verdict.VIOLATED else "yellow",
-        findings=findings,
-        model=model_of(report.case),
+        notes=[*_notes(report)],
         checked=[*_tried(report)],
-        caveats=[*_failure_caveats(report)] if has_failed(report) else [*_caveats(report)],
         seconds=report.total_seconds or report.simulation.seconds,
         next_step=step,
-        scope_lines=scope_lines_of(
-            report.case, is_answered=bool(report.trace) or checks_availability(report)
-        ),
     )
+
+
+def _notes(report: SimulationReport) -> Iterator[Note]:
+    unmet = report.simulation.unmet
+    if unmet and unmet.kind is FindingKind.STALL and not checks_availability(report):
+        yield Note(NoteKind.REMARK, say("This protocol can stop making progress."))
+    omitted = {NoteKind.CONCLUSION}
+    if has_failed(report) or checks_availability(report):
+        omitted.add(NoteKind.SCOPE)
+    if not has_failed(report):
+        yield Note(NoteKind.OTHER_RUNS, _other_runs(report))
+    yield from (note for note in report.case.all_notes() if note.kind not in omitted)
+    if has_failed(report):
+        yield from _failure_caveats(report)
+        return
+    if report.rule_calls:
+        for text in filter(None, [describe_survivor(report.rule_calls), describe_exposure(report.case)]):
+            yield Note(NoteKind.SURVIVOR, text)
+    yield from _caveats(report)
 
 
 def checks_availability(report: SimulationReport) -> bool:
@@ -56,34 +62,31 @@ def checks_availability(report: SimulationReport) -> bool:
     return recovery is not None and recovery.procedure.settle is not None
 
 
-def _failure_caveats(report: SimulationReport) -> Iterator[Caveat]:
-    yield Caveat(
-        CaveatKind.OTHER_BUGS, say("whether there are other bugs, because the runs stop at the first")
-    )
+def _failure_caveats(report: SimulationReport) -> Iterator[Note]:
+    yield Note(NoteKind.OTHER_BUGS, say("whether there are other bugs, because the runs stop at the first"))
     if report.shortened:
-        yield Caveat(CaveatKind.METHOD, _describe_shrinking(report))
+        yield Note(NoteKind.METHOD, _describe_shrinking(report))
 
 
-def _caveats(report: SimulationReport) -> Iterator[Caveat]:
+def _other_runs(report: SimulationReport) -> str:
     if report.simulation.runs:
-        others = say("the runs that chance did not choose, so a bug may remain")
-    elif any(search.depth for search in report.macro_searches):
-        others = say("the runs that this search leaves out, so a bug may remain")
-    else:
-        others = say("all runs, because the search stopped at its first step")
-    yield Caveat(CaveatKind.OTHER_RUNS, others)
+        return say("the runs that chance did not choose, so a bug may remain")
+    if any(search.depth for search in report.macro_searches):
+        return say("the runs that this search leaves out, so a bug may remain")
+    return say("all runs, because the search stopped at its first step")
+
+
+def _caveats(report: SimulationReport) -> Iterator[Note]:
     if not checks_availability(report):
-        yield from scope_caveats_of(report.case)
+        yield from story_caveat(report.case)
     if report.case.scenario.failure_model():
         outages = say("outages that end with the repair; check --events N finds those of up to N failures")
-        yield Caveat(CaveatKind.SCOPE, outages)
+        yield Note(NoteKind.SCOPE, outages)
     if off := faults_never_taken(report.case, report.plan.weights):
-        yield Caveat(CaveatKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
+        yield Note(NoteKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
     if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses
-        yield Caveat(
-            CaveatKind.WITNESSES, say("these situations, which no run reached: {}", names_of(missed))
-        )
-    recoveries = [Caveat(CaveatKind.RECOVERY, line) for line in _recoveries(report)]
+        yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(missed)))
+    recoveries = [Note(NoteKind.RECOVERY, line) for line in _recoveries(report)]
     yield from recoveries or [liveness_caveat(report.case)]
 
 

@@ -7,6 +7,7 @@ from attrs import evolve
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.render.lines import format_pairs, label_of, names_of, paragraph
 from seatrial.support.text import Identifier, as_typed, clauses, joined, say
 
@@ -111,18 +112,22 @@ def doubt_line(result: Result) -> str:
     return say("{}", result.doubt) if result.method else say("{}; the ordinary search was used", result.doubt)
 
 
-def cut_short_warning(report: Report) -> str | None:
-    """Return the warning for a check that holds although a limit ended its further searches."""
+def cut_short_notes(report: Report) -> Iterator[Note]:
+    """Yield the warning for a check that holds although a limit ended its further searches."""
     if report.cut_short_by is None or report.result.verdict is not Verdict.HOLDS:
-        return None
+        return
     purposes = [search.purpose for search in report.other_searches if search.result.stopped_by]
     if report.samples and report.samples.stopped_by:
         purposes.append("sampled runs")
     unfinished = "; ".join(dict.fromkeys(purposes)) or "those with the mutant's features"
-    return (
+    text = (
         f"{report.case.name} holds only for the bounds that were finished: {report.cut_short_by} cut short "
         f"the further searches ({unfinished}). Raise the limit to finish them"
     )
+    keyword = "first_nodes" if report.survival else "deepen=False"
+    yield Note(NoteKind.CUT_SHORT, f"{text}, or pass {keyword}", outputs=Output.WARNING)
+    option = "" if report.result.method or report.survival else ", or pass --no-deepen"
+    yield Note(NoteKind.CUT_SHORT, f"{text}{option}", outputs=Output.NOTICE)
 
 
 def _search_line(report: Report, search: SearchSummary) -> str:

@@ -60,10 +60,10 @@ def subject_of(case: Case) -> str:
     return say("{} with the mutant {}", name, Identifier(case.mutant)) if case.mutant else name
 
 
-def remarks(report: Report) -> list[str]:
-    """Return the sentences that directly follow the verdict."""
+def separate_answers(report: Report) -> str:
+    """Return the answers to the questions that the scenario reports separately, if any."""
     answers = [say("{} {}", QUESTIONS.get(key, key), answer) for key, answer in report.answers().items()]
-    return [*filter(None, [joined("  ", answers)]), *report.case.remarks()]
+    return joined("  ", answers)
 
 
 def counterexample_lines(

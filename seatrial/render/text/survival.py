@@ -7,6 +7,7 @@ from attrs import evolve
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core.headline import Importance
 from seatrial.render.lines import grid_lines, names_of
 from seatrial.support.text import say
@@ -40,13 +41,19 @@ def unfinished_lines(report: Report, survival: Survival) -> Iterator[str]:
         yield say("the search is unfinished; it has covered sequences of this length: {}", survival.events)
 
 
-def survival_scope(report: Report) -> Iterator[str]:
-    """Yield two lines: a description of the cluster, and the kinds of event that were searched."""
-    scenario = report.case.scenario
-    faults = {parameter.name: 0 for parameter in scenario.parameters if parameter.is_fault}
-    yield scenario.describe_scope({**report.case.parameters, **faults})[0]
-    verbs = names_of(report.result.taken)
-    yield say("events, after each of which the cluster settles: {}", verbs or say("nothing"))
+def survival_notes(report: Report, survival: Survival) -> Iterator[Note]:
+    """Yield the answer of a search over events, the kinds of event, and the assumptions."""
+    for text in (*survival.summary, *survival.layout):
+        yield Note(NoteKind.REMARK, text)
+    for text in survival.lapses:
+        yield Note(NoteKind.WARNING, f"{report.case.name}: {text}", outputs=Output.WARNING)
+    events = say(
+        "events, after each of which the cluster settles: {}", names_of(report.result.taken) or say("nothing")
+    )
+    for text in (events, *survival.assumptions):
+        yield Note(NoteKind.ASSUMPTION, text, outputs=Output.LINE)
+    for note in survival.caveats:  # a pipe has them in those lines
+        yield evolve(note, outputs=note.outputs & ~Output.PIPE)
 
 
 def code_caveats(report: Report) -> Iterator[str]:

@@ -1,6 +1,5 @@
 """Render lemma proofs, verified tables and the topology comparison as text and JSON."""
 
-import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from fractions import Fraction
@@ -20,7 +19,7 @@ from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import Line, cited, coloured, paragraph, render_rich
 from seatrial.support.printable import printable
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, say, without_templates
 
 DIGITS = 9
 """Decimal places of a probability: enough to distinguish availabilities with seven or eight nines."""
@@ -125,20 +124,11 @@ def render_table(table: Table, rows: Sequence[Confirmation], language: str = ENG
         grid.add_column(localize(column, language), justify="right")
     grid.add_column(localize(say("confirmed by"), language))
     for row in rows:
-        grid.add_row(*(_localize_cell(cell, language) for cell in (*row.row.cells, row.confirmed_by)))
+        grid.add_row(*(localize(cell, language) for cell in (*row.row.cells, row.confirmed_by)))
     mismatches = (f"MISMATCH: {message}" for row in rows for message in row.mismatches)
     return "\n".join(
         [*paragraph(table.description, "", language=language), "", *render_rich(grid), *mismatches]
     )
-
-
-def _localize_cell(cell: str, language: str) -> str:
-    """Translate a cell, which is a plain string because it is also part of the JSON report."""
-    if fraction := re.fullmatch(r"(\d+) of (\d+)", cell):
-        return localize(say("{part} of {whole}", part=fraction[1], whole=fraction[2]), language)
-    if sized := re.fullmatch(r"(\w+), (\d.*)", cell):
-        return f"{localize(sized[1], language)}, {sized[2]}"
-    return localize(cell, language)
 
 
 def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
@@ -148,7 +138,7 @@ def table_json(table: Table, rows: Sequence[Confirmation]) -> Json:
         "columns": list(table.columns),
         "rows": [
             {
-                "cells": list(row.row.cells),
+                "cells": without_templates(list(row.row.cells)),
                 "confirmed_by": row.confirmed_by,
                 "mismatches": list(row.mismatches),
             }
@@ -170,7 +160,7 @@ def render_survey(survey: Survey, up: Fraction, language: str = ENGLISH) -> str:
         heading = localize(column, language).replace("_", "\n")
         grid.add_column(heading, justify="right", vertical="bottom", no_wrap=True)
     for row in rows:
-        grid.add_row(*(_localize_cell(_cell(value), language) for value in row.values()))
+        grid.add_row(*(localize(_cell(value), language) for value in row.values()))
     note = say(
         "Availability assumes that each host is up independently with probability {}; rounded down to "
         "{} digits, and exact in the JSON.",

@@ -1,9 +1,10 @@
 """The class of the scenarios that are built from a `Spec`."""
 
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping
 
 from attrs import field, frozen
 
+from seatrial.core._note import Note, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
@@ -37,15 +38,18 @@ class ClusterScenario(Scenario):
             Identifier(_events_command(topology)),
         )
 
-    def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
-        spec = self.spec(self.with_defaults(parameters))
+    def report_notes(self, context: ReportContext) -> Iterable[Note]:
+        return [*super().report_notes(context), *self._scope_notes(context)]
+
+    def _scope_notes(self, context: ReportContext) -> list[Note]:
+        spec = self.spec(self.with_defaults(context.parameters))
         command = (
             _events_command(spec.topology, max(1, spec.budgets.deaths))
             if self.name == "kubernetes"
             else availability_command(spec)
         )
-        if not is_reference(mutant):  # the command names another scenario, which would refuse a built-in one
-            mutant = None
+        # The command names another scenario, which would refuse a built-in mutant.
+        mutant = context.mutant if is_reference(context.mutant) else None
         return [*scope(spec, self.liveness, command, mutant), *omitted_parts(self.name)]
 
 

@@ -1,9 +1,8 @@
 """The scenario ``kubernetes-failover``: the leading host dies at any step, and a new pod must still run."""
 
-from collections.abc import Sequence
-
 from attrs import frozen
 
+from seatrial.core._note import Note, ReportContext
 from seatrial.core.liveness import Fairness, GoalResult, eventually
 from seatrial.core.parameter import Parameter, Values
 from seatrial.core.property import PropertyResult, Shape, sometimes
@@ -86,10 +85,10 @@ def _build(values: Values, protocol: type | None = None) -> System:
 class FailoverScenario(ClusterScenario):
     """A scenario whose report states the timing assumptions."""
 
-    def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
+    def _scope_notes(self, context: ReportContext) -> list[Note]:
         return [
-            modelled(self.spec(self.with_defaults(parameters))),
-            not_checked(
+            *modelled(self.spec(self.with_defaults(context.parameters))),
+            *not_checked(
                 say(
                     "leases that expire and requests that time out while {} is up, "
                     "and retries that are sent to a dead host",

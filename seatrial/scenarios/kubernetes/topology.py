@@ -14,7 +14,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.model.kubernetes.topology import Kind, Topology, external, single, stacked
 from seatrial.properties.kubernetes.reachability import pod_runs
 from seatrial.properties.lemmas.topology import tolerance_of
-from seatrial.support.text import say
+from seatrial.support.text import Identifier, say
 
 TOPOLOGIES: tuple[Topology, ...] = (
     single(),
@@ -124,10 +124,10 @@ def _row(scenario: Scenario, topology: Topology) -> Row:
     """
     return Row(
         cells=(
-            str(topology),
+            _name_of(topology),
             str(len(topology.hosts)),
             str(topology.tolerated),
-            f"{survived(topology)} of {2 ** len(topology.hosts)}",
+            say("{part} of {whole}", part=survived(topology), whole=2 ** len(topology.hosts)),
         ),
         lemma=tolerance_of(topology),
         searches=tuple(
@@ -135,6 +135,11 @@ def _row(scenario: Scenario, topology: Topology) -> Row:
             for dead in failure_classes(topology)
         ),
     )
+
+
+def _name_of(topology: Topology) -> str:
+    """Return a topology's name, such as "external, 2 + 3", in a form that can be translated."""
+    return say("{kind}, {size}", kind=str(topology.kind), size=Identifier(topology.size))
 
 
 def parameters_of(topology: Topology, dead: frozenset[str]) -> Mapping[str, int | None]:

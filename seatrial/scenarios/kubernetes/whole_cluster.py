@@ -8,6 +8,7 @@ from attrs import evolve, frozen
 
 from seatrial._compat.kubernetes import step_words
 from seatrial.core._exposure import Exposure
+from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.incidents import FailureModel
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
@@ -66,14 +67,22 @@ class WholeClusterScenario(ClusterScenario):
 
         return evolve(first_revision(self), recovery_steps=0)
 
-    def describe_scope(self, parameters: Values, mutant: str | None = None) -> Sequence[str]:
-        if self.is_outdated(parameters):
-            return super().describe_scope(parameters, mutant)
-        values = self.with_defaults(parameters)
+    def _scope_notes(self, context: ReportContext) -> list[Note]:
+        if self.is_outdated(context.parameters):
+            return super()._scope_notes(context)
+        values = self.with_defaults(context.parameters)
         layout = layout_of({**values, "spare-hosts": 0})
         extras = [*whole_cluster_extras(layout, values["spare-hosts"])]
         command = self._events_command(values)
-        return [*scope(layout.spec, self.liveness, command, mutant, extras=extras, endpoint=layout.endpoint)]
+        notes = [
+            *scope(
+                layout.spec, self.liveness, command, context.mutant, extras=extras, endpoint=layout.endpoint
+            )
+        ]
+        if context.given.get("zones") == 1:
+            text = "with one zone, its loss is not checked; it would stop everything"
+            notes.append(Note(NoteKind.WARNING, text, outputs=Output.WARNING))
+        return notes
 
     def _events_command(self, values: Values) -> str:
         """Return the command that searches the failures of the same cluster."""

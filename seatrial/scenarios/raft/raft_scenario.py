@@ -1,7 +1,7 @@
 """The class of the Raft scenarios."""
 
 import warnings
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from copy import copy
 from functools import cache
 from typing import Any
@@ -9,6 +9,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.removed_leaders import with_removed_leaders
+from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import overridden, rules_of
@@ -94,7 +95,17 @@ class RaftScenario(Scenario):
             return (self,)
         return suitable_scenarios(self, mutant) or (self,)
 
-    def survivor_remarks(self, mutant: str) -> Sequence[str]:
+    def report_notes(self, context: ReportContext) -> Iterator[Note]:
+        yield from super().report_notes(context)
+        if not self._has_membership:
+            for text in size_lesson(_members(context.parameters)):
+                yield Note(NoteKind.CONCLUSION, text)
+        if context.is_survivor and context.mutant:
+            for text in self._omitted_features(context.mutant):
+                yield Note(NoteKind.SURVIVOR, text)
+
+    def _omitted_features(self, mutant: str) -> Sequence[str]:
+        """Return sentences that name the features of a mutant which this scenario leaves out."""
         if not takes_any_parameters(self) or not ("+" in self.name or find_listed(self.name)):
             return ()  # the user's own scenario
         remarks = []
@@ -122,9 +133,6 @@ class RaftScenario(Scenario):
         if name == "members" and any(parameter.name == "servers" for parameter in self.parameters):
             return f"use --servers for the cluster's size, or {base}+{feature} for membership changes"
         return f"features are part of the scenario's name, as in {base}+{feature}"
-
-    def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
-        return () if self._has_membership else size_lesson(_members(parameters))
 
     def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
         servers = parameters.get("servers") or 3
@@ -158,6 +166,10 @@ class RaftScenario(Scenario):
 
     def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
         return sampled_groups(self, given)
+
+    def describe_groups(self, groups: Sequence[Mapping[str, int]]) -> str | None:
+        sizes = [group["servers"] for group in groups if "servers" in group]
+        return say("with up to {} servers", max(sizes)) if sizes else None
 
     def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
         """Return parameters with a crash and lost messages, and others with a minority down at first."""

@@ -4,6 +4,8 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from shlex import quote
 
+from seatrial.core._note import Note, NoteKind, with_line
+from seatrial.core._suggestion import suggest_command
 from seatrial.core.liveness import LivenessProperty
 from seatrial.model.kubernetes.api.objects import Lease, Node, Scale
 from seatrial.model.kubernetes.spec import Spec
@@ -44,26 +46,28 @@ ENDPOINT_PHRASES = {
 }
 
 
-def omitted_parts(name: str) -> Iterator[str]:
-    """Yield a report line with the subjects that the scenario ``kubernetes`` leaves to other scenarios.
+def omitted_parts(name: str) -> Iterator[Note]:
+    """Yield the notes with the subjects that the scenario ``kubernetes`` leaves to other scenarios.
 
     Any other `name` yields nothing, because such a name promises only one subject.
     """
     if name == "kubernetes":
         parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
         brief = say("partitions, worker failures, Services and more, which other scenarios check")
-        yield say("also left out, and checked by other scenarios: {}", joined(", ", parts), brief=brief)
+        line = say("also left out, and checked by other scenarios: {}", joined(", ", parts))
+        yield from with_line(Note(NoteKind.SCOPE, brief), line)
 
 
-def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> str:
-    """Return the report's ``modelled:`` line, which lists the topology, the allowed faults and `extras`."""
+def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> list[Note]:
+    """Return the notes on the model, which list the topology, the allowed faults and `extras`."""
     parts = joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras))
-    return say("modelled: {}", parts, brief=parts)
+    return with_line(Note(NoteKind.MODEL, parts), say("modelled: {}", parts))
 
 
-def not_checked(omission: str) -> str:
-    """Return the report's ``not checked:`` line for something that a scenario leaves out."""
-    return say("not checked: {}", omission, brief=omission)
+def not_checked(omission: str, command: str | None = None) -> list[Note]:
+    """Return the notes on something that a scenario leaves out, and the `command` that checks it."""
+    remedy = suggest_command(command) if command else None
+    return with_line(Note(NoteKind.SCOPE, omission, remedy), say("not checked: {}", omission))
 
 
 def scope(
@@ -74,40 +78,39 @@ def scope(
     *,
     extras: Sequence[str] = (),
     endpoint: Endpoint = Endpoint.RELIABLE,
-) -> Iterator[str]:
-    """Yield a report's ``modelled:`` and ``not checked:`` lines, and a command that checks the omission.
+) -> Iterator[Note]:
+    """Yield the notes on what is modelled and what is not checked, with a command that checks the omission.
 
     `command` is a check of availability, to which `mutant` is added. `extras` are further phrases for the
-    ``modelled:`` line. If the scenario checks availability itself, ``seatrial table topology`` is suggested
-    instead.
+    model. If the scenario checks availability itself, ``seatrial table topology`` is suggested instead.
     """
-    yield modelled(spec, extras, endpoint)
+    yield from modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
-        yield not_checked(
-            say(
-                "other sets of dead hosts, and failures during the run. "
-                "To compare all sets, with the correct rules:"
-            )
+        omission = say(
+            "other sets of dead hosts, and failures during the run. "
+            "To compare all sets, with the correct rules:"
         )
-        yield Identifier("seatrial table topology")
+        yield from not_checked(omission, "seatrial table topology")
         return
+    runnable: str | None = command
+    if isinstance(mutant, LocalName):  # no command can import it
+        runnable = None
+    elif mutant is not None:
+        runnable = f"{command} --mutant {quote(typed_reference(mutant))}"
     if any(prop.source for prop in liveness):
         omission = say("availability. To check that a new pod can run on a fresh cluster:")
-        brief = say("by the built-in properties: {}", omission)
-        yield say("not checked by the built-in properties: {}", omission, brief=brief)
+        remedy = suggest_command(runnable) if runnable else None
+        note = Note(NoteKind.SCOPE, say("by the built-in properties: {}", omission), remedy)
+        yield from with_line(note, say("not checked by the built-in properties: {}", omission))
     else:
-        yield not_checked(
-            say(
-                "availability. A cluster that can no longer run a new pod still passes these checks. "
-                "To check that a fresh cluster can:"
-            )
+        omission = say(
+            "availability. A cluster that can no longer run a new pod still passes these checks. "
+            "To check that a fresh cluster can:"
         )
-    if mutant is None:
-        yield Identifier(command)
-    elif isinstance(mutant, LocalName):  # no command can import it
-        yield say("call check() with the same mutant, and the settings of {}", Identifier(command))
-    else:
-        yield Identifier(f"{command} --mutant {quote(typed_reference(mutant))}")
+        yield from not_checked(omission, runnable)
+    if runnable is None:
+        advice = say("call check() with the same mutant, and the settings of {}", Identifier(command))
+        yield from with_line(Note(NoteKind.SCOPE, advice), advice)
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:

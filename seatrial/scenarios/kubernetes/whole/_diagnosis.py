@@ -7,7 +7,7 @@ from shlex import quote
 
 from attrs import evolve
 
-from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._note import Note, NoteKind
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.incidents import Diagnosis, Incident
 from seatrial.core.parameter import Values
@@ -223,9 +223,9 @@ def _spreading(values: Values) -> str | None:
     return say("{} changes that", suggest_options(f"--zones {zones} --spread-zones")) if zones > 1 else None
 
 
-def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Caveat]:
+def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
     """Yield the assumptions of a search over failures, each with any option that changes it."""
-    assumed = partial(Caveat, CaveatKind.ASSUMPTION)
+    assumed = partial(Note, NoteKind.ASSUMPTION)
     endpoint = ENDPOINTS[values["api-endpoint"]]
     if endpoint is Endpoint.RELIABLE:
         yield assumed(

@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
-from seatrial.core._caveat import Caveat, CaveatKind
+from seatrial.core._note import Note, NoteKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
@@ -214,12 +214,12 @@ class ClusterFailures(StagedVerbs):
         return say("assumed: {}", joined("; ", assumed)), omitted
 
     @classmethod
-    def caveats(cls, values: Values, *, is_new: bool) -> Sequence[Caveat]:
+    def caveats(cls, values: Values, *, is_new: bool) -> Sequence[Note]:
         omissions = [
             *OMISSIONS,
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
         ]
-        return [*assumptions_of(values, is_new=is_new), Caveat(CaveatKind.SCOPE, listed(omissions))]
+        return [*assumptions_of(values, is_new=is_new), Note(NoteKind.SCOPE, listed(omissions))]
 
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:

@@ -1,11 +1,12 @@
 """Build the scenario for a set of features."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from functools import cache, partial
 from typing import Any
 
 from attrs import evolve, frozen
 
+from seatrial.core._note import Note, NoteKind, ReportContext, with_line
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -132,15 +133,15 @@ class _CombinedScenario(RaftScenario):
         earlier: Scenario | None = with_append_time_changes(self)
         return earlier
 
-    def describe_scope(self, parameters: Mapping[str, Any], mutant: str | None = None) -> Sequence[str]:
+    def report_notes(self, context: ReportContext) -> Iterator[Note]:
+        yield from super().report_notes(context)
         features = features_of(self.name)
-        lines = [say("features: {}", listed_features(features))]
-        if idle := features & idle_features(parameters):
-            brief = say("these features, in the first search: {}", listed_features(idle))
-            lines.append(
-                say("features that these parameters leave unused: {}", listed_features(idle), brief=brief)
-            )
-        return lines
+        model = say("features: {}", listed_features(features))
+        yield from with_line(Note(NoteKind.MODEL, model), model)
+        if idle := features & idle_features(context.parameters):
+            note = Note(NoteKind.SCOPE, say("these features, in the first search: {}", listed_features(idle)))
+            line = say("features that these parameters leave unused: {}", listed_features(idle))
+            yield from with_line(note, line)
 
 
 @cache

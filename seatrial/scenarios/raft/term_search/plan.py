@@ -27,11 +27,14 @@ With that many, the ordinary search does not finish with the default bounds.
 UNLIMITED = dict.fromkeys(("losses", "duplicates", "cuts", "in-flight", "copies"))
 """The parameters that do not bound this search. They limit only the runs that confirm a suspicion."""
 
+NAME = say("a search term by term")
+
 CONTESTED = Reduction(
     ENGINE,
     say("term by term, with any delay, loss or duplication of messages"),
     partial(explore, is_contested=True),
     bounds=UNLIMITED,
+    name=NAME,
 )
 UNCONTESTED = Reduction(
     ENGINE,
@@ -39,6 +42,7 @@ UNCONTESTED = Reduction(
     partial(explore, is_contested=False),
     is_restricted=True,
     bounds={**UNLIMITED, say("candidates per term"): 1},
+    name=NAME,
 )
 
 ANY_NETWORK = {"in-flight": None, "copies": 1}

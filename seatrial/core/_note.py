@@ -1,0 +1,131 @@
+"""`Note`, the one form of everything that qualifies a verdict.
+
+Scenarios, searches and phases make notes, and the `Answer` of a report lists them all. Each output selects
+from that list by the kind of a note. To add a caveat, yield it from `Scenario.report_notes`, or pass it to
+`Known.with_notes` in a phase.
+"""
+
+from collections.abc import Iterable, Mapping
+from enum import Enum, Flag, auto
+from typing import Any
+
+from attrs import evolve, field, frozen
+
+
+class NoteKind(Enum):
+    """The subject of a note. The values appear in JSON."""
+
+    MODEL = "model"
+
+    # Sentences that follow the verdict
+    REMARK = "remark"
+    CONCLUSION = "conclusion"
+    """It keeps a pass of the correct protocol from being misread, and is shown only then."""
+    SURVIVOR = "survivor"
+    """It says that a mutant has survived, or how to look further for its bug."""
+
+    # Reasons to distrust a pass
+    WARNING = "warning"
+    CUT_SHORT = "cut-short"
+    NO_PROPERTY = "no-property"
+
+    ASSUMPTION = "assumption"
+    INAPPLICABLE = "inapplicable"
+
+    # What was not checked
+    SCOPE = "scope"
+    LIVENESS = "liveness"
+    BOUNDS = "bounds"
+    OTHER_BUGS = "other-bugs"
+    OTHER_RUNS = "other-runs"
+    UNFINISHED = "unfinished"
+    SKIPPED_SEARCHES = "skipped-searches"
+    PROPERTIES = "properties"
+    ACTIONS = "actions"
+    WITNESSES = "witnesses"
+    MESSAGES = "messages"
+
+    # How the verdict was reached
+    METHOD = "method"
+    FAIRNESS = "fairness"
+    COLLISION = "collision"
+    SET_ORDERS = "set-orders"
+    RECOVERY = "recovery"
+
+
+SENTENCES = frozenset({NoteKind.REMARK, NoteKind.CONCLUSION, NoteKind.SURVIVOR})
+CAVEATS = frozenset(NoteKind) - SENTENCES - {NoteKind.MODEL}
+WARNINGS = frozenset({NoteKind.WARNING, NoteKind.CUT_SHORT, NoteKind.NO_PROPERTY})
+"""The caveats that are also Python warnings."""
+
+
+class Output(Flag):
+    """The places where a note may appear."""
+
+    TERMINAL = auto()
+    PIPE = auto()
+    JSON = auto()
+    WARNING = auto()
+    SUMMARY = auto()
+    """The summary that pytest prints after `Fuzz` tests."""
+    LINE = auto()
+    """The block of ``label: text`` lines that a pipe has for programs."""
+    NOTICE = auto()
+    """The standard error of a command."""
+
+    REPORT = TERMINAL | PIPE | JSON
+    USUAL = REPORT | WARNING | SUMMARY
+
+
+@frozen
+class Note:
+    """A statement that qualifies a verdict, such as "liveness was not checked".
+
+    Attributes:
+        kind: Its subject.
+        text: The statement.
+        remedy: A command that shows or checks the subject, or the option that changes an assumption.
+        outputs: The outputs that may select it. Restrict them only if another note has the wording of the
+            others.
+    """
+
+    kind: NoteKind
+    text: str
+    remedy: str | None = None
+    outputs: Output = Output.USUAL
+
+
+@frozen
+class ReportContext:
+    """The subject of a report, for `Scenario.report_notes`.
+
+    Attributes:
+        parameters: The scenario's parameter values.
+        mutant: The name of the mutant, if any.
+        given: The parameters that the user has set.
+        has_moved: Whether the search has taken a step.
+        is_survivor: Whether a mutant of the user's has passed, and was checked in no other scenario.
+    """
+
+    parameters: Mapping[str, Any]
+    mutant: str | None = None
+    given: Mapping[str, object] = field(factory=dict)
+    has_moved: bool = True
+    is_survivor: bool = False
+
+
+def select(notes: Iterable[Note], output: Output, kinds: Iterable[NoteKind] = NoteKind) -> list[Note]:
+    """Return the notes of some kinds that may appear in an output."""
+    wanted = set(kinds)
+    return [note for note in notes if note.outputs & output and note.kind in wanted]
+
+
+def texts_of(notes: Iterable[Note]) -> list[str]:
+    """Return the text of each note, followed by its remedy if it has one."""
+    return [text for note in notes for text in (note.text, note.remedy) if text]
+
+
+def with_line(note: Note, line: str) -> list[Note]:
+    """Return a note for the rows of a report, and another for the labelled `line` that says the same."""
+    rows = Output.TERMINAL | Output.JSON if note.kind is NoteKind.MODEL else Output.REPORT
+    return [evolve(note, outputs=rows), evolve(note, text=line, outputs=Output.LINE)]

@@ -1,0 +1,17 @@
+"""Call single searches and report hooks with keywords, without the phases of a check."""
+
+from seatrial.checker.case import CaseSettings
+from seatrial.checker.check import SearchOptions
+from seatrial.checker.sequences import search
+from seatrial.core._note import Output, ReportContext, select, texts_of
+
+
+def check_sequences(scenario, given=None, *, events, categories=None, **keywords):
+    options = {name: keywords.pop(name) for name in SearchOptions._fields if name in keywords}
+    settings = CaseSettings(scenario, given or {}, **keywords)
+    return search.check_sequences(settings, SearchOptions(**options), events, categories)
+
+
+def scope_lines(scenario, parameters, mutant=None):
+    """Return a scenario's labelled lines on its model and on what it does not check."""
+    return texts_of(select(scenario.report_notes(ReportContext(parameters, mutant)), Output.LINE))
