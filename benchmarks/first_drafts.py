@@ -3,8 +3,9 @@
     python benchmarks/first_drafts.py [--examples DIRECTORY] [--only NAME...]
 
 A draft may take at most twice the CPU time of TLC or, if TLC has no specification to run, 25 times that of
-its plain search plus two seconds. Each time covers a whole process. The benchmark fails if two counts of
-states differ, and exits with code 1 if a target is missed.
+its plain search plus two seconds. `sailfish` measures the cost of other orders of sets, and may instead take
+0.6 of its time in release 0.8, which is extracted from the history. Each time covers a whole process. The
+benchmark fails if two counts of states differ, and exits with code 1 if a target is missed.
 
 TLC runs the published specifications, and checks the same invariants as the drafts. ``--examples`` is a clone
 of https://github.com/tlaplus/Examples. Set TLA_TOOLS or run ``make peers`` to provide TLC.
@@ -26,9 +27,15 @@ from comparison.spaces import Space
 
 FOLDER = Path(__file__).resolve().parent / "drafts"
 
+WARM_UP = Space(str(FOLDER / "atomic_commit.py"), {"n": 2})
+"""A small search that fills the caches of kernels and bytecode."""
+
 TIMES_TLC = 2
 TIMES_PLAIN = 25
 START_UP_SECONDS = 2
+
+RELEASE = "05c3acca"
+TIMES_RELEASE = 0.6
 
 
 @frozen
@@ -39,6 +46,7 @@ class Draft:
     parameters: Mapping[str, int] = field(factory=dict)
     specification: str = ""
     configuration: str = ""
+    is_compared_with_release: bool = False
 
 
 QUORUMS = "{{r1, r2, r3}, {r1, r2, r4}, {r1, r3, r4}, {r2, r3, r4}}"
@@ -47,6 +55,7 @@ DRAFTS = (
     Draft("rollout"),
     Draft("stale_cache", {"rescales": 0}),
     Draft("yoyo"),  # its specification needs a newer TLC than Maven has, and the community's modules
+    Draft("sailfish", {"rounds": 4}, is_compared_with_release=True),
     Draft(
         "disruptor",
         {},
@@ -104,6 +113,14 @@ def run_tlc(draft: Draft, examples: Path, jar: Path) -> tools.Run:
         return tools.run([*java, *options, specification.name], Path(directory))
 
 
+def run_release(command: list[str]) -> tools.Run:
+    """Run a search with the package of `RELEASE`, which ``python -m`` prefers to an installed one."""
+    with TemporaryDirectory() as directory:
+        tools.extract(RELEASE, directory)
+        tools.run(tools.seatrial(WARM_UP), Path(directory))
+        return tools.run(command, Path(directory))
+
+
 def measure(draft: Draft, examples: Path | None, jar: Path | None) -> float:
     """Print the row of a draft, and return its CPU time divided by the time that it may take."""
     space = Space(str(FOLDER / f"{draft.name}.py"), draft.parameters)
@@ -120,12 +137,18 @@ def measure(draft: Draft, examples: Path | None, jar: Path | None) -> float:
         counts.add(tlc.states)
         allowed = TIMES_TLC * tlc.cpu_seconds
         tlc_cells = f"{tlc.cpu_seconds:.1f} | {ours.cpu_seconds / tlc.cpu_seconds:.2f}"
+    release_cells = " | "
+    if draft.is_compared_with_release:
+        release = run_release(command)
+        counts.add(release.states)
+        allowed = TIMES_RELEASE * release.cpu_seconds
+        release_cells = f"{release.cpu_seconds:.1f} | {ours.cpu_seconds / release.cpu_seconds:.2f}"
     if len(counts) > 1:
         raise SystemExit(f"{space}: the searches disagree on the number of states: {sorted(counts)}")
     share = ours.cpu_seconds / allowed
     print(
         f"| `{space}` | {states:,} | {ours.cpu_seconds:.1f} | {plain:.2f} | {ours.cpu_seconds / plain:.0f} "
-        f"| {tlc_cells} | {share:.2f} | {'met' if share <= 1 else '**missed**'} |",
+        f"| {tlc_cells} | {release_cells} | {share:.2f} | {'met' if share <= 1 else '**missed**'} |",
         flush=True,
     )
     return share
@@ -141,11 +164,12 @@ def main() -> None:
     jar = tools.find_tlc()
     if args.examples and jar is None:
         parser.error("--examples needs Java and TLC; run `make peers`, or set TLA_TOOLS")
-    tools.run(tools.seatrial(Space(str(FOLDER / "atomic_commit.py"), {"n": 2})))  # warms the kernel cache
+    tools.run(tools.seatrial(WARM_UP))
     print(
-        "| Draft | states | seatrial (s) | plain (s) | ratio | TLC (s) | ratio | share of target | target |"
+        "| Draft | states | seatrial (s) | plain (s) | ratio | TLC (s) | ratio | 0.8 (s) | ratio "
+        "| share of target | target |"
     )
-    print("|---|--:|--:|--:|--:|--:|--:|--:|---|")
+    print("|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|")
     shares = {draft.name: measure(draft, args.examples, jar) for draft in DRAFTS if draft.name in args.only}
     worst = max(shares, key=shares.__getitem__)
     print(f"\nShare of the target: geometric mean {geometric_mean(shares.values()):.2f}, ", end="")

@@ -20,7 +20,8 @@ from seatrial.objects.runtime import _budget
 
 LAST = 100
 FREE_RUNS = 100
-"""The number of steps, and a budget that ends after at most 20 of them. The real one only ends later."""
+ALLOWANCE = 20_000
+"""The number of steps, and a budget that ends after at most half of them. The real one only ends later."""
 
 
 def cheapest(pods):
@@ -121,6 +122,7 @@ def main():
     args = parser.parse_args()
     warnings.simplefilter("ignore")
     _budget.FREE_RUNS = FREE_RUNS
+    _budget.ALLOWANCE = _budget.RESERVE = ALLOWANCE
     random = Random(args.seed)
     refused = Counter()
     print("| Step | refused after one set | after 60 sets | of |\n|---|--:|--:|--:|")
