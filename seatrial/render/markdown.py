@@ -15,6 +15,7 @@ from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import cited, format_pairs
 from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
@@ -132,7 +133,9 @@ def _step(narrative: Narrative, moment: Moment, step: Step) -> Iterator[str]:
         if state.process in hidden:
             continue
         name = Identifier(narrative.name(state.process))
-        if state.summary != before.state(state.process).summary:
+        if state.shows_changes:
+            yield say("{}: {}", name, format_changes(state.changes))
+        elif state.summary != before.state(state.process).summary:
             yield say("{}: {}", name, state.summary)
         elif state.changed:
             changed = [

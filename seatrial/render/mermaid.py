@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import say
 
@@ -67,8 +68,11 @@ def _step(
         yield f"Note over {_span(actors) or full_span}: {moment.number}. {description}"
     before = narrative.moments[moment.number - 1]
     for state in moment.states:
-        if state.process in ids and state.summary != before.state(state.process).summary:
-            yield f"Note over {ids[state.process]}: {escaped(state.summary, language)}"
+        if state.process in ids and (
+            state.shows_changes or state.summary != before.state(state.process).summary
+        ):
+            note = format_changes(state.changes) if state.shows_changes else state.summary
+            yield f"Note over {ids[state.process]}: {escaped(note, language)}"
     for deviation in moment.deviations:
         where = ids.get(deviation.process, full_span)
         note = phrases.sentence(phrases.describe_deviation(deviation), language)

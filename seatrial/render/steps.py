@@ -83,6 +83,10 @@ def steps_of(
 def _changes(narrative: Narrative, before: Moment, after: Moment) -> Iterator[ChangedField]:
     for old, new in zip(before.states, after.states, strict=True):
         name = narrative.name(new.process)
+        if new.shows_changes:
+            for change in new.changes:
+                yield ChangedField(name, change.field, *_bilingual_diff(change.before, change.after))
+            continue
         if new.is_raw and old.summary != new.summary and old.down == new.down:
             yield ChangedField(name, "", *_bilingual_diff(old.summary, new.summary))
             continue

@@ -63,6 +63,20 @@ class Describer:
         reword: Callable[[str], str] = hook(self._description, "reword")
         return reword(text)
 
+    def finding(self, message: str, states: Sequence[GlobalState], number: int) -> str:
+        """Prepare a property's message about ``states[number]`` for display.
+
+        Of a long value in a Python model, it keeps only the parts that the run has changed.
+        """
+        for index, after in enumerate(states[number].locals):
+            before = states[max(number - 1, 0)].locals[index]
+            if _is_python_state(before) and _is_python_state(after):
+                from seatrial.checker.narration._paths import with_changed_parts  # noqa: PLC0415  # slow to import
+
+                first = next(filter(_is_python_state, (state.locals[index] for state in states)))
+                message = with_changed_parts(message, first, before, after)
+        return self.reword(message)
+
     def headlines(
         self, before: GlobalState, after: GlobalState, action: Action
     ) -> tuple[Headline, ...] | None:
@@ -102,11 +116,24 @@ class Describer:
         )
         summary = self._description.summary(local)
         is_raw = summary is not None and self._description.fields(local) is None
+        changes = _changes(before, local)
+        shows_changes = (
+            bool(changes) and summary is None and self._description.fields(local) == local.shown_()
+        )
         if summary is None:
             summary = self.data(_summary(local, fields))
         summary = self.reword(summary)
         figure = self._description.figure(local)
-        return StateView(str(process), summary, fields, self._description.is_down(local), is_raw, figure)
+        return StateView(
+            str(process),
+            summary,
+            fields,
+            self._description.is_down(local),
+            is_raw,
+            figure,
+            changes,
+            shows_changes,
+        )
 
     def _values(self, process: ProcessId, local: Local) -> dict[str, str]:
         """Return the formatted fields of a local state by name.
@@ -248,6 +275,19 @@ class Describer:
         leaf_names = [path[-1] for path, _ in fields]
         for path, value in fields:
             yield path[-1] if leaf_names.count(path[-1]) == 1 else ".".join(path), format_value(value)
+
+
+def _is_python_state(local: Local) -> bool:
+    return hasattr(local, "shown_")
+
+
+def _changes(before: Local, after: Local) -> tuple[FieldChange, ...]:
+    """Return the changes between two states of a Python model's process, and none for other local states."""
+    if before is after or not (_is_python_state(before) and _is_python_state(after)):
+        return ()
+    from seatrial.checker.narration._paths import changes_by_path  # noqa: PLC0415  # slow to import
+
+    return changes_by_path(before, after)
 
 
 def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:

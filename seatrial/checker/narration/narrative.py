@@ -11,6 +11,7 @@ from typing import Literal
 import attrs
 from attrs import frozen
 
+from seatrial.checker.changes import FieldChange
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.trace.file import Caption
 from seatrial.core.headline import Headline
@@ -50,6 +51,8 @@ class StateView:
     """A local state: a one-line summary, its fields, and whether the process is down.
 
     `is_raw` is true if the scenario's description supplies the summary but does not select the fields.
+    For a process of a Python model, `changes` has the path of each value that the last step changed.
+    `shows_changes` is true if they replace the summary and the fields, since the model has chosen neither.
     """
 
     process: str
@@ -58,6 +61,8 @@ class StateView:
     down: bool = False
     is_raw: bool = False
     figure: Figure | None = None
+    changes: tuple[FieldChange, ...] = ()
+    shows_changes: bool = False
 
     @property
     def values(self) -> dict[str, str]:

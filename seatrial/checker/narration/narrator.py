@@ -133,7 +133,7 @@ def explanations(replayed: Replay, run: Sequence[Action], states: Sequence[Globa
     return {
         "explanation": describer.reword(explanation or cause),
         "cause": describer.reword(cause),
-        "headline": describer.reword(trace.finding),
+        "headline": describer.finding(trace.finding, states, len(states) - 1),
         "initial_faults": describer.initial_faults(replayed.system),
         "named": describer.named_in(trace.finding, replayed.system.processes),
     }
@@ -252,7 +252,9 @@ class Narrator:
         for number, state in enumerate(states):
             messages = dict[str, str]()
             for observation in observations_at(inspector, states, number):
-                messages.setdefault(observation.prop.name, self.describer.reword(observation.message))
+                messages.setdefault(
+                    observation.prop.name, self.describer.finding(observation.message, states, number)
+                )
             for name, message in messages.items():
                 old = by_name[name]
                 since = number if old.since is None else old.since

@@ -1,7 +1,7 @@
 """Render a trace as text: the violation, the steps, and where the correct protocol diverges."""
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from functools import partial
 from itertools import groupby
 
@@ -9,7 +9,7 @@ from attrs import evolve
 
 from seatrial.checker.changes import FieldChange
 from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import NONE, Divergence, Narrative
+from seatrial.checker.narration.narrative import NONE, Divergence, Moment, Narrative
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import Step
@@ -91,12 +91,30 @@ def trace_lines(
     if narrative is not None and narrative.chapters and not verbose:
         yield from chapter_lines(narrative, language)
         return
-    steps = tuple(map(Describer(scenario).step, trace.steps))
+    exact = trace.steps if narrative is None else map(_with_paths, trace.steps, narrative.steps())
+    steps = tuple(map(Describer(scenario).step, exact))
     hidden = () if verbose else scenario.description.hidden_fields
     yield from step_listing(evolve(trace, steps=steps), narrative, language, hidden)
     if narrative is not None and narrative.divergence is not None:
         yield ""
         yield from _divergence_lines(narrative, narrative.divergence, language)
+
+
+def _with_paths(step: Step, moment: Moment) -> Step:
+    """Return a stored step with the changes that its replay has found, if it is one of a Python model.
+
+    In other models, a field gets its whole path only if another field of the process has the same name.
+    """
+    changes: list[FieldChange] = []
+    for state in moment.states:
+        changes += state.changes or [
+            evolve(change, field=Identifier(change.field))
+            if "." in change.field and change.field in state.values
+            else change
+            for change in step.changes
+            if change.process == state.process
+        ]
+    return evolve(step, changes=tuple(changes))
 
 
 def step_listing(
@@ -145,21 +163,31 @@ def _divergence_lines(narrative: Narrative, divergence: Divergence, language: st
 
 
 def _effects(step: Step, hidden: Collection[str]) -> Iterator[str]:
-    shown = (change for change in step.changes if split_field_path(change)[1] not in hidden)
+    shown = (change for change in step.changes if not _is_hidden(change, hidden))
     for process, differences in groupby(shown, key=lambda change: change.process):
         name = process if isinstance(process, Text) else Identifier(process)
-        yield say("{}: {}", name, joined("; ", map(_format_change, differences)))
+        yield say("{}: {}", name, format_changes(differences))
     for message in step.sent:
         yield say("sent: {}", message)
     if not step.changes and not step.sent:
         yield say("no process changes, and no new message is sent")
 
 
+def _is_hidden(change: FieldChange, hidden: Collection[str]) -> bool:
+    """Return whether a change is that of a hidden field, or of an item in one."""
+    return split_field_path(change)[1] in hidden or change.field.partition("[")[0] in hidden
+
+
+def format_changes(changes: Iterable[FieldChange]) -> str:
+    """Format the changes of one process on one line."""
+    return joined("; ", map(_format_change, changes))
+
+
 def _format_change(change: FieldChange) -> str:
-    """Format a changed field as ``name before → after``."""
+    """Format a changed field as ``name before → after``. A path that is an `Identifier` is not shortened."""
     owner, name = split_field_path(change)
     if isinstance(change.field, Identifier):
-        name = Identifier(name)
+        owner, name = "", change.field
     if name and change.before == NONE and not isinstance(change.before, Identifier):
         return say("{}{} none → {}", owner, name, change.after)  # in Chinese, it needs a colon
     values = say("{} → {}", change.before, change.after)
