@@ -1,17 +1,23 @@
-"""Nondeterministic choice inside a step. The step is run once for each sequence of choices."""
+"""Nondeterministic choice inside a step. The step is run once for each sequence of choices.
+
+The first run that reaches a call of `choose` freezes and sorts all its options, and notes where each of them
+is. Every further run takes one option from its place, and only confirms the snapshot of that option.
+"""
 
 import marshal
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from functools import lru_cache
-from typing import Any, TypeVar
+from operator import contains
+from typing import Any, NamedTuple, TypeVar
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
-from seatrial.objects.runtime.attempt import memoized
+from seatrial.objects.runtime.attempt import current, memoized
 from seatrial.objects.runtime.comprehensions import unordered_options
 from seatrial.objects.runtime.proxy import unwrapped
 from seatrial.objects.runtime.sets import UnorderedDict, members
@@ -28,9 +34,10 @@ MAX_CHOICES = 500
 """The most calls of `choose` in one step. It turns a loop that may go on forever into an error."""
 
 _MAX_CACHED = 4096
-"""The most options whose snapshots are cached. Every run of the step would take them again."""
+"""The most options whose snapshots are cached. Other states often have the same options."""
 
-_UNORDERED = set, frozenset, UnorderedDict
+_SETS = set, frozenset
+_SEQUENCES = frozenset({list, tuple, range, str})
 _SCALARS = frozenset({*PLAIN, bool})
 
 _Options = tuple[dict[Any, int], tuple[Any, ...], bool]
@@ -46,6 +53,41 @@ class EqualOption(Opaque):
 
     def __str__(self) -> str:
         return f"{format_value(self.value)} (copy {self.earlier + 1})"
+
+
+class Pick(NamedTuple):
+    """The option that a run is to take.
+
+    `place` is its index among the options, or its hash if they are a set. It is part of the key of a memoized
+    run, which has not read the other options. A *twin* is an equal option that is a separate mutable object.
+    """
+
+    snapshot: Any
+    place: int
+    has_twin: bool
+
+
+@frozen
+class Options:
+    """The options of one call of `choose`, sorted by snapshot. Their places do not count in comparisons."""
+
+    snapshots: tuple[Any, ...]
+    picks: tuple[Pick, ...] = field(eq=False)
+
+
+class _Lookup:
+    """Collects the members of a set that have a given hash, when it is looked up in that set."""
+
+    def __init__(self, code: int) -> None:
+        self._code = code
+        self.members: list[Any] = []
+
+    def __hash__(self) -> int:
+        return self._code
+
+    def __eq__(self, member: object) -> bool:
+        self.members.append(member)
+        return False
 
 
 def choose(options: Iterable[T]) -> T:
@@ -82,24 +124,58 @@ def choose(options: Iterable[T]) -> T:
     items: Any = options
     if (unordered := unordered_options(options)) is not None:
         items = unordered
-    if type(items) is not list and type(items) is not tuple:
-        items = members(items) if isinstance(items, _UNORDERED) else options_in(items, MAX_OUTCOMES + 1)
+    is_set = isinstance(items, _SETS)
+    if not is_set and type(items) not in _SEQUENCES:
+        items = members(items) if isinstance(items, UnorderedDict) else options_in(items, MAX_OUTCOMES + 1)
+    choices = step["choices"]
+    if choices and (found := _at_place(items, choices[-1])):
+        choices.pop()
+        return found[0]  # type: ignore[no-any-return]
+    items = members(items) if is_set else [*items[: MAX_OUTCOMES + 1]]
+    indexes, ordered, _ = _cached_options(items)
+    if choices:
+        if (index := indexes.get(choices[-1].snapshot)) is not None:
+            choices.pop()
+            return items[index]  # type: ignore[no-any-return]
+    elif ordered and len(step["options"]) <= MAX_CHOICES:
+        places = [*map(hash, items)] if is_set else range(len(items))
+        twins = {twin for option in ordered if type(option) is EqualOption for twin in (option, option.value)}
+        picks = [Pick(option, places[indexes[option]], option in twins) for option in ordered]
+        step["options"].append(Options(ordered, tuple(picks)))
+        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
+    step["is_disabled"] = True
+    raise StepDisabled
+
+
+def _at_place(items: Any, pick: Pick) -> list[Any]:
+    """Return a list with the picked option if it is certain to be at its place, and otherwise an empty list.
+
+    Options move if the code builds them from a set in another order. A twin could then take a place
+    unnoticed, as it could in a set that hashes its members by address.
+    """
+    is_set = isinstance(items, _SETS)
+    if pick.has_twin and (is_set or (current.attempt and current.attempt.plan)):
+        return []
+    if is_set:
+        lookup = _Lookup(pick.place)
+        with suppress(Exception, ModelError):  # a member's own __eq__ may refuse the lookup
+            contains(unwrapped(items), lookup)
+        candidates = lookup.members
+    else:
+        candidates = items[pick.place : pick.place + 1]
+    expected = pick.snapshot.value if type(pick.snapshot) is EqualOption else pick.snapshot
+    return [item for item in candidates if _snapshots([item]) == [expected]]
+
+
+def _cached_options(items: list[Any]) -> _Options:
+    """Return `_options`, from a cache if possible."""
     try:
         known = _built_in_options(marshal.dumps(items, 2)) if len(items) <= _MAX_CACHED else None
     except ValueError:  # an option is not made of built-in types
         known = None
     if known is None or not (known[2] or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
         known = memoized(_options, items, SCOPE.get())
-    indexes, ordered, _ = known
-    if choices := step["choices"]:
-        if (index := indexes.get(choices[-1])) is not None:
-            choices.pop()
-            return items[index]  # type: ignore[no-any-return]
-    elif ordered and len(step["options"]) <= MAX_CHOICES:
-        step["options"].append(ordered)
-        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
-    step["is_disabled"] = True
-    raise StepDisabled
+    return known
 
 
 def _options(items: Sequence[Any]) -> _Options:

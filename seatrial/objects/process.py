@@ -54,9 +54,9 @@ class _Step(threading.local):
     references: Mapping[str, Any]
     is_disabled = False
     choices: list[Any]
-    """The results of the remaining calls of `choose`, last first."""
-    options: list[tuple[Any, ...]]
-    """The sorted options of each call of `choose` that came after those, and took its first option."""
+    """The `Pick` of each remaining call of `choose`, last first."""
+    options: list[Any]
+    """The `Options` of each call of `choose` that came after those, and took its first option."""
     is_formatting = False
 
 

@@ -16,7 +16,7 @@ from seatrial.checker.trace.file import serialize
 from seatrial.objects.guard.monitor import Monitor
 from seatrial.objects.runtime import watchdog
 from seatrial.objects.steps.events import Do
-from seatrial.objects.steps.step import Stepper
+from seatrial.objects.steps.step import Stepper, snapshots_of
 
 
 class Switch(Process):
@@ -223,6 +223,6 @@ def test_a_repeated_step_has_the_same_branches_wherever_it_is_interrupted(monkey
     (state,) = system.initial().locals
     stepper = Stepper(state.system_, "switch")
     first = dict(stepper.results((state,), Do("toggle")))
-    assert [(1,)] == list(first)
+    assert [(1,)] == list(map(snapshots_of, first))
     assert first == dict(stepper.results((state,), Do("toggle")))
     assert next(repetitions) > 2

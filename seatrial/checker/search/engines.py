@@ -15,6 +15,7 @@ from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
 from seatrial.core.view import NeedsMessages, warn_without_raising
+from seatrial.support.collector import collecting_rarely
 from seatrial.support.former import former_fields
 
 if TYPE_CHECKING:
@@ -65,7 +66,7 @@ class Engine:
     ) -> Result:
         """Explore every reachable state within the limits. See `reference.search` for the arguments."""
         if self._can_compile(system):
-            with self._unless_messages_are_read():
+            with self._unless_messages_are_read(), collecting_rarely():
                 result = self._load_backend().search(system, properties, limits, on_progress, until)
                 return _without_placeholder(system, result)
         return self._search_with_reference(system, properties, limits, on_progress, until)

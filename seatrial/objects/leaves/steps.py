@@ -15,7 +15,7 @@ from seatrial.objects.leaves._large_sets import LargeSet
 from seatrial.objects.leaves.columns import ColumnRead, Columns, Row, UnsupportedError, Values
 from seatrial.objects.runtime.attempt import DetourError
 from seatrial.objects.steps.events import Do, call_of
-from seatrial.objects.steps.step import Choices, StepEffect
+from seatrial.objects.steps.step import Choices, StepEffect, snapshots_of
 from seatrial.objects.system import System
 
 
@@ -56,6 +56,7 @@ class StepLearner:
         self._path = system.reactions.direct_path()
         if self._path is None or not self._path.runner.allows_proxies:
             raise UnsupportedError
+        self._initial_calls = {(name, event) for name, events in system.starts.calls for event in events}
         paths = [str(name).split(".") for name in system.limits]
         self._limited = {path[1] for path in paths if len(path) > 1}
         self._limited_within = {path[1] for path in paths if len(path) > 2}
@@ -94,8 +95,10 @@ class StepLearner:
         large_sets = {
             place: large.bits for place, field in enumerate(places) if (large := self._large(*field))
         }
+        process = next(iter(parts))
+        is_initial = (process, event) in self._initial_calls
         (delta, choices, others), used = path.batch(
-            partial(path.run, next(iter(parts)), all_parts, event, choices, large_sets)
+            partial(path.run, process, all_parts, event, choices, large_sets, is_initial=is_initial)
         )
         reads: list[ColumnRead] = []
         for read in used:
@@ -117,7 +120,7 @@ class StepLearner:
                 else:
                     self._columns.write(self._columns.fields[name][index], change, values)
             names += self._exceeded(name, own, changes, reads, row)
-        return Lesson(reads, [Patch(choices, values, delta[1], names, toggles)], others)
+        return Lesson(reads, [Patch(snapshots_of(choices), values, delta[1], names, toggles)], others)
 
     def _large(self, process: str, index: int) -> LargeSet | None:
         columns = self._columns.fields[process]
@@ -151,10 +154,11 @@ class StepLearner:
         columns = self._columns
         states = tuple(columns.state(name, own) for name, own in parts.items())
         patches = []
-        for made, result in self._system.reactions.all_results(states, event).items():
+        for picks, result in self._system.reactions.all_results(states, event).items():
             if type(result) is not StepEffect:
                 raise UnsupportedError
-            if made[: len(choices)] == choices:
+            made = snapshots_of(picks)
+            if made[: len(choices)] == snapshots_of(choices):
                 values: Values = {}
                 for state in result.states:
                     columns.write_state(state, values)

@@ -225,6 +225,8 @@ def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
+        if len(args) == 1 and type(args[0]) is tuple and not kwargs:  # the usual way to build many sets
+            return function(args[0])
         if len(args) == 1 and isinstance(args[0], _SETS) and "key" not in kwargs:
             items = members(args[0])
             if function not in (set, frozenset):

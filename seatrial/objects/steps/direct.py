@@ -16,6 +16,7 @@ from typing import Any, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
+from seatrial.objects.choose import Options
 from seatrial.objects.copying._sets import Bits, SetRead
 from seatrial.objects.copying.copier import Changes, Image, copiers_of
 from seatrial.objects.copying.footprint import MAX_REFUSALS, Fields, Parts, StepMemo
@@ -218,17 +219,26 @@ class DirectPath:
             raise DetourError from None
 
     def run(
-        self, process: str, parts: Parts, event: Event, choices: Choices, large_sets: Mapping[int, Bits]
+        self,
+        process: str,
+        parts: Parts,
+        event: Event,
+        choices: Choices,
+        large_sets: Mapping[int, Bits],
+        *,
+        is_initial: bool,
     ) -> tuple[_Run, Sequence[Read | SetRead]]:
         """Return one run of a step and its reads, given the parts of a process and of its shared objects.
 
         The leaf search stores the run itself. The memo is used only for a step that proxies do not suit,
-        because it would store each run a second time, and add the reads of other runs to it.
+        because it would store each run a second time, and add the reads of other runs to it. An `initially`
+        method is not run again for choices that the search has already made.
         """
         actor = self._actors[process]
         call = actor.calls.get(id(event)) or actor.prepare(event)
         invocation, memo = call
-        if (large_sets or memo.is_tracked) and memo.unstored_refusals < MAX_REFUSALS:
+        is_known = is_initial and memo.get(parts, choices)
+        if not is_known and (large_sets or memo.is_tracked) and memo.unstored_refusals < MAX_REFUSALS:
             self._activate(actor)
             reads = memo.begin_unstored(parts, large_sets)
             try:
@@ -296,7 +306,7 @@ class DirectPath:
 
     def _run(
         self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices, plan: Plan
-    ) -> tuple[_Delta | None, list[Choices]]:
+    ) -> tuple[_Delta | None, list[Options]]:
         """Run a step once, with the set orders of a plan.
 
         Return its changes, or None if it is disabled, and the options of each `choose` beyond the given

@@ -42,7 +42,15 @@ from seatrial.objects.steps.events import (
     without_choices,
 )
 from seatrial.objects.steps.links import dequeue, drop, enqueue
-from seatrial.objects.steps.step import NOT_PLAIN, Choices, Result, StepEffect, Stepper, StepStates
+from seatrial.objects.steps.step import (
+    NOT_PLAIN,
+    Choices,
+    Result,
+    StepEffect,
+    Stepper,
+    StepStates,
+    snapshots_of,
+)
 from seatrial.objects.system import State, System, with_links
 
 MAX_KEPT = 1 << 16
@@ -229,8 +237,12 @@ class Reactions:
         return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
-        """Cache the results of a step that calls `choose`, for when its branches are taken. Return them."""
+        """Cache the results of a step that calls `choose`, for when its branches are taken.
+
+        Return them by the snapshots of their choices.
+        """
         if type(results) is dict and results:
+            results = {snapshots_of(picks): result for picks, result in results.items()}
             if self._kept_size > MAX_KEPT:
                 self._kept, self._kept_size = [{}, self._kept[0]], 0
             self._kept[0][key] = results

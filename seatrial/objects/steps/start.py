@@ -35,6 +35,7 @@ from seatrial.objects.steps.choices import Argument, choices_of
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.links import enqueue
 from seatrial.objects.steps.reaction import Reactions
+from seatrial.objects.steps.step import snapshots_of
 from seatrial.objects.system import System
 
 KIND = "initial state"
@@ -179,7 +180,7 @@ class _Starts:
                 changed = {new.place_: Outcome(new, old.sends) for old, new in pairs if new is not old.local}
                 if sends:
                     changed[name] = Outcome(after[0], before[0].sends + sends)
-                values = arguments + chosen
+                values = arguments + snapshots_of(chosen)
                 label = f"{name} chooses {', '.join(map(self._format, values))}"
                 change = (changed, ((name, event.method, values),), (label,)) if values else (changed, (), ())
                 if index:  # the first method runs only once

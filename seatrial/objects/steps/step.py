@@ -14,7 +14,7 @@ from attrs import define
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.guard import Failure, Refusal, describe_exception
 from seatrial.core.process import Event, Message, ProcessId, Receive
-from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES
+from seatrial.objects.choose import MAX_CHOICES, MAX_OUTCOMES, Options, Pick
 from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.declarations.marks import call_action, parameters_of
 from seatrial.objects.declarations.usage import location_of
@@ -36,7 +36,7 @@ StepStates = tuple[State, ...]
 """The state of the acting process, then those of its shared objects."""
 
 Choices = tuple[Any, ...]
-"""The snapshot of the result of each call of `choose`."""
+"""The result of each call of `choose`: a `Pick` while a step runs, and its snapshot in actions and traces."""
 
 
 @define(eq=False)
@@ -52,7 +52,7 @@ Result = StepEffect | Failure
 
 T = TypeVar("T")
 
-_Run: TypeAlias = tuple[T | None, list[Choices]]
+_Run: TypeAlias = tuple[T | None, list[Options]]
 """The result of one run, or None if it is disabled, and the options of the choices that it was not given."""
 
 _Call = Callable[..., Any]
@@ -91,7 +91,7 @@ class Stepper:
     """Runs the steps of one process on the general path, which handles failures and explains errors."""
 
     def __init__(self, system: System, name: str) -> None:
-        self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Choices]] = {}
+        self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Options]] = {}
         self._system, self._name = system, ProcessId(name)
         self.names = (name, *system.shared_objects[name])
         """The processes that take part in its steps."""
@@ -263,17 +263,22 @@ class Stepper:
             _check_result(result, event)
 
 
-def branches_after(choices: Choices, options: Iterable[Choices]) -> tuple[Choices, list[Choices]]:
+def branches_after(choices: Choices, options: Iterable[Options]) -> tuple[Choices, list[Choices]]:
     """Return the complete choices of a run, and the choice prefixes that remain to be run.
 
-    The run was given `choices`, and took the first of each further tuple of `options`. The prefixes are in
+    The run was given `choices`, and took the first of each of the further `options`. The prefixes are in
     stack order, so the last is to be run first.
     """
     others = []
     for alternatives in options:
-        others += [(*choices, option) for option in alternatives[:0:-1]]
-        choices += alternatives[:1]
+        others += [(*choices, option) for option in alternatives.picks[:0:-1]]
+        choices += alternatives.picks[:1]
     return choices, others
+
+
+def snapshots_of(picks: Iterable[Pick]) -> Choices:
+    """Return the choices of a run as actions and traces have them."""
+    return tuple([pick.snapshot for pick in picks])
 
 
 def is_too_large(choices: Choices, runs: int) -> bool:
