@@ -1,7 +1,8 @@
 """The checks with which an etcd server refuses a change of members before it proposes one to Raft.
 
 They follow ``mayAddMember``, ``mayPromoteMember``, ``mayRemoveMember`` and ``ValidateConfigurationChange`` of
-etcd 3.4 with its default flags. Later versions can add a member while a minority is down.
+etcd 3.6.18 with its default flags. Up to 3.6.8 at least, etcd added a member only while all voters were
+connected. Stored traces rely on these checks accepting every change that those did.
 """
 
 from attrs import frozen
@@ -22,7 +23,7 @@ class Roster:
     """The members as a leader sees them. Each method returns etcd's error, or None if it accepts the change.
 
     Attributes:
-        started: The voters that have ever run.
+        started: The founders, and the added voters that have ever run.
         connected: The voters to which the leader has a connection, including itself.
         caught_up: The learners that have enough of the leader's log to be promoted.
     """
@@ -34,8 +35,7 @@ class Roster:
     caught_up: frozenset[str]
 
     def refusal_to_add(self, name: str) -> str | None:
-        size = len(self.voters)
-        if size > 1 and not is_quorum(len(self.started), size + 1):
+        if not self._suffice_for_one_more(self.started):
             return NOT_STARTED
         return self._refusal_of_any_new_member(name)
 
@@ -43,9 +43,16 @@ class Roster:
         return self._refusal_of_any_new_member(name) or (TOO_MANY_LEARNERS if self.learners else None)
 
     def _refusal_of_any_new_member(self, name: str) -> str | None:
-        if self.connected != self.voters:
+        if not self._suffice_for_one_more(self.connected):  # etcd counts even a learner as one more voter
             return UNHEALTHY
         return EXISTS if name in self.voters | self.learners else None
+
+    def _suffice_for_one_more(self, voters: frozenset[str]) -> bool:
+        """Return whether some voters would be a quorum after another one is added.
+
+        A cluster of one voter is exempt, because it could never grow otherwise.
+        """
+        return len(self.voters) == 1 or is_quorum(len(voters), len(self.voters) + 1)
 
     def refusal_to_promote(self, name: str) -> str | None:
         if name not in self.learners:

@@ -49,10 +49,13 @@ class EtcdServerVerbs(RaftVerbs):
         local = self._local(current.name)
         voters = [self._view[voter] for voter in current.voters]
         running = [voter.name for voter in voters if voter.is_up]
+        # etcd counts a member as started once it knows its name, which a founder has from the beginning.
+        founders = self._view.servers[: self.script.parameters["members"]]
+        started = [*founders, *(voter for voter in voters if voter.is_up or voter.term)]
         roster = Roster(
             voters=frozenset(voter.name for voter in voters),
             learners=frozenset(map(str, current.learners)),
-            started=frozenset(voter.name for voter in voters if voter.is_up or voter.term),
+            started=frozenset(server.name for server in started if server.name in current.voters),
             connected=frozenset(voter for voter in running if self._are_connected(current.name, voter)),
             # etcd asks for 90% of the log. A real log is so long that a few missing entries do not matter.
             caught_up=frozenset(item.peer for item in local.running().progress if item.match_index),
