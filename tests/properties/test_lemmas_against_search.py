@@ -137,18 +137,20 @@ def test_splits(kind, members):
 @pytest.mark.parametrize("members", [tiered(3, is_slow=True), tiered(5, is_slow=False)])
 @pytest.mark.parametrize("kind", KINDS)
 def test_replacement(kind, members, removes_first):
-    """A voter is refused beside a member known to be dead. To add first, the member dies just afterwards."""
+    """Three voters refuse a new one beside a dead one. To add first, their member dies just afterwards."""
     cluster = Cluster(f"kubernetes-{kind}", **hosts(kind, members, 1), workers=1, replicas=1)
     prefix = "cp" if kind == "stacked" else "db"
     *others, dead, new = (f"{prefix}{number}" for number in range(1, members + 2))
     cluster.crash(dead)
     cluster.settle()
-    with pytest.raises(NotPossible, match="unhealthy cluster"):
-        cluster.add_member(new, start=False)
     if removes_first:
         cluster.remove_member(dead)
         cluster.add_member(new, start=False)
+    elif members > 3:
+        cluster.add_member(new, start=False)
     else:
+        with pytest.raises(NotPossible, match="unhealthy cluster"):
+            cluster.add_member(new, start=False)
         cluster.restart(dead)
         cluster.settle()
         cluster.add_member(new, start=False)

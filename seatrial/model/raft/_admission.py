@@ -1,8 +1,8 @@
 """The checks with which an etcd server refuses a change of members before it proposes one to Raft.
 
 They follow ``mayAddMember``, ``mayPromoteMember``, ``mayRemoveMember`` and ``ValidateConfigurationChange`` of
-etcd 3.6.18 with its default flags. Up to 3.6.8 at least, etcd added a member only while all voters were
-connected. Stored traces rely on these checks accepting every change that those did.
+etcd 3.6.18 with its default flags. Before 3.6.11, etcd added a member only while all voters were connected.
+Traces of release 0.8 were made under that rule, so these checks must accept every change that it did.
 """
 
 from attrs import frozen
