@@ -26,8 +26,13 @@ class Status(Enum):
     SPOILED = "spoiled"
 
 
-def run_all(experiments: dict[str, Experiment], jobs: int) -> dict[str, Status]:
-    """Run all experiments. After a signal, end every process and exit as a shell would report it."""
+def run_all(
+    experiments: dict[str, Experiment], jobs: int, stagger: float = STAGGER_SECONDS
+) -> dict[str, Status]:
+    """Run all experiments. After a signal, end every process and exit as a shell would report it.
+
+    The first `jobs` experiments start `stagger` seconds apart.
+    """
     received: list[int] = []
     spoiled: list[str] = []
 
@@ -40,7 +45,7 @@ def run_all(experiments: dict[str, Experiment], jobs: int) -> dict[str, Status]:
     try:
         with ThreadPoolExecutor(jobs) as pool:
             futures = {
-                pool.submit(_run, name, experiment, STAGGER_SECONDS * index * (index < jobs), spoiled): name
+                pool.submit(_run, name, experiment, stagger * index * (index < jobs), spoiled): name
                 for index, (name, experiment) in enumerate(experiments.items())
             }
             try:

@@ -36,7 +36,7 @@ def main(*, seeds: list[int] | None, compare_only: bool, output: Path, jobs: int
         experiments: dict[str, Experiment] = {
             f"sequence {seed}": partial(record_sequence, programs, seed, output) for seed in seeds
         }
-        statuses = run_all(experiments, jobs)
+        statuses = run_all(experiments, jobs, stagger=1)
         if spoiled := [name for name, status in statuses.items() if status is Status.SPOILED]:
             raise SetupError(f"Every attempt was spoiled: {', '.join(spoiled)}. Try fewer --jobs.")
     sequences = load(output)

@@ -2,15 +2,17 @@
 
 import random
 import tempfile
+from collections.abc import Iterator
 from contextlib import closing
 from pathlib import Path
 
+from conformance.members.cases import CASES
 from conformance.members.etcd import Etcd
 from conformance.members.recording import HOSTS, Operation, Sequence, Step, Verb, save
 from conformance.processes import Processes
 from conformance.waiting import SpoiledError, pause
 
-DEFAULT_SEQUENCES = range(1, 201)
+DEFAULT_SEQUENCES = (*range(1, 21), *CASES)
 LENGTH = 10
 
 EARLIER_WRITES = 200
@@ -21,9 +23,10 @@ DISCONNECT_SECONDS = 0.5
 
 
 def record_sequence(programs: Path, seed: int, output: Path) -> str:
-    """Run the sequence with this seed, and save it in `output`."""
+    """Run the case with this number, or else the random sequence with this seed, and save it in `output`."""
+    case = CASES.get(seed)
     chance = random.Random(seed)
-    founders = chance.choice((2, 2, 2, 3, 3, 3, 4, 5))
+    founders = case.voters if case else chance.choice((1, 2, 2, 3, 3, 4, 4, 5, 5))
     with (
         tempfile.TemporaryDirectory(prefix="seatrial-conformance-") as directory,
         closing(Processes(programs, Path(directory))) as processes,
@@ -35,14 +38,23 @@ def record_sequence(programs: Path, seed: int, output: Path) -> str:
         if leader is None or any(etcd.write(leader) for _ in range(EARLIER_WRITES)):
             raise SpoiledError("the new cluster took no writes")
         sequence = Sequence(seed, etcd.version(), founders, leader, [])
-        is_hurried = False
-        while len(sequence.steps) < LENGTH or is_hurried:
-            operation = _choose(chance, etcd, is_hurried=is_hurried)
+        operations = case.operations(leader) if case else _random_operations(chance, etcd)
+        for operation in operations:
             error = _perform(etcd, operation)
             sequence.steps.append(Step(operation, error, etcd.leader, etcd.voters, etcd.learners))
-            is_hurried = operation.is_hurried
     save(sequence, output)
     return f"{sum(bool(step.error) for step in sequence.steps)} of {len(sequence.steps)} operations failed"
+
+
+def _random_operations(chance: random.Random, etcd: Etcd) -> Iterator[Operation]:
+    """Yield operations, each of which the caller must perform before it asks for the next."""
+    count = 0
+    is_hurried = False
+    while count < LENGTH or is_hurried:
+        operation = _choose(chance, etcd, is_hurried=is_hurried)
+        yield operation
+        count += 1
+        is_hurried = operation.is_hurried
 
 
 def _choose(chance: random.Random, etcd: Etcd, *, is_hurried: bool) -> Operation:

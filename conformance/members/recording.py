@@ -8,7 +8,7 @@ from typing import Literal
 from attrs import asdict, frozen
 
 RECORDING = "members.jsonl"
-HOSTS = (1, 2, 3, 4, 5)
+HOSTS = (1, 2, 3, 4, 5, 6)
 
 Verb = Literal["add", "add_learner", "promote", "remove", "crash", "restart", "write"]
 

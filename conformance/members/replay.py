@@ -19,6 +19,15 @@ EARLIER_ENTRIES = 60
 
 STOPPED = "etcdserver: server stopped"
 
+REFUSALS = (
+    "etcdserver: unhealthy cluster",
+    "etcdserver: re-configuration failed due to not enough started members",
+    "etcdserver: Peer URLs already exists",
+    "etcdserver: too many learner members in cluster",
+    "etcdserver: can only promote a learner member",
+    "etcdserver: can only promote a learner member which is in sync with leader",
+)
+
 
 class Model(ABC):
     """A `Cluster` that takes the operations of a sequence. Its hosts have a prefix and a number."""
@@ -180,12 +189,17 @@ class WholeCluster(Model):
 def _founded(scenario: str, founders: int) -> Any:
     """Return a cluster that has every action from the start, so that no copy builds the model again."""
     if scenario == "raft-etcd-server":
-        budgets: dict[str, Any] = {"terms": 200, "entries": 200, "crashes": 32, "changes": 16, "requests": 12}
+        budgets: dict[str, Any] = {"terms": 200, "entries": 200, "crashes": 99, "changes": 16, "requests": 12}
         group: Any = Cluster(scenario, servers=len(HOSTS), members=founders, batch=8, **budgets)
         group.elect("n1")
         for index in range(EARLIER_ENTRIES):  # each new leader appends one, which is cheaper than a write
             group.settle()
-            group.transfer("n1" if index % 2 else "n2")
+            if founders == 1:
+                group.crash("n1")
+                group.restart("n1")
+                group.elect("n1")
+            else:
+                group.transfer("n1" if index % 2 else "n2")
         group.settle()
         group.compact(*group.voters)
         for host in HOSTS[founders:]:
@@ -219,7 +233,7 @@ def _differences(model: Model, step: Step) -> Iterator[str]:
         error = str(refusal).splitlines()[0]
     # A leader that removes itself may exit before its answer is sent.
     is_unanswered = step.error == STOPPED and step.operation.host not in step.voters
-    if bool(error) != (bool(step.error) and not is_unanswered):
+    if bool(error) != (bool(step.error) and not is_unanswered) or _is_other_refusal(error, step):
         yield f"etcd: {step.error or 'it succeeds'}; model: {error or 'it succeeds'}"
     if step.operation.is_hurried:
         return
@@ -228,3 +242,8 @@ def _differences(model: Model, step: Step) -> Iterator[str]:
         yield f"etcd has the voters and learners {step.voters, step.learners}; model: {model.members()}"
     if leader != step.leader:
         yield f"etcd has the leader {step.leader}; model: {leader}"
+
+
+def _is_other_refusal(error: str, step: Step) -> bool:
+    """Return whether the model quotes an error of etcd's that etcd did not give."""
+    return any(refusal in error and not step.error.startswith(refusal) for refusal in REFUSALS)

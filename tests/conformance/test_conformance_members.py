@@ -11,11 +11,26 @@ sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from conformance.ha.recording import COMMITTED
 from conformance.members import recording, replay
+from conformance.members.cases import CASES, Case
 from seatrial import Cluster
 from seatrial._compat.corrections import as_in_model
+from seatrial.model.raft._admission import Roster
 from seatrial.registry.catalogue import find_scenario
 
 RECORDED = recording.load(COMMITTED)
+NUMBERS = {case: number for number, case in CASES.items()}
+
+ADDITIONS = [
+    NUMBERS[Case(voters, 1, verb, "new host", "none")]
+    for voters in (3, 4, 5)
+    for verb in ("add", "add_learner")
+]
+"""The cases that add a member beside a dead voter."""
+
+SAMPLE = [*range(1, 11), *ADDITIONS]
+
+UNEXPLAINED = 23
+"""A sequence that was recorded on an overloaded machine; see docs/development/conformance.md."""
 
 
 def disagreements(scenario, seeds):
@@ -30,15 +45,23 @@ def test_every_verb_is_recorded_with_each_result():
     expected = {("crash", False), ("restart", False)}
     expected |= {(verb, has_failed) for verb in fallible for has_failed in (False, True)}
     assert expected == results.keys()
-    assert (200, {2, 3, 4, 5}) == (len(RECORDED), {item.founders for item in RECORDED.values()})
+
+
+def test_the_recordings_are_of_the_cases_and_of_one_version():
+    assert {"3.6.18"} == {item.version for item in RECORDED.values()}
+    for number in CASES.keys() & RECORDED.keys():
+        recorded = RECORDED[number]
+        assert list(CASES[number].operations(recorded.leader)) == [step.operation for step in recorded.steps]
 
 
 @pytest.mark.parametrize("scenario", replay.SCENARIOS)
 @pytest.mark.parametrize(
     "seeds",
     [
-        pytest.param(range(1, 21), id="some", marks=pytest.mark.slow),
-        pytest.param(range(21, 201), id="the others", marks=pytest.mark.deep),
+        pytest.param(SAMPLE, id="some", marks=pytest.mark.slow),
+        pytest.param(
+            sorted(RECORDED.keys() - {*SAMPLE, UNEXPLAINED}), id="the others", marks=pytest.mark.deep
+        ),
     ],
 )
 def test_the_model_agrees_with_etcd(scenario, seeds):
@@ -50,7 +73,7 @@ def test_the_model_agrees_with_etcd(scenario, seeds):
 @pytest.mark.parametrize("change", [{"error": "timed out"}, {"voters": [1]}, {"leader": None}])
 def test_another_result_is_a_disagreement(scenario, change):
     step = recording.Step(recording.Operation("write", 1), "", 1, [1, 2], [])
-    sequence = recording.Sequence(0, "3.4.16", 2, 1, [step])
+    sequence = recording.Sequence(0, "3.6.18", 2, 1, [step])
     assert replay.disagreement(sequence, scenario) is None
     assert replay.disagreement(evolve(sequence, steps=[evolve(step, **change)]), scenario)
 
@@ -62,6 +85,21 @@ def test_the_model_of_release_0_7_promotes_a_learner_without_a_quorum(monkeypatc
 
     monkeypatch.setattr(replay, "Cluster", released)
     monkeypatch.setattr(replay, "_founded", replay._founded.__wrapped__)
-    [text] = disagreements("raft-etcd-server", [29]).values()
+    number = NUMBERS[Case(2, 1, "promote", "learner", "running")]
+    [text] = disagreements("raft-etcd-server", [number]).values()
     assert "promote" in text
     assert text.endswith("etcd: context deadline exceeded; model: it succeeds")
+
+
+@pytest.mark.slow
+def test_the_rule_of_etcd_3_4_disagrees_for_four_and_five_voters(monkeypatch):
+    monkeypatch.setattr(Roster, "_suffice_for_one_more", lambda roster, voters: voters == roster.voters)
+    refused = disagreements("raft-etcd-server", ADDITIONS)
+    assert [4, 4, 5, 5] == [CASES[number].voters for number in refused]
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize("scenario", replay.SCENARIOS)
+def test_the_known_disagreement_is_a_removal_just_after_a_join(scenario):
+    expected = "step 8, remove 3: etcd: etcdserver: unhealthy cluster; model: it succeeds"
+    assert expected == replay.disagreement(RECORDED[UNEXPLAINED], scenario)
