@@ -47,11 +47,11 @@ def test_every_verb_is_recorded_with_each_result():
     assert expected == results.keys()
 
 
-def test_the_recordings_are_of_the_cases_and_of_one_version():
+def test_every_case_is_recorded_on_one_version():
     assert {"3.6.18"} == {item.version for item in RECORDED.values()}
-    for number in CASES.keys() & RECORDED.keys():
+    for number, case in CASES.items():
         recorded = RECORDED[number]
-        assert list(CASES[number].operations(recorded.leader)) == [step.operation for step in recorded.steps]
+        assert list(case.operations(recorded.leader)) == [step.operation for step in recorded.steps]
 
 
 @pytest.mark.parametrize("scenario", replay.SCENARIOS)
