@@ -347,6 +347,7 @@ def test_neither_a_bound_nor_a_name_hides_a_stale_quorum(versions, primary, monk
         check(replicated(versions, primary))
 
 
+@pytest.mark.filterwarnings("ignore:.*has no properties")
 def test_beyond_the_allowance_other_orders_cost_at_most_twice_the_search(monkeypatch, capsys):
     """The model reports its own runs. Only the limit on work applies, since every run counts as rare."""
     monkeypatch.setattr(_budget, "RARE_RUNS", 10**9)
