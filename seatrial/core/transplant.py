@@ -5,12 +5,16 @@ from inspect import unwrap
 from types import CellType, CodeType, FunctionType
 from typing import Any
 
+import attrs
+
+_SPECIAL_MEMBERS = frozenset({"__module__", "__doc__", "__attrs_post_init__"})
+
 
 def transplant(own: Sequence[type], target: type) -> type:
     """Return a subclass of `target` with the members of some classes, given in method resolution order.
 
     Inheriting from both would also bring in the behaviour of their former bases. In the result, ``super()``
-    refers to `target`.
+    refers to `target`. The attrs fields that the classes declare are added to those of `target`.
 
     Raises:
         TypeError: If a method needs one of the former bases.
@@ -20,8 +24,9 @@ def transplant(own: Sequence[type], target: type) -> type:
     for cls in reversed(own):
         cell = CellType()
         members: dict[str, Any] = {"__qualname__": cls.__qualname__, "__slots__": ()}
+        fields = _own_fields(cls)
         for name, member in vars(cls).items():
-            if name in {"__module__", "__doc__"} or not name.startswith("__"):
+            if name in _SPECIAL_MEMBERS or not (name.startswith("__") or name in fields):
                 _check_movable(cls, name, member, missing)
                 members[name] = member
         # A rule may be listed under a former name too, and must remain one object.
@@ -30,8 +35,30 @@ def transplant(own: Sequence[type], target: type) -> type:
         result = type(
             cls.__name__, (result,), {name: copies.get(id(item), item) for name, item in members.items()}
         )
+        if fields:
+            result = attrs.frozen(result, these=fields)
         cell.cell_contents = result
     return result
+
+
+def _own_fields(cls: type) -> dict[str, Any]:
+    """Return new declarations of the attrs fields that a class does not inherit."""
+    if not attrs.has(cls) or "__attrs_attrs__" not in vars(cls):
+        return {}
+    return {
+        field.name: attrs.field(
+            default=field.default,
+            validator=field.validator,
+            converter=field.converter,
+            init=field.init,
+            eq=field.eq_key or field.eq,
+            hash=field.hash,
+            kw_only=True,
+            alias=field.alias,
+        )
+        for field in attrs.fields(cls)
+        if not field.inherited
+    }
 
 
 def _check_movable(cls: type, name: str, member: Any, missing: set[str]) -> None:

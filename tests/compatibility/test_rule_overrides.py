@@ -236,7 +236,7 @@ def test_override_by_a_field(model, slots, declare):
 
 
 def test_the_constructor_keeps_its_signature():
-    assert list(inspect.signature(Raft).parameters) == ["servers", "batch"]
+    assert list(inspect.signature(Raft).parameters) == ["servers", "batch", "view_"]
 
 
 @pytest.mark.parametrize(

@@ -120,7 +120,7 @@ def _resolve_election(rules: Raft, server: Server) -> Outcome:
 def _candidate_state(rules: Raft, server: Server, role: Role) -> Volatile:
     volatile = server.running()
     votes = rules.initial_votes(server.id, volatile.votes_granted)
-    return Volatile(role=role, commit_index=volatile.commit_index, votes_granted=votes)
+    return volatile.reset(role, votes)
 
 
 def _request_votes(rules: Raft, server: Server, request: RequestVote | RequestPreVote) -> Outcome:

@@ -61,7 +61,8 @@ def on_append_entries(rules: Raft, server: Server, leader: ServerId, append: App
     if rules.skips_consistency_check(append.prev_log_index, volatile.commit_index):
         return respond(server, leader, success=True, match_index=volatile.commit_index)
     if not rules.match_term(durable.log, append.prev_log_index, append.prev_log_term):
-        return respond(server, leader, success=False)
+        log = rules.log_after_rejection(durable.log, append.prev_log_index)
+        return respond(replace(server, durable=replace(durable, log=log)), leader, success=False)
     log = rules.log_after_append(durable.log, append.prev_log_index, append.entries)
     commit_index = rules.follower_commit_index(
         volatile.commit_index, append.leader_commit, append.prev_log_index + len(append.entries)

@@ -7,9 +7,10 @@ network or to history variables. The event handlers in `elections` and `replicat
 from collections.abc import Collection
 from typing import Self
 
-from attrs import frozen
+from attrs import field, frozen
 
 from seatrial.core.rule import RulesMeta, rule
+from seatrial.model.raft._server_view import ServerView
 from seatrial.model.raft.answers import why_meaningless
 from seatrial.model.raft.figure_2 import FIGURE_2
 from seatrial.model.raft.messages import AppendEntriesResponse, Payload, RequestVote, RequestVoteResponse
@@ -45,6 +46,7 @@ class Raft(metaclass=RulesMeta):
 
     servers: tuple[ServerId, ...]
     batch: int = 1
+    view_: ServerView | None = field(default=None, kw_only=True, repr=False)  # see `SeesServer`
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``
@@ -343,6 +345,11 @@ class Raft(metaclass=RulesMeta):
     def match_term(self, log: Log, prev_log_index: int, prev_log_term: int) -> bool:
         """A follower rejects entries unless its log has prevLogTerm at prevLogIndex."""
         return term_at(log, prev_log_index) == prev_log_term
+
+    @rule(cites="Raft paper §5.3, Figure 2 (AppendEntries 2)")
+    def log_after_rejection(self, log: Log, prev_log_index: int) -> Log:
+        """A follower whose log fails the consistency check leaves that log as it is."""
+        return log
 
     @rule(cites="Raft paper §5.3, Figure 2 (AppendEntries 3 and 4)")
     def log_after_append(self, log: Log, prev_log_index: int, entries: tuple[Entry, ...]) -> Log:

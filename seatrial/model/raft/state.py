@@ -115,11 +115,20 @@ class Progress:
 
 
 @frozen(cache_hash=True)
+class Misconfiguration:
+    """A configuration that a server has `used` since its restart, although its log has `logged`."""
+
+    used: Configuration
+    logged: Configuration
+
+
+@frozen(cache_hash=True)
 class Volatile:
     """State lost in a crash. Only candidates use the votes, and only leaders use `progress`.
 
     In variants that track the current leader, `leader` holds it while its lease lasts. If the variant still
-    remembers the leader after the lease expires, it moves to `silent_leader_`.
+    remembers the leader after the lease expires, it moves to `silent_leader_`. Only a mutant of
+    `Membership.configuration_after_restart` has a `misconfiguration_`.
     """
 
     role: Role = Role.FOLLOWER
@@ -129,15 +138,20 @@ class Volatile:
     progress: frozenset[Progress] = frozenset()
     leader: ServerId | None = None
     silent_leader_: ServerId | None = None
+    misconfiguration_: Misconfiguration | None = field(
+        default=None, repr=False, metadata={OMIT_DEFAULT: True}
+    )
 
     def __str__(self) -> str:
         return say("{}, commit index {}", self.role, self.commit_index)
 
     def as_role(self, role: Role) -> "Volatile":
-        """Return the state in `role`. Changing role resets everything except the commit index."""
-        if role is self.role:
-            return self
-        return Volatile(role=role, commit_index=self.commit_index)
+        """Return the state in `role`. Changing role resets the votes, the indexes of peers and the leader."""
+        return self if role is self.role else self.reset(role)
+
+    def reset(self, role: Role, votes: frozenset[ServerId] = frozenset()) -> "Volatile":
+        """Return the state with which the server begins a role."""
+        return Volatile(role, self.commit_index, votes, misconfiguration_=self.misconfiguration_)
 
 
 @frozen(cache_hash=True)

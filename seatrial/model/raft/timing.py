@@ -17,6 +17,7 @@ from attrs import frozen
 from seatrial.core.faults import ENVIRONMENT, AreCut, Link
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action, ActionKind
+from seatrial.model.raft._observing import observing
 from seatrial.model.raft.events import (
     DoesNotLead,
     ElectionTimeout,
@@ -26,7 +27,7 @@ from seatrial.model.raft.events import (
     SharedTimeout,
 )
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role, ServerId
+from seatrial.model.raft.state import Role, Server, ServerId
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.support.former import former_fields
 from seatrial.support.text import say
@@ -112,7 +113,8 @@ class TimedActions:
         return Action("time-out", parts, description="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
-        template = TIMEOUT_DESCRIPTIONS[self.rules.campaign_role()]
+        rules = observing(self.rules, Server(server), ElectionTimeout())
+        template = TIMEOUT_DESCRIPTIONS[rules.campaign_role()]
         for peer_guards, link_guard, label in self._guards(server):
             parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
             yield Action("time-out", parts, description=say(template, label))

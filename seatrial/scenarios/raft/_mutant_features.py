@@ -98,7 +98,7 @@ def declared_features(protocol: type) -> Features:
         features |= MEMBERSHIP
     if issubclass(rules_for(frozenset(features - {Feature.NO_OP})), NoOp):  # another feature brings it
         features.discard(Feature.NO_OP)
-    if "may_vote" in _own_rules(protocol):  # basic Raft has this rule only for the sake of learners
+    if "may_vote" in own_rules(protocol):  # basic Raft has this rule only for the sake of learners
         return _with(frozenset(features), _LEARNERS)
     return frozenset(features)
 
@@ -118,7 +118,7 @@ def feature_scenarios(protocol: type) -> list[str]:
         return list(presets)
     if own & MEMBERSHIP:  # learners only add changes, so a scenario without them would find nothing more
         own |= {Feature.LEARNERS}
-    rules = _own_rules(protocol)
+    rules = own_rules(protocol)
     combined = own
     for feature, partner in PARTNERS:
         if feature in own:
@@ -146,6 +146,7 @@ def _with(features: Features, added: Features) -> Features:
     return features | (added - MEMBERSHIP if features & MEMBERSHIP else added)
 
 
-def _own_rules(protocol: type) -> list[str]:
+def own_rules(protocol: type) -> list[str]:
+    """Return the rules that a mutant overrides, apart from those that it inherits from variants."""
     own = (cls for cls in protocol.__mro__ if not is_variant(cls))
     return [name for cls in own for name in vars(cls) if name in rules_of(protocol)]

@@ -9,7 +9,7 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial._compat.removed_leaders import with_removed_leaders
-from seatrial.core._note import Note, NoteKind, ReportContext
+from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import overridden, rules_of
@@ -22,14 +22,17 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
+from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
 from seatrial.registry.catalogue import find_listed, find_protocol, find_scenario
+from seatrial.registry.modules import is_reference
 from seatrial.scenarios.raft._mutant_features import (
     declared_features,
     feature_scenarios,
     is_variant,
     listed_features,
+    own_rules,
     suitable_scenarios,
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
@@ -43,6 +46,15 @@ _CHECK_QUORUM_RULES = frozenset(
     {"quorum_active", "vote_after_quorum_loss", "leader_after_timeout", "overrides_lease"}
 )
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
+
+LARGER_ELECTIONS = say(
+    "{} assumes that any majority can elect a leader, so it is stricter than safety if elections need more "
+    "votes. To leave it out, name the other properties, as in {}.",
+    Identifier("committed-on-majority"),
+    Identifier("--property leader-completeness --property state-machine-safety"),
+)
+
+NO_STEERING = say("the rules read self.server, so no search term by term has steered the runs")
 
 _SERVERS_NEEDED = {
     2: (
@@ -100,6 +112,8 @@ class RaftScenario(Scenario):
         if not self._has_membership:
             for text in size_lesson(_members(context.parameters)):
                 yield Note(NoteKind.CONCLUSION, text)
+        if context.mutant and is_reference(context.mutant):
+            yield from _mutant_notes(find_protocol(context.mutant))
         if context.is_survivor and context.mutant:
             for text in self._omitted_features(context.mutant):
                 yield Note(NoteKind.SURVIVOR, text)
@@ -206,6 +220,14 @@ def _members(values: Mapping[str, Any]) -> int:
     return int(values.get("members", values.get("servers", 3)))
 
 
+def _mutant_notes(protocol: type) -> Iterator[Note]:
+    rules = set(own_rules(protocol))
+    if rules & {"vote_quorum", "vote_result"} and rules & {"commit_quorum", "is_replicated"}:
+        yield Note(NoteKind.REMARK, LARGER_ELECTIONS)
+    if issubclass(protocol, SeesServer):  # the report of a check has the doubt of that search instead
+        yield Note(NoteKind.METHOD, NO_STEERING, outputs=Output.SUMMARY)
+
+
 def _feature_hint(protocol: type) -> str:
     name = next(iter(feature_scenarios(protocol)), "raft+pre-vote+snapshots")
     return f"switch features on in the name of the scenario, as in {name}"
@@ -215,7 +237,7 @@ def _feature_hint(protocol: type) -> str:
 def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
     own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
-    absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in target.__mro__]
+    absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
     for name in () if is_preset else rules:  # released presets accept these mutants
@@ -234,4 +256,6 @@ def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     for name in rules:
         if name not in rules_of(target):
             raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
+    if issubclass(protocol, SeesServer):
+        target = type(target.__name__, (SeesServer, target), {"__module__": __name__, "__slots__": ()})
     return transplant(own, target) if own else None

@@ -4,6 +4,7 @@ from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
+from seatrial.model.raft._observing import observing
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import Restart, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntries, Payload
@@ -24,6 +25,7 @@ def react(
     rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler = handlers.react
 ) -> Outcome | None:
     """Handle an event without access to compacted entries. Return None if the event is disabled."""
+    rules = observing(rules, server, event)
     received = None
     if isinstance(event, Receive) and isinstance(request := event.message.payload, InstallSnapshot):
         received = request.data

@@ -4,6 +4,7 @@ from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
+from seatrial.model.raft._observing import observing
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -30,7 +31,7 @@ from seatrial.model.raft.variants.etcd import applies_change
 
 def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
     """Handle an event in a cluster that has only this extension. Return None if the event is disabled."""
-    return after_step(dispatch(rules, server, event))
+    return after_step(dispatch(observing(rules, server, event), server, event))
 
 
 def after_step(outcome: Outcome | None) -> Outcome | None:

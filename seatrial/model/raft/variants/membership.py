@@ -86,6 +86,14 @@ class Membership(Raft):
             return self
         return replace(self, current=current, servers=servers, previous=previous)
 
+    @rule(cites="Raft paper §6, §7")
+    def configuration_after_restart(self, logged: Configuration) -> Configuration:
+        """A server that restarts recovers its configuration from its snapshot and its log.
+
+        Another answer stays in force until the log or a snapshot gives the server a different configuration.
+        """
+        return logged
+
     @rule(cites="Raft paper §5.2, Ongaro's dissertation §4.2.2")
     def may_campaign(self, server: ServerId, role: Role) -> bool:
         """Voters start elections, and so does one whose removal is not known to be committed.

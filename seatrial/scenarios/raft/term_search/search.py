@@ -19,6 +19,7 @@ from seatrial.core.property import Property, Shape, properties_in
 from seatrial.core.reduction import Exploration, RandomSource, Suspicion
 from seatrial.core.system import Action
 from seatrial.model.raft.state import Server, ServerId
+from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.properties.raft import pre_vote, reachability, safety, steps
 from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
 from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
@@ -72,6 +73,9 @@ def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspici
     proves wrong for the protocol: dropping the messages of older terms, or not counting requests across
     terms. If it cannot decide the properties, it records the reason with ``exploration.add_doubt``.
     """
+    if issubclass(exploration.protocol, SeesServer):  # A9
+        exploration.add_doubt(say("the rules read self.server"))
+        return
     for prop in exploration.properties:
         if _is_witness(prop) and not prop.is_witness:  # it was selected, and cannot be ruled out
             exploration.add_doubt(say("it found no run that reaches {}", Identifier(prop.name)))

@@ -1,0 +1,37 @@
+"""The part of a server's state that a real server knows. See `variants.sees_server`."""
+
+from typing import Any
+
+from attrs import frozen
+
+from seatrial.model.raft.snapshots.state import Snapshot
+from seatrial.model.raft.state import Log, Progress, Role, ServerId
+
+
+@frozen(cache_hash=True, kw_only=True)
+class ServerView:
+    """A server at the start of a step, before it adopts the term of the message. It has no history.
+
+    Attributes:
+        log: The log, with `Discarded` placeholders for compacted entries.
+        snapshot: The metadata of the latest snapshot. Its index is 0 if there is none.
+        role: The role, or None in the step in which the server restarts.
+        leader: The leader that it follows, in the variants that record one.
+        votes: The servers that have granted a candidate their vote or pre-vote.
+        progress: A leader's next index and match index for each peer.
+        message: The message that the server is receiving, if any.
+        sender: The server that sent `message`.
+    """
+
+    id: ServerId
+    current_term: int
+    voted_for: ServerId | None
+    log: Log
+    snapshot: Snapshot
+    role: Role | None
+    commit_index: int
+    leader: ServerId | None
+    votes: frozenset[ServerId]
+    progress: frozenset[Progress]
+    message: Any
+    sender: ServerId | None

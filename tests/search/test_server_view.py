@@ -1,0 +1,231 @@
+"""Mutants that see their server, keep their own fields, or change what a rejection or a restart does."""
+
+from itertools import combinations
+
+import pytest
+from attrs import Factory, evolve, field, frozen
+
+from seatrial import CheckFailed, Cluster, WrongUsage, check
+from seatrial.model.raft.messages import AppendEntries
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.snapshots.rules import Snapshots
+from seatrial.model.raft.snapshots.state import Discarded, InstallSnapshot
+from seatrial.model.raft.state import Committed, Durable, Entry, History, Role, Server, Volatile
+from seatrial.model.raft.variants.membership import SingleChange
+from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.properties.raft.safety import committed_on_majority
+
+
+class AcceptsStaleLeaderOnceCommitted(SeesServer):
+    """The term-by-term search would drop the stale message, after asking a server without a log about it."""
+
+    def accepts_leader(self, term, current_term):
+        return term >= current_term or self.server.commit_index > 0
+
+
+def recording(views, *bases):
+    """Return a correct mutant that collects the views of the servers that receive a message."""
+
+    class Recording(SeesServer, *bases):
+        def ignores(self, payload, role, leader, current_term):
+            views.append(self.server)
+            return super().ignores(payload, role, leader, current_term)
+
+    return Recording
+
+
+def commit(cluster, *followers):
+    cluster.request("n1")
+    cluster.replicate("n1", followers)
+
+
+@pytest.mark.parametrize(
+    "scenario",
+    [
+        "raft",
+        "raft-prevote",
+        "raft-joint",
+        "raft-snapshots",
+        "raft-transfer",
+        "raft+read-index+snapshots+joint",
+    ],
+)
+def test_the_view_is_the_receiver_before_its_step(scenario):
+    views = []
+    cluster = Cluster(scenario, mutant=recording(views))
+    cluster.elect("n1")
+    cluster.request("n1")
+    cluster.settle()
+    before = cluster.view["n2"]
+    cluster.request("n1")
+    views.clear()
+    cluster.replicate("n1", ["n2"])
+    view = next(view for view in views if view.id == "n2")
+    assert ("n1", AppendEntries, Role.FOLLOWER) == (view.sender, type(view.message), view.role)
+    assert (before.term, len(before.log), before.commit_index) == (
+        view.current_term,
+        len(view.log),
+        view.commit_index,
+    )
+    assert len(cluster["n2"].log) == len(view.log) + 1
+
+
+def test_the_view_hides_compacted_entries_and_the_data_of_a_snapshot():
+    views = []
+    cluster = Cluster("raft+snapshots", mutant=recording(views, Snapshots))
+    cluster.elect("n1")
+    commit(cluster, "n2")
+    cluster.compact("n1")
+    views.clear()
+    cluster.settle()
+    assert {Discarded} == {type(view.log[0]) for view in views if view.id == "n1"}
+    assert {()} == {view.message.data for view in views if isinstance(view.message, InstallSnapshot)}
+
+
+def test_a_bug_that_the_search_term_by_term_would_hide_is_found():
+    with pytest.raises(CheckFailed) as failure:
+        check("raft", mutant=AcceptsStaleLeaderOnceCommitted)
+    assert "accepts_leader" in str(failure.value)
+
+
+def test_the_report_says_that_the_search_term_by_term_does_not_apply():
+    class Harmless(SeesServer):
+        def vote_is_free(self, voted_for, candidate):
+            return self.server.voted_for in {None, candidate} or voted_for is None
+
+    report = check(
+        "raft", mutant=Harmless, servers=5, terms=1, entries=0, requests=0, down=2, never=["leader-replaced"]
+    )
+    assert "term-by-term" != report.result.engine
+    assert "the rules read self.server" in report.result.doubt
+
+
+def test_the_view_is_refused_outside_a_step():
+    with pytest.raises(WrongUsage, match="outside a server's step"):
+        AcceptsStaleLeaderOnceCommitted(("n1", "n2")).accepts_leader(1, 2)
+
+
+@frozen
+class WithField(Snapshots):
+    applied: int = 0
+    limit: int = field(default=Factory(lambda rules: len(rules.servers), takes_self=True))
+
+    def with_active_configuration(self, log, commit_index):
+        return evolve(super().with_active_configuration(log, commit_index), applied=commit_index)
+
+    def vote_is_free(self, voted_for, candidate):
+        return super().vote_is_free(voted_for, candidate) and self.applied < self.limit - 2
+
+
+@pytest.mark.parametrize("features", ["snapshots", "snapshots+single-change+learners", "snapshots+sessions"])
+def test_a_mutant_keeps_its_fields_with_other_features(features):
+    cluster = Cluster(f"raft+{features}", mutant=WithField)
+    cluster.elect("n1")
+    cluster.request("n1")
+    cluster.settle()
+    cluster.time_out("n2")
+    cluster.deliver("n2", "n1")
+    cluster.deliver("n1", "n2")
+    assert "candidate" == cluster["n2"].role  # n1 has applied an entry, so it refuses
+
+
+class TruncatesOnRejection(Raft):
+    """The entry that fails the check is deleted with all later ones. Raft allows that."""
+
+    def log_after_rejection(self, log, prev_log_index):
+        return log[: prev_log_index - 1]
+
+
+class ClearsOnRejection(Raft):
+    def log_after_rejection(self, log, prev_log_index):
+        return ()
+
+
+@pytest.mark.parametrize(("mutant", "length"), [(None, 1), (TruncatesOnRejection, 1), (ClearsOnRejection, 0)])
+def test_a_rule_decides_the_log_after_a_rejection(mutant, length):
+    cluster = Cluster("raft", mutant=mutant)
+    cluster.elect("n1")
+    commit(cluster, "n2", "n3")
+    commit(cluster, "n2")
+    cluster.elect("n2")
+    cluster.send("n2", ["n3"])
+    cluster.deliver("n2", "n3")
+    assert length == len(cluster["n3"].log)
+
+
+def test_entries_that_a_restart_commits_count_as_applied():
+    class AppliesWholeLog(SeesServer):
+        def after_restart(self):
+            return Volatile(commit_index=len(self.server.log))
+
+    cluster = Cluster("raft", mutant=AppliesWholeLog)
+    cluster.elect("n1")
+    cluster.request("n1")
+    cluster.crash("n1")
+    with pytest.raises(CheckFailed, match="committed-on-majority"):
+        cluster.restart("n1")
+
+
+class RestartsWithFirstMembers(SingleChange):
+    def configuration_after_restart(self, logged):
+        return self.initial
+
+
+def vote_requests(cluster, name):
+    cluster.time_out(name)
+    return sorted(message.destination for message in cluster.in_flight if message.source == name)
+
+
+@pytest.mark.parametrize("features", ["single-change", "single-change+snapshots", "etcd+single-change"])
+@pytest.mark.parametrize("is_changed", [False, True])
+def test_the_members_after_a_restart_last_until_the_next_change(features, is_changed):
+    cluster = Cluster(f"raft+{features}", mutant=RestartsWithFirstMembers, servers=5, members=3)
+    cluster.elect("n1")
+    cluster.request("n1")
+    cluster.settle()
+    cluster.add_voter("n4")
+    cluster.settle()
+    cluster.crash("n2")
+    cluster.restart("n2")
+    cluster.request("n1")
+    cluster.settle()
+    if is_changed:
+        cluster.remove("n3")
+        cluster.settle()
+    assert ["n1", "n4" if is_changed else "n3"] == vote_requests(cluster, "n2")
+
+
+@pytest.mark.parametrize("size", range(1, 8))
+def test_a_commit_must_meet_every_majority(size):
+    entry = Entry(1, "v1")
+    history = History(committed=(Committed(1, entry, 1),))
+    for count in range(size + 1):
+        logs = [(entry,) if index < count else () for index in range(size)]
+        servers = tuple(
+            Server(f"n{index}", Durable(log=log), history=history) for index, log in enumerate(logs)
+        )
+        meets_all = all(any(quorum) for quorum in combinations(logs, size // 2 + 1))
+        assert meets_all == (committed_on_majority.check(servers) is None)
+
+
+def test_two_of_four_may_commit():
+    class Flexible(Raft):
+        def commit_quorum(self):
+            return len(self.servers) - self.vote_quorum() + 1
+
+    cluster = Cluster("raft", mutant=Flexible, servers=4)
+    cluster.elect("n1")
+    commit(cluster, "n2")
+    assert 1 == cluster["n1"].commit_index
+
+
+def test_the_report_says_that_larger_elections_are_not_credited():
+    class Flexible(Raft):
+        def vote_quorum(self):
+            return len(self.servers)
+
+        def commit_quorum(self):
+            return 1
+
+    with pytest.raises(CheckFailed, match=r"stricter\s+than\s+safety"):
+        check("raft", mutant=Flexible, deepen=False)
