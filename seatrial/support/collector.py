@@ -12,8 +12,11 @@ THRESHOLDS = (2_000, 3_000, 1)
 def collecting_rarely() -> Iterator[None]:
     """Apply `THRESHOLDS` within a block, unless the program has turned collections off or made them rarer."""
     before = gc.get_threshold()
-    if 0 < before[0] <= THRESHOLDS[0]:
-        gc.set_threshold(*THRESHOLDS)
+    # Only the first of several blocks restores the thresholds, since threads may end theirs in any order.
+    if before == THRESHOLDS or not 0 < before[0] <= THRESHOLDS[0]:
+        yield
+        return
+    gc.set_threshold(*THRESHOLDS)
     try:
         yield
     finally:

@@ -3,7 +3,7 @@
 # ruff: noqa: S311  # seeded, and not for secrets
 
 import gc
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from functools import partial
 from random import Random
 
@@ -138,4 +138,13 @@ def test_the_collector_gets_its_thresholds_back(first, is_changed, request):
     with suppress(KeyError), collecting_rarely():
         assert is_changed == (gc.get_threshold() != before)
         raise KeyError
+    assert before == gc.get_threshold()
+
+
+def test_the_collector_gets_its_thresholds_back_from_searches_that_overlap(request):
+    request.addfinalizer(partial(gc.set_threshold, *gc.get_threshold()))
+    gc.set_threshold(700, 10, 10)
+    before = gc.get_threshold()
+    with ExitStack() as second, collecting_rarely():
+        second.enter_context(collecting_rarely())
     assert before == gc.get_threshold()
