@@ -156,6 +156,33 @@ def test_a_forgotten_list_of_processes_is_refused():
         check(model_of(make))
 
 
+def forgotten(count=2):
+    store = Store()
+    _late = Writer(store)
+    return System(store=store, writers=[Writer() for _ in range(count)])
+
+
+def forgotten_list(crashes=1):
+    _late = [Writer() for _ in range(2)]
+    return System(store=Store(), writer=Writer(), crashes=crashes)
+
+
+def forgotten_after_wiring(atomic=True):
+    store, late = Store(), Writer()
+    late.store = store
+    return System(store=store, writer=Writer(atomic=True) if atomic else Writer())
+
+
+def forgotten_in_helper(count=2):
+    return forgotten(count)
+
+
+@pytest.mark.parametrize("make", [forgotten, forgotten_list, forgotten_after_wiring, forgotten_in_helper])
+def test_no_parameter_excuses_a_process_in_an_unused_variable(make):
+    with pytest.raises(WrongUsage, match="a Writer is created"):
+        check(model_of(make))
+
+
 def switched(spare=False):
     writers = [Writer(), Writer()]
     return System(store=Store(), writers=writers if spare else writers[:1])
@@ -170,13 +197,27 @@ def exchanged(atomic=True):
     return System(store=Store(), writer=[plain, careful][atomic])
 
 
+def repeated(spares=0):
+    spare = Writer()
+    return System(store=Store(), writers=[Writer()] + [spare] * spares)
+
+
+def looked_up(kind=1):
+    writers = {kind: Writer() for kind, _ in enumerate("ab")}
+    return System(store=Store(), writer=writers.get(kind))
+
+
+def sliced_by_constant():
+    return System(store=Store(), writers=[Writer(), Writer()][:1])
+
+
 def copied():
     template = Writer()
     return System(store=Store(), writers=[copy.copy(template), copy.deepcopy(template)])
 
 
-@pytest.mark.parametrize("make", [switched, sliced, exchanged])
-def test_a_parameter_may_leave_a_process_out(make):
+@pytest.mark.parametrize("make", [switched, sliced, exchanged, repeated, looked_up, sliced_by_constant])
+def test_a_scenario_may_select_among_its_processes(make):
     with pytest.warns(IgnoredDeclaration, match="a Writer is created") as caught:
         check(model_of(make))
     assert len(caught) == 1

@@ -1,12 +1,14 @@
 """Find the processes that a scenario function creates in vain, and the faults that it allows in vain."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 
 from seatrial.core.errors import IgnoredDeclaration
 from seatrial.objects.declarations.fields import fields_of, may_be_wired
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.inspection.bytecode import Body, defined_at, reachable
 from seatrial.objects.inspection.instructions import Op
+from seatrial.objects.inspection.origin import location
 from seatrial.objects.process import NEW, Participant, Process, role_of
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import get_fields
@@ -14,13 +16,19 @@ from seatrial.objects.system import System
 
 
 def omitted_processes(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield the processes that were created but not passed to `System`."""
+    """Yield the processes that were created but not passed to `System`.
+
+    One may be meant for other values of the parameters, unless the scenario function cannot ever pass it.
+    """
     for process, place in system.build.created.values():
         if role_of(process) == NEW:
+            bodies = list(reachable(Body.of(system.build.scenario.make, ())))
+            has_variants = bool(system.build.parameters) or any(map(_may_select, bodies))
+            is_forgotten = not has_variants or any(place in _unused_assignments(body) for body in bodies)
             yield IgnoredDeclaration(
                 f"a {type(process).__name__} is created, but it is not in the System and so takes no step; "
                 f"pass it to System, or do not create it ({place})",
-                may_hide_violation=_could_act_on_others(process) and not _has_variants(system),
+                may_hide_violation=is_forgotten and _could_act_on_others(process),
             )
 
 
@@ -32,13 +40,29 @@ def _could_act_on_others(process: Participant) -> bool:
     return bool(action_methods(type(process))) and (has_peer or has_field)
 
 
-def _has_variants(system: System) -> bool:
-    """Return whether the scenario function has a parameter or a condition, which may leave a process out."""
-    return bool(system.build.parameters) or any(
-        op.kind in {Op.BRANCH, Op.JUMP_IF_TRUE} and not op.is_loop
-        for body in reachable(Body.of(system.build.scenario.make, ()))
+def _may_select(body: Body) -> bool:
+    """Return whether code has a condition, index, slice or operator, which may leave a process out."""
+    return any(
+        op.family == "binary" or (op.kind in {Op.BRANCH, Op.JUMP_IF_TRUE} and not op.is_loop)
         for op in body.instructions
     )
+
+
+def _unused_assignments(body: Body) -> Iterator[str]:
+    """Yield each line that assigns a local variable which is never read, except to set an attribute.
+
+    Loop variables do not count, nor does unpacking, since both often have a placeholder such as ``_``.
+    """
+    unpacking = {op.span.lineno for op in body.instructions if op.family == "unpack"}
+    pairs = list(pairwise(body.instructions))
+    unused = set(body.code.co_varnames)
+    for op, following in pairs:
+        target = op.loaded if following.kind is Op.STORE_ATTRIBUTE else None
+        unused -= set(op.variables_loaded) - {target}
+    for op, following in pairs:
+        line = following.span.lineno
+        if unused.intersection(following.variables_stored) and not op.is_loop and line not in unpacking:
+            yield location(body.code, line)
 
 
 def idle_faults(system: System) -> Iterator[IgnoredDeclaration]:
