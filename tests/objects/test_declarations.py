@@ -316,6 +316,7 @@ DURABLE_PLACES = {
     ),
     "helper of a shared object": (WARNED, {"above": PART, "body": "count = 0", "shared": "part = Part()"}),
     "shared object": (REFUSED, {"body": "count = 0", "shared": "count: HERE = 0"}),
+    "every field of a shared object": (WARNED, {"body": "count = 0", "shared": "size: HERE = 1"}),
 }
 
 

@@ -44,7 +44,7 @@ def name_processes(cls: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> 
     if not is_ambiguous or len(kept) == len(args):
         return kept, named
     warning = IgnoredDeclaration(
-        f"a positional argument of {cls.__name__} suits two fields, and skips the one without a default; "
+        f"a positional argument of {cls.__name__} suits two fields, and goes to the one with a default; "
         f"pass it by keyword ({user_location()})"
     )
     if build := BUILD.get():

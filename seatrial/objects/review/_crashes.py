@@ -43,7 +43,8 @@ def ignored_by_crashes(system: System) -> Iterator[IgnoredDeclaration]:
             yield IgnoredDeclaration(
                 f"Durable has no effect on {cls.__name__}.{min(durable_fields(cls))}, because only a Process "
                 f"crashes; remove it, or move the fields to a Process{class_location(cls)}",
-                may_hide_violation=has_crashes and cls in classes,
+                # If all fields are durable, none was meant to be lost.
+                may_hide_violation=has_crashes and _has_volatile_field(cls, system),
             )
     for cls in map(system.classes.__getitem__, system.resets):
         for place in _durable_outside_fields(cls):
@@ -59,6 +60,12 @@ def ignored_by_crashes(system: System) -> Iterator[IgnoredDeclaration]:
                 yield IgnoredDeclaration(
                     f"restart is not a method of {cls.__name__}; indent it like one ({location(code)})"
                 )
+
+
+def _has_volatile_field(cls: type, system: System) -> bool:
+    """Return whether an instance of a class in the system has a field that is not `Durable`."""
+    names = (name for name, other in system.classes.items() if other is cls)
+    return not all(durable_fields(cls).issuperset(system.field_order[name]) for name in names)
 
 
 def _durable_outside_fields(cls: type) -> Iterator[str]:

@@ -105,6 +105,6 @@ def _marks_used_by(function: Any) -> Iterator[str]:
 
 def _nested(decorator: str, outer: Any) -> IgnoredDeclaration:
     return IgnoredDeclaration(
-        f"@{decorator} has no effect inside {outer.__name__}; indent it like that one{defined_at(outer)}",
+        f"@{decorator} has no effect inside {outer.__name__}; move it out of there{defined_at(outer)}",
         may_hide_violation=True,
     )
