@@ -8,6 +8,9 @@ own, and changes the configuration in its side's favour.
 For example, n1 wins with votes from n2 and n3, and replicates an entry only to n2. Then n4 wins with n3 and
 n5, and writes a conflicting entry. Other stories imitate an operator, whose group keeps its quorum.
 
+The *further* stories, which follow the first ones of a size, add rarer events. The group may have a past, a
+server may hear old messages again, and the network may repeat a message until it has no more effect.
+
 The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
 the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
 """
@@ -15,7 +18,7 @@ the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
 from collections.abc import Callable, Collection, Iterable, Sequence
 from copy import copy
 
-from seatrial.core.process import Event
+from seatrial.core.process import Event, Message
 from seatrial.core.recovery import Attempt
 from seatrial.core.system import Action
 from seatrial.model.raft import events
@@ -35,6 +38,9 @@ ROUNDS = (0, 0, 1, 4, 4)
 
 MAX_COMMANDS = 7
 """The cost of checking linearizability grows quickly with the commands that have no reply."""
+
+MAX_REPEATS = 5
+"""How often in a row a message is duplicated. With a mutant, each copy may have an effect."""
 
 
 class Story:
@@ -58,8 +64,13 @@ class Story:
         self._duplicate_rate = self._random.choice((0, 0, 0, 0.4))
         self._commands: list[Command] = []
         self._unanswered: list[tuple[ServerId, Command]] = []
+        self._is_further = attempt.is_further
+        self._echo_rate = self._random.choice((0, 0.2)) if self._is_further else 0
+        self._repeats = self._is_further and self._random.random() < 0.4
 
     def tell(self) -> None:
+        if self._is_further and self._random.random() < 0.5:
+            self._age()
         operations = self._draw_operations()
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
         if has_features and self._random.random() < 0.35:
@@ -69,6 +80,25 @@ class Story:
         # A recovery delivers every delayed message, which repairs what only a loss would break.
         if not self._kinds.isdisjoint({"compact", "transfer", "lease"}) and self._random.random() < 0.3:
             self._end_with_losses()
+
+    def _age(self) -> None:
+        """Commit a few entries without faults, while the servers take their snapshots at different times."""
+        leader = self._random.choice(sorted(self._initial.voters))
+        self._reachable = set(self._names)
+        self._campaign(leader)
+        for _ in range(self._random.randint(1, 3)):
+            for name in self._names:
+                if self._random.random() < 0.4:
+                    self._take(name, Compact())
+            self._commit(leader, self._names)
+            for peer in self._names:  # they learn the commit index
+                self._take(leader, events.SendAppendEntries(peer))
+            self._deliver()
+            if "reply" in self._kinds:
+                self._read(leader)
+                self._work(leader, 2)
+        self._commit(leader, self._random.sample(self._names, len(self._names) - 1))
+        self._commands.clear()
 
     def _alternate(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
         """Split the servers into two sides, which take turns to elect a leader and run `operations`."""
@@ -83,6 +113,7 @@ class Story:
                 random.choice(operations)(actor)
                 self._partition(actor, needs_quorum=random.random() < self._quorum_rate)
                 self._work(actor, random.choice(ROUNDS))
+                self._sometimes_try_echoes(actor)
             self._try_quorum_checks(actor)
             self._try_late_messages()
             self._try_stale_servers()
@@ -106,6 +137,7 @@ class Story:
             random.choice(operations)(actor)
             self._partition(actor, needs_quorum=True)
             self._work(actor, random.choice((0, 1, 1, 4)))
+            self._sometimes_try_echoes(actor)
             self._try_non_voters(actor)
             self._try_quorum_checks(actor)
         self._try_late_messages()
@@ -337,6 +369,42 @@ class Story:
             self._script.try_take(action)
         self._script.rewind(length)
 
+    def _sometimes_try_echoes(self, actor: ServerId) -> None:
+        if self._echo_rate and self._random.random() < self._echo_rate:
+            self._try_echoes(self._random.choice((actor, *self._names)))
+
+    def _try_echoes(self, name: ServerId) -> None:
+        """Let a server hear the last message of each type from each peer, across any partition.
+
+        Messages of a newer term are left out, since they would only depose it.
+        """
+        term = self._server(name).durable.current_term
+        latest = {}
+        for action in (*self._script.actions, *self._script.candidates("deliver")):
+            message = action.message
+            if message and message.destination == name and getattr(message.payload, "term", 0) <= term:
+                latest[message.source, type(message.payload)] = message
+        messages = set(latest.values())
+        self._keep_copies(messages)
+        length = self._script.length
+        for action in self._script.candidates("deliver"):
+            if action.message in messages:
+                self._script.try_take(action)
+        for server, command in self._unanswered:
+            self._take(server, service.Reply(command))
+        self._script.rewind(length)
+
+    def _keep_copies(self, messages: Collection[Message]) -> None:
+        """Repeat the story with the last delivery of some messages as a duplication, which leaves a copy."""
+        actions = list(self._script.actions)
+        last = {action.message: index for index, action in enumerate(actions) if action.message in messages}
+        arrivals = {index for index in last.values() if actions[index].kind == "deliver"}
+        first = min(arrivals, default=len(actions))
+        self._script.rewind(first)
+        for index in range(first, len(actions)):
+            if not (index in arrivals and self._duplicate(actions[index])):
+                self._script.try_take(actions[index])
+
     def _try_non_voters(self, leader: ServerId) -> None:
         """Let each server that has no vote time out."""
         length = self._script.length
@@ -376,6 +444,9 @@ class Story:
         self._reachable = set(helpers)
         if "reply" in self._kinds:
             self._request(name, is_read=True)
+            if self._is_further and self._unanswered:
+                self._try_echoes(name)
+                self._delayed = set(self._script.candidates("deliver"))
             self._work(name, 2)
         if self._configuration(name).has_quorum(frozenset(helpers)) or self._random.random() < 0.25:
             self._reachable = set(self._names)
@@ -418,9 +489,10 @@ class Story:
             action = self._random.choice(new)
             assert action.message is not None
             is_linked = {action.message.source, action.message.destination} <= self._reachable
+            if is_linked and self._repeats:
+                self._repeat(action)
             if is_linked and self._random.random() < self._duplicate_rate:
-                copies = self._script.candidates("duplicate")
-                self._take_any([other for other in copies if other.message == action.message])
+                self._take_any(self._duplications(action))
             elif is_linked and self._random.random() >= self._delay_rate and self._script.try_take(action):
                 continue
             self._delayed.add(action)
@@ -429,6 +501,25 @@ class Story:
         for name, command in list(self._unanswered):
             if self._take(name, service.Reply(command)):
                 self._unanswered.remove((name, command))
+
+    def _repeat(self, delivery: Action) -> None:
+        """Duplicate a message for as long as that changes its receiver, unless only the first copy does."""
+        assert delivery.message is not None
+        name = ServerId(delivery.message.destination)
+        length = self._script.length
+        changes = 0
+        while changes < MAX_REPEATS:
+            before = self._server(name)
+            if not self._duplicate(delivery) or self._server(name) == before:
+                break
+            changes += 1
+        self._script.rewind(length + changes if changes > 1 else length)
+
+    def _duplicate(self, delivery: Action) -> bool:
+        return any(map(self._script.try_take, self._duplications(delivery)))
+
+    def _duplications(self, delivery: Action) -> list[Action]:
+        return [other for other in self._script.candidates("duplicate") if other.message == delivery.message]
 
     def _take(self, name: ServerId, event: Event) -> bool:
         own = (action for action in self._script.with_event(event) if (name, event) in action.parts)

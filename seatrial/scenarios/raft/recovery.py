@@ -411,10 +411,16 @@ class _RaftRecovery(RecoverySteps):
         return self._take(name, service.Reply(command))
 
     def _transfer(self, leader: Server) -> None:
-        targets = sorted(self._configuration(leader).voters.intersection(self._names) - {leader.id})
-        if not targets:
-            return
-        target = self._random.choice(targets)
+        """Hand over to a voter. A leader may refuse a learner, but must not accept it and then fail."""
+        configuration = self._configuration(leader)
+        length = self._script.length
+        for learner in sorted(configuration.learners.intersection(self._names) - {leader.id}):
+            self._transfer_to(leader, learner)
+            self._script.rewind(length)
+        if voters := sorted(configuration.voters.intersection(self._names) - {leader.id}):
+            self._transfer_to(leader, self._random.choice(voters))
+
+    def _transfer_to(self, leader: Server, target: ServerId) -> None:
         self.unmet = (TRANSFERS, say("{} cannot hand over to {}, which has its whole log", leader.id, target))
         if not self._take(leader.id, TransferRequest(target)):
             return
