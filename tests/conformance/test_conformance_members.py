@@ -29,8 +29,8 @@ ADDITIONS = [
 
 SAMPLE = [*range(1, 11), *ADDITIONS]
 
-UNEXPLAINED = 23
-"""A sequence that was recorded on an overloaded machine; see docs/development/conformance.md."""
+DISAGREEING = 23
+"""The sequence whose result on etcd varies between runs; see docs/development/conformance.md."""
 
 
 def disagreements(scenario, seeds):
@@ -60,7 +60,7 @@ def test_every_case_is_recorded_on_one_version():
     [
         pytest.param(SAMPLE, id="some", marks=pytest.mark.slow),
         pytest.param(
-            sorted(RECORDED.keys() - {*SAMPLE, UNEXPLAINED}), id="the others", marks=pytest.mark.deep
+            sorted(RECORDED.keys() - {*SAMPLE, DISAGREEING}), id="the others", marks=pytest.mark.deep
         ),
     ],
 )
@@ -102,4 +102,4 @@ def test_the_rule_of_etcd_3_4_disagrees_for_four_and_five_voters(monkeypatch):
 @pytest.mark.parametrize("scenario", replay.SCENARIOS)
 def test_the_known_disagreement_is_a_removal_just_after_a_join(scenario):
     expected = "step 8, remove 3: etcd: etcdserver: unhealthy cluster; model: it succeeds"
-    assert expected == replay.disagreement(RECORDED[UNEXPLAINED], scenario)
+    assert expected == replay.disagreement(RECORDED[DISAGREEING], scenario)
