@@ -12,20 +12,32 @@ FAILURES = {"violated", "vacuous", "refused"}
 RECORDED = answers.recorded()
 FAILED = [name for name in answers.QUESTIONS if FAILURES.intersection(RECORDED[name].values())]
 
-SAMPLE_PERIOD = 5
-
-
-def marks_of(index, name):
-    """CI runs each input that one release has passed and another has failed, and a sample of the others."""
-    is_sampled = "holds" in RECORDED[name].values() or index % SAMPLE_PERIOD == 0
-    return pytest.mark.slow if is_sampled else pytest.mark.deep
+SAMPLE = [
+    "cluster:stacked-some_api_server_runs",
+    "raft:raft-vote_is_free-always_true",
+    "raft:raft-servers=5-commit_quorum-one_less",
+    "python:stale_quorum-3-6",
+    "python:overcommitted_node-6-500",
+    "python:step-first_two-12-300",
+    "python:step-zipped-5-100",
+    "python:step-first_in_dict-5-100",
+    "python:property-tie_of_min-4-150",
+    "python:property-last_in_loop-4-150",
+    "python:forgotten_vote-3-2",
+    "python:payments-crashes-1",
+    "python:philosophers-3",
+]
+"""The inputs that CI runs. Only one is a cluster, because each takes as long as all the others together."""
 
 
 @pytest.mark.parametrize(
-    "name", [pytest.param(name, marks=marks_of(index, name)) for index, name in enumerate(FAILED)]
+    "name",
+    [pytest.param(name, marks=pytest.mark.slow if name in SAMPLE else pytest.mark.deep) for name in FAILED],
 )
 def test_input_that_a_release_failed_still_fails(name):
-    assert answers.answer(name) in FAILURES
+    """A refusal counts only if a release has refused too. Otherwise any usage error would pass."""
+    expected = {"violated", *FAILURES.intersection(RECORDED[name].values())}
+    assert answers.answer(name) in expected
 
 
 @pytest.mark.deep
@@ -41,6 +53,6 @@ def test_every_input_has_the_answer_of_each_release():
 
 
 @pytest.mark.parametrize("family", ["cluster:", "python:"])
-def test_release_0_8_fails_this_test(family):
-    """The generators can see the faults for which they were written."""
-    assert any(RECORDED[name]["0.8.0"] == "holds" for name in FAILED if name.startswith(family))
+def test_release_0_8_fails_even_the_sample(family):
+    assert set(SAMPLE) <= set(FAILED)
+    assert any(RECORDED[name]["0.8.0"] == "holds" for name in SAMPLE if name.startswith(family))
