@@ -17,17 +17,17 @@ Three other changes are omitted because they are safe:
 
 import sys
 from collections.abc import Collection, Iterator
+from math import inf
 from time import perf_counter, process_time
 
 from attrs import evolve
 
-from seatrial.checker._phases.deepened import DEFAULT_SECONDS, deepen
+from seatrial.checker._phases.deepened import deepen
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
 from seatrial.checker.search.budget import time_limit
-from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
@@ -307,11 +307,12 @@ class RestartsAsCandidate(Raft):
 
 def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
     """Search for one bug and return its table row."""
-    searches = Searches(Question(settings=CaseSettings(RAFT, {}, mutant)), Listener())
+    question = Question(settings=CaseSettings(RAFT, {}, mutant))
+    searches = Searches(question, Listener())
     wall_start, cpu_start = perf_counter(), process_time()
     with time_limit(seconds):
         first = check(RAFT, mutant=mutant)
-        report = first if first.trace else deepen(searches, first, Limits())
+        report = first if first.trace else deepen(question, searches, first, inf)
     times = f"{perf_counter() - wall_start:.0f}", f"{process_time() - cpu_start:.0f}"
     rule = RAFT.describe_mutant(mutant, mutant.__name__).rule
     defaults, final = first.case.parameters, report.case.parameters
@@ -344,7 +345,7 @@ if __name__ == "__main__":
     total = by_default = by_deepening = 0
     headings = ("bug", "rule", "by default", "deepened", "property", "wider", "steps", "s", "CPU s")
     print(f"| {' | '.join(headings)} |\n|{'---|' * len(headings)}")
-    for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else DEFAULT_SECONDS, sys.argv[2:]):
+    for row in rows(float(sys.argv[1]) if len(sys.argv) > 1 else 60, sys.argv[2:]):
         print(f"| {' | '.join(row)} |", flush=True)
         total += 1
         by_default += row[headings.index("by default")] == "yes"

@@ -17,6 +17,7 @@ import warnings
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from unittest.mock import patch
 
 from correct_variants import VARIANTS
 from hypothesis import Verbosity, seed, settings
@@ -59,16 +60,17 @@ def outcome_of(report: dict) -> str:
 
 
 def run_command(mutant: type) -> str:
-    command = [sys.executable, "-m", "seatrial", "check", "raft", "--format", "json"]
+    command = [sys.executable, "-m", "seatrial", "check", "raft", "--strict", "--format", "json"]
     command += ["--mutant", f"{mutant.__module__}:{mutant.__name__}"]
     result = subprocess.run(command, cwd=Path(__file__).parent, capture_output=True, text=True, check=False)
     return outcome_of(json.loads(result.stdout)) if result.stdout else f"ALARM: {result.stderr.strip()}"
 
 
 def run_check(mutant: type) -> str:
-    """Unlike the command, `check` does not deepen by default."""
+    """Run the phases before deepening. That one gets no work."""
     try:
-        report = check("raft", mutant=mutant)
+        with patch("seatrial.checker._phases.deepened.BUDGET", 0):
+            report = check("raft", mutant=mutant, strict=True)
     except CheckFailed as failure:
         report = failure.report
     return outcome_of(report.as_json())
@@ -77,7 +79,7 @@ def run_check(mutant: type) -> str:
 def run_fuzz(mutant: type) -> str:
     with TemporaryDirectory() as traces:
         quiet = settings(database=None, verbosity=Verbosity.quiet)
-        members = {"scenario": "raft", "mutant": mutant, "traces": traces, "settings": quiet}
+        members = {"scenario": "raft", "mutant": mutant, "traces": traces, "settings": quiet, "strict": True}
         test = seed(0)(type("Test", (Fuzz,), members))
         try:
             test().test_keeps_its_properties()

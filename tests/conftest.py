@@ -98,6 +98,13 @@ def no_timed_notices() -> Iterator[None]:
         yield
 
 
+@pytest.fixture(autouse=True)
+def brief_deepening(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Spare each test of a surviving mutant a minute of deepening. Deep tests keep the default budget."""
+    if not request.node.get_closest_marker("deep"):
+        monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 2_000_000)
+
+
 @pytest.fixture(scope="module", autouse=True)
 def _forget_model_directories() -> Iterator[None]:
     """Keep the models that one test file loads by their paths from being importable in the next."""

@@ -13,6 +13,8 @@ from seatrial.core.reduction import Reduction
 
 T = TypeVar("T")
 
+DEEPENING_SECONDS = 60.0
+
 
 def spelled_as_asked(report: Report, asked: object) -> Report:
     """Return the report with the old names of properties if `asked` is one of them, and else unchanged."""

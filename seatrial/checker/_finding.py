@@ -7,9 +7,11 @@ from enum import Enum, auto
 from attrs import frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
+from seatrial.core._note import NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.system import Action
 from seatrial.support.text import Identifier, joined, say
@@ -82,6 +84,10 @@ class Finding:
         return self.is_unsafe or self.has_settled
 
     @builtins.property
+    def note_kind(self) -> NoteKind:
+        return NoteKind.VIOLATION if self.is_unsafe else NoteKind.STALL
+
+    @builtins.property
     def sentence(self) -> str:
         """The warning for a finding of a sampled search that is not the verdict."""
         subject = Identifier("mutant") if self.case and self.case.mutant else say("protocol")
@@ -114,7 +120,7 @@ class Finding:
     def as_json(self) -> Json:
         """Return the ``finding`` of the sampled searches in a JSON report."""
         return {
-            "kind": "violation" if self.is_unsafe else "stall",
+            "kind": self.note_kind.value,
             "property": self.property,
             "message": self.violation.message,
             "trace": self.trace.as_json() if self.trace else None,
@@ -145,6 +151,7 @@ class Samples:
         stop: The limit or the Ctrl-C that ended them, if any.
         failures: The number of runs that have failed.
         has_added: Whether the runs have checked the properties that the user has added.
+        rule_calls: The calls of the mutated rule at the size where it differed most, if there is a mutant.
     """
 
     searches: tuple[Sample, ...] = ()
@@ -152,6 +159,7 @@ class Samples:
     stop: Stop | None = None
     failures: int = 0
     has_added: bool = False
+    rule_calls: RuleCalls | None = None
 
     @property
     def stopped_by(self) -> str | None:
@@ -162,6 +170,10 @@ class Samples:
         return sum(search.runs for search in self.searches)
 
     @property
+    def steps(self) -> int:
+        return sum(search.steps for search in self.searches)
+
+    @property
     def recoveries(self) -> int:
         return sum(search.recoveries for search in self.searches)
 
@@ -169,7 +181,7 @@ class Samples:
         return {
             "groups": [dict(search.group) for search in self.searches],
             "runs": self.runs,
-            "steps": sum(search.steps for search in self.searches),
+            "steps": self.steps,
             "recoveries": self.recoveries,
             "stopped_by": self.stopped_by,
             "finding": self.finding.as_json() if self.finding else None,

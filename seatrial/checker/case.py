@@ -23,7 +23,7 @@ from seatrial.checker.start import ReplayedStory, Start, inherited_properties, r
 from seatrial.checker.trace._choices import Choices
 from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
-from seatrial.core._note import Note, NoteKind, Output, ReportContext, select, texts_of
+from seatrial.core._note import FINDINGS, STRICT_HINT, Note, NoteKind, Output, ReportContext, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -246,13 +246,25 @@ class Case:
     def context(self) -> ReportContext:
         return ReportContext(self.parameters, self.mutant, self.origin.given if self.origin else {})
 
+    @property
+    def findings(self) -> list[Note]:
+        """The notes on the stalls and violations that are known, but are not the verdict."""
+        return [note for note in self.notes if note.kind in FINDINGS]
+
     def all_notes(self, context: ReportContext | None = None) -> Iterator[Note]:
-        """Yield the `notes`, those of the scenario, and those on how the case differs from a plain one."""
+        """Yield the `notes`, those of the scenario, and those on how the case differs from a plain one.
+
+        The `findings` come first.
+        """
+        yield from self.findings
         if self.origin and self.origin.asked:
             names = Identifier(self.name), Identifier(self.origin.asked)
             text = say("The mutant ran in {}, because {} may not exercise its change.", *names)
             yield Note(NoteKind.REMARK, text)
-        yield from self.notes
+        omitted = FINDINGS | {NoteKind.SURVIVOR} if self.findings else FINDINGS
+        yield from (note for note in self.notes if note.kind not in omitted)
+        for ignored in self.scenario.ignored_declarations(self.whole_system):
+            yield Note(NoteKind.IGNORED, Identifier(str(ignored)), outputs=Output.JSON)  # `review` has warned
         yield from self.scenario.report_notes(context or self.context)
         if self.is_outdated:
             yield Note(NoteKind.REMARK, OLDER_MODEL)
@@ -263,7 +275,9 @@ class Case:
 
     def remarks(self) -> list[str]:
         """Return the sentences that directly follow the verdict, which are ``remarks`` in JSON."""
-        return texts_of(select(self.all_notes(), Output.JSON, [NoteKind.REMARK, NoteKind.SURVIVOR]))
+        return texts_of(
+            select(self.all_notes(), Output.JSON, FINDINGS | {NoteKind.REMARK, NoteKind.SURVIVOR})
+        )
 
     def review(self, violation: Violation | None) -> None:
         """Raise WrongUsage if a declaration that had no effect puts a result in doubt. Warn of any other."""
@@ -271,7 +285,7 @@ class Case:
         for ignored in self.scenario.ignored_declarations(self.whole_system):
             if ignored.may_hide_violation and not is_unsafe:
                 raise WrongUsage(str(ignored))
-            warn_without_raising(ignored, stacklevel=1)
+            warn_without_raising(type(ignored)(f"{ignored}\n{STRICT_HINT}"), stacklevel=1)
 
     def survival_note(self, runs: int) -> Note:
         """Return the note "It also survived in <this scenario>", for the main report of a mutant."""

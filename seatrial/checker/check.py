@@ -46,6 +46,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
+from seatrial.core.view import warn_without_raising
 
 VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the search in `confirm_vacuity`. It follows random runs, so it must stay short. The figure is
@@ -249,6 +250,17 @@ def check_never(case: Case, never: Collection[str]) -> None:
             raise unknown_name("witness, property or action kind", name, known, owner=case.name)
 
 
+def idle_exemptions(case: Case, never: Collection[str], evaluated: Container[str]) -> dict[str, str]:
+    """Return a message for each safety property in `never` that needs no excuse, being `evaluated`."""
+    named = (prop for name in never for prop in case.scenario.named(name) if prop in case.checked)
+    return {
+        prop.name: f"never does not switch off the property {prop.name}; it only allows something not to "
+        "occur. Remove it, and select the properties to check with --property NAME,NAME"
+        for prop in named
+        if not prop.is_witness and prop.name in evaluated
+    }
+
+
 def find_unexercised(
     case: Case,
     never: Collection[str],
@@ -263,6 +275,8 @@ def find_unexercised(
     The keyword arguments are the witnesses reached, the properties evaluated, the number of actions taken
     per kind, and the liveness properties whose trigger never occurred.
     """
+    for problem in idle_exemptions(case, never, evaluated).values():
+        warn_without_raising(problem, stacklevel=1)
     properties = [prop for prop in case.checked if prop is not no_failure]
     absent = [
         *(prop.name for prop in properties if prop.is_witness and prop.name not in reached),

@@ -9,12 +9,13 @@ from seatrial._compat.stored_names import stored_report
 from seatrial._compat.two_names import ByProperty
 from seatrial.checker._finding import Samples
 from seatrial.checker.case import Case
-from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
 from seatrial.checker.survival import Survival
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay_in
+from seatrial.core._note import STRICT_CODES, NoteKind
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
@@ -110,6 +111,7 @@ class Report:
         explored: The search of all states that came before one over events, and ran out of its budget.
         replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
         can_deepen: Whether deepening is available after this search, and was not requested.
+        strict_failure: The kind of note for which a strict check fails although its `result` holds.
 
     Example:
         >>> from seatrial import check
@@ -136,6 +138,7 @@ class Report:
     explored: Result | None = field(default=None, kw_only=True, eq=False)
     replaced_options: tuple[str, ...] = field(default=(), kw_only=True, eq=False)
     can_deepen: bool = field(default=False, kw_only=True, eq=False)
+    strict_failure: NoteKind | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:
         return self.as_text()
@@ -158,6 +161,8 @@ class Report:
     @property
     def verdict(self) -> str:
         """The verdict, such as ``holds``. For a selected witness, ``reached`` or ``not reached``."""
+        if self.strict_failure:
+            return "incomplete" if self.exit_code == Verdict.INCOMPLETE.exit_code else "violated"
         if self.is_reached is None:
             return self.result.verdict.value
         return "reached" if self.is_reached else "not reached"
@@ -165,9 +170,24 @@ class Report:
     @property
     def exit_code(self) -> int:
         """The command line's exit code. For a selected witness, 0 if reached and 12 if unreachable."""
+        if self.strict_failure:
+            return STRICT_CODES[self.strict_failure]
         if self.is_reached is None:
             return self.result.exit_code
         return (Verdict.HOLDS if self.is_reached else Verdict.VIOLATED).exit_code
+
+    def judged_strictly(self) -> "Report":
+        """Return the report with its `strict_failure`, if it holds despite a note that calls for one."""
+        if self.verdict != Verdict.HOLDS.value:
+            return self
+        kinds = {note.kind for note in resolve_name(COMPONENTS["answer"])(self).notes}
+        return evolve(self, strict_failure=next((kind for kind in STRICT_CODES if kind in kinds), None))
+
+    def most_deviating_calls(self, *others: RuleCalls | None) -> RuleCalls | None:
+        """Return the statistics, of any search or among `others`, in which the mutated rule differed most."""
+        searched = (search.rule_calls for search in self.other_searches)
+        sampled = self.samples.rule_calls if self.samples else None
+        return most_deviating(self.rule_calls, *searched, sampled, *others)
 
     def most_varied(self) -> tuple[str, int] | None:
         """Return the unbounded field with the most distinct values, such as ``("Store.writes", 812)``.

@@ -123,7 +123,7 @@ class Survival:
                 *filter(None, [self.remedy]),
                 *self.remarks,
             ]
-        findings = [*self._failure_sentences(), *self.lapses, *self._interruption_sentences()]
+        findings = [*self._failure_sentences(), *self._interruption_sentences()]
         if self.outage and 1 < len(self.outage) <= self.tolerated.get("host", 0):
             # A user who tries several events usually asks whether the cluster survives that many lost hosts.
             return [*self._survival_sentences(), *findings, *self.remarks]

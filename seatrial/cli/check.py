@@ -59,9 +59,10 @@ Exit codes:
   20   Incomplete: a limit was hit, or liveness is undetermined at a bound.
   130  Interrupted.
   2    Invalid usage.
+With --strict, a stall gives 13, a violation beyond your bounds 12, and anything cut short 20.
 """
 
-REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"})
+REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage", "strict"})
 """The options that do not affect the search."""
 
 
@@ -72,7 +73,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
     "--events",
     type=COUNT,
     help="For a whole cluster, search every sequence of N failures and repairs, settling after each. "
-    "[default: chosen from the other options, unless you set a limit, an engine or a checkpoint]",
+    "[default: chosen from the other options, unless you set an engine or a checkpoint]",
 )
 @click.option(
     "--categories",
@@ -99,14 +100,20 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage"}
 @click.option("--symmetry", is_flag=True, help="Merge states that differ only in interchangeable names.")
 @click.option("--no-fairness", is_flag=True, help="Check liveness without fairness assumptions.")
 @never_option
+@click.option(
+    "--strict",
+    is_flag=True,
+    help="Pass only if nothing wrong was seen, such as a stall or a violation beyond your bounds, "
+    "and nothing was cut short.",
+)
 @click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
 @click.option(
     "--deepen/--no-deepen",
     "should_deepen",
     default=None,
-    help="Repeat the search with growing bounds until --time-limit (60 s if unset). "
-    "On by default for your own mutant if you set no parameters. --no-deepen runs one exhaustive search, "
-    "without the further searches of the scenario. Sampled runs may follow it.",
+    help="Repeat the search with growing bounds until --time-limit, or for about a minute. "
+    "On by default for your own mutant, within the bounds that you set. --no-deepen runs one exhaustive "
+    "search, without the further searches of the scenario. Sampled runs may follow it.",
 )
 @click.option(
     "--workers",
@@ -150,6 +157,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     symmetry: bool,
     no_fairness: bool,
     verbose: bool = False,
+    strict: bool = False,
     events: int | None = None,
     categories: str | None = None,
 ) -> int:
@@ -180,6 +188,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         fair=not no_fairness,
         open_checkpoint=open_checkpoint,
         processes=workers if is_given("workers") else cpu_count(),
+        is_strict=strict,
     )
     if not question.may_search_events:
         refuse_events_parameters(given)
@@ -191,7 +200,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         _check_deepen_options(open_checkpoint, start_from)
     if events is not None:
         _check_event_options(engine, should_deepen=bool(should_deepen))
-    if question.chooses_mode and workers > 1:
+    if question.chooses_mode and not question.asks_for_all_states and workers > 1:
         print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     if not (mutant or start_from) and (weakness := model.design_warning(given)):
         print_error(localize(weakness, language or ENGLISH))

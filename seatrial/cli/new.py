@@ -31,7 +31,7 @@ from seatrial import Fuzz, check
 
 
 def test_properties_hold():
-    check({name})
+    check({name}, strict=True)
 
 
 @pytest.mark.parametrize("mutant", MUTANTS)
@@ -41,6 +41,7 @@ def test_mutant_is_detected(mutant):
 
 class TestFuzz(Fuzz):
     scenario = {name}
+    strict = True
 '''
 
 

@@ -11,6 +11,8 @@ from typing import Any
 
 from attrs import evolve, field, frozen
 
+from seatrial.support.text import say
+
 
 class NoteKind(Enum):
     """The subject of a note. The values appear in JSON."""
@@ -24,8 +26,16 @@ class NoteKind(Enum):
     SURVIVOR = "survivor"
     """It says that a mutant has survived, or how to look further for its bug."""
 
-    # Reasons to distrust a pass
+    # Findings that lie outside the question, and so do not decide the verdict
+    VIOLATION = "violation"
+    """A property is violated beyond the user's bounds."""
+    STALL = "stall"
+    LAPSE = "lapse"
+    """A property of the user's is false until a cluster has settled."""
+
+    # Other reasons to distrust a pass
     WARNING = "warning"
+    IGNORED = "ignored"
     CUT_SHORT = "cut-short"
     NO_PROPERTY = "no-property"
 
@@ -53,10 +63,24 @@ class NoteKind(Enum):
     RECOVERY = "recovery"
 
 
-SENTENCES = frozenset({NoteKind.REMARK, NoteKind.CONCLUSION, NoteKind.SURVIVOR})
-CAVEATS = frozenset(NoteKind) - SENTENCES - {NoteKind.MODEL}
-WARNINGS = frozenset({NoteKind.WARNING, NoteKind.CUT_SHORT, NoteKind.NO_PROPERTY})
+FINDINGS = frozenset({NoteKind.VIOLATION, NoteKind.STALL, NoteKind.LAPSE})
+REMARKS = frozenset({NoteKind.REMARK, NoteKind.CONCLUSION, NoteKind.SURVIVOR})
+CAVEATS = frozenset(NoteKind) - REMARKS - {NoteKind.MODEL}
+WARNINGS = FINDINGS | {NoteKind.WARNING, NoteKind.CUT_SHORT, NoteKind.NO_PROPERTY}
 """The caveats that are also Python warnings."""
+
+STRICT_CODES = {
+    NoteKind.VIOLATION: 12,
+    NoteKind.LAPSE: 12,
+    NoteKind.STALL: 13,
+    NoteKind.IGNORED: 20,
+    NoteKind.CUT_SHORT: 20,
+    NoteKind.UNFINISHED: 20,
+    NoteKind.SET_ORDERS: 20,
+}
+"""The notes that fail a strict check, in order of precedence, with their exit codes."""
+
+STRICT_HINT = say("To fail for this, pass --strict, or set strict=True in Python.")
 
 
 class Output(Flag):
@@ -127,5 +151,4 @@ def texts_of(notes: Iterable[Note]) -> list[str]:
 
 def with_line(note: Note, line: str) -> list[Note]:
     """Return a note for the rows of a report, and another for the labelled `line` that says the same."""
-    rows = Output.TERMINAL | Output.JSON if note.kind is NoteKind.MODEL else Output.REPORT
-    return [evolve(note, outputs=rows), evolve(note, text=line, outputs=Output.LINE)]
+    return [evolve(note, outputs=Output.TERMINAL | Output.JSON), evolve(note, text=line, outputs=Output.LINE)]

@@ -5,12 +5,14 @@ from pathlib import Path
 
 from attrs import evolve
 
+from seatrial.checker._finding import Samples
 from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing._escalation import escalate
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
+from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.testing.counterexample import explain_finding, save_trace
@@ -22,8 +24,8 @@ ESCALATION_SHARE = 0.4
 """The effort with which a default test spends the fault budgets, as a share of that of a check."""
 
 
-def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> None:
-    """Fail at a violation, or at a stall if the test checks recovery. Warn of any other finding."""
+def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, is_strict: bool) -> None:
+    """Fail at a violation, or at a stall if the test checks recovery. Any other finding warns or fails."""
     __tracebackhide__ = True
     fuzz = models.fuzz
     if not coverage.sizes:
@@ -46,17 +48,20 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     is_unrecovered = (
         not finding.is_unsafe and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
     )
-    if finding.is_verdict or is_unrecovered:
-        failure = NotRecovered(finding) if is_unrecovered else Violated(finding.violation)
+    if finding.is_verdict or is_unrecovered or is_strict:
+        is_stall = is_unrecovered or not (finding.is_unsafe or finding.is_verdict)
+        failure = NotRecovered(finding) if is_stall else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))
         coverage.add_failure(failure)
         raise failure
-    lines = [f"{coverage.sampled_scenarios[-1]}: {finding.sentence}"]
+    lines = [finding.sentence]
+    if finding.case and finding.case.name != model.case.name:
+        lines.append(f"This was found in {finding.case.name}, which the mutant selected.")
     if finding.case and finding.trace:
         lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
     if not finding.is_unsafe and fuzz.recovery_steps is None:
-        lines.append("To fail the test for this, set recovery_steps = 2000. To skip the check, set it to 0.")
-    coverage.notes.append(Note(NoteKind.WARNING, "\n".join(lines), outputs=Output.WARNING))
+        lines.append("To skip the check for stalls, set recovery_steps = 0.")
+    coverage.notes.append(Note(finding.note_kind, "\n".join(lines), outputs=Output.WARNING))
 
 
 def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
@@ -78,8 +83,9 @@ def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: floa
         )
         if samples is None:
             continue
-        earlier = coverage.samples.searches if coverage.samples else ()
-        coverage.samples = evolve(samples, searches=(*earlier, *samples.searches))
+        earlier = coverage.samples or Samples()
+        calls = most_deviating(earlier.rule_calls, samples.rule_calls)
+        coverage.samples = evolve(samples, searches=(*earlier.searches, *samples.searches), rule_calls=calls)
         coverage.sampled_scenarios.append(case.name)
         if samples.finding or samples.stop:
             break

@@ -3,19 +3,22 @@
 import warnings
 from collections.abc import Iterable
 
-from seatrial.core._note import WARNINGS, Note, NoteKind, Output, select, texts_of
+from seatrial.core._note import STRICT_CODES, STRICT_HINT, WARNINGS, Note, NoteKind, Output, select, texts_of
 from seatrial.core.errors import ModelWarning
 from seatrial.core.view import warn_without_raising
+
+RAISING = frozenset({NoteKind.VIOLATION, NoteKind.STALL, NoteKind.CUT_SHORT, NoteKind.NO_PROPERTY})
+"""The warnings that ``-W error`` turns into failures. Released tests must still pass with the others."""
 
 
 def warn_of(notes: Iterable[Note], subject: str, stacklevel: int) -> None:
     """Issue a `ModelWarning` for each note of a kind that warns. `subject` names the scenario."""
     __tracebackhide__ = True
     for note in select(notes, Output.WARNING, WARNINGS):
-        message = " ".join(texts_of([note]))
-        if note.outputs & Output.REPORT:  # it was written to follow a headline
-            message = f"{subject}: {message}"
-        if note.kind is NoteKind.WARNING:  # a released test that passed with ``-W error`` must still pass
-            warn_without_raising(message, stacklevel + 1)
-        else:
+        message = " ".join([f"{subject}:", *texts_of([note])])
+        if note.kind in STRICT_CODES:
+            message += f"\n{STRICT_HINT}"
+        if note.kind in RAISING:
             warnings.warn(message, ModelWarning, stacklevel=stacklevel + 1)
+        else:
+            warn_without_raising(message, stacklevel + 1)

@@ -8,7 +8,7 @@ from attrs import evolve
 
 from seatrial._compat.reports import spelled_as_asked
 from seatrial.checker._phases import run_check
-from seatrial.checker._phases.request import PYTHON_SECONDS, question_of
+from seatrial.checker._phases.request import question_of
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
 from seatrial.checker.narration.narrator import narrate
@@ -46,13 +46,16 @@ class _Default(int):
     """An integer whose type marks it as a default, to tell it from the same number that a caller passes."""
 
 
-FIRST_SECONDS = _Default(PYTHON_SECONDS)
+FIRST_SECONDS = _Default(60)
 TOTAL_SECONDS = 600
-"""The default limits. With added properties, further searches can take 30 times as long as the first."""
+"""The default limits, which make the test of an endless model fail instead of hanging.
+
+With added properties, further searches can take 30 times as long as the first.
+"""
 
 
 @with_cleanup
-def check(  # noqa: C901  # validation, the search, and each expectation
+def check(  # noqa: C901, PLR0912  # validation, the search, and each expectation
     scenario: Any,
     *,
     mutant: type | str | None = None,
@@ -63,6 +66,7 @@ def check(  # noqa: C901  # validation, the search, and each expectation
     properties: Any = (),
     start_from: Any = None,
     deepen: bool | None = None,
+    strict: bool | None = None,
     **parameters: Any,
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
@@ -83,10 +87,12 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
         deepen: False runs one exhaustive search, without the scenario's further ones, like ``--no-deepen``.
-            True goes on with growing bounds, like ``--deepen``, until `seconds` have passed.
+            True goes on with growing bounds, like ``--deepen``. Your own mutant is deepened by default.
+        strict: Whether to fail, rather than warn, if a stall or a violation beyond your bounds was seen, or
+            if anything was cut short.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
-            kinds of failure, such as ``["host"]``. Without ``events``, `seconds` or `deepen`, the check of a
+            kinds of failure, such as ``["host"]``. Without ``events`` or `deepen`, the check of a
             whole cluster chooses its searches as the command line does.
 
     Returns:
@@ -118,9 +124,12 @@ def check(  # noqa: C901  # validation, the search, and each expectation
         parameters["properties"], properties = properties, ()
     if isinstance(start_from, int):
         parameters["start_from"], start_from = start_from, None
-    if deepen is not None and any(parameter.name == "deepen" for parameter in resolved.parameters):
+    if _is_parameter(resolved, "deepen", deepen):
         parameters["deepen"] = deepen
         deepen = None if deepen else False
+    if _is_parameter(resolved, "strict", strict):
+        parameters["strict"] = strict
+        strict = None
     events, categories = _pop_event_options(resolved, parameters)
     try:
         with parameter_values(resolved, parameters) as values:
@@ -133,7 +142,8 @@ def check(  # noqa: C901  # validation, the search, and each expectation
                 events=events,
                 categories=categories,
                 lifts_time_limit=seconds is None,
-                is_from_python=True,
+                default_seconds=int(FIRST_SECONDS),
+                is_strict=bool(strict),
             )
         if not question.may_search_events:
             _refuse_event_options(resolved, parameters, categories)
@@ -156,6 +166,11 @@ def check(  # noqa: C901  # validation, the search, and each expectation
             f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
         )
     return spelled_as_asked(report, violates)
+
+
+def _is_parameter(resolved: Scenario, name: str, value: object) -> bool:
+    """Return whether an argument is given, and is meant for the scenario's own parameter of that name."""
+    return value is not None and any(parameter.name == name for parameter in resolved.parameters)
 
 
 def _pop_event_options(resolved: Scenario, parameters: dict[str, Any]) -> tuple[int | None, list[str] | None]:

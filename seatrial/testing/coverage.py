@@ -11,12 +11,13 @@ from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls
-from seatrial.core._note import CAVEATS, Note, Output, select, texts_of
+from seatrial.core._note import CAVEATS, STRICT_CODES, Note, NoteKind, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.registry.catalogue import property_name
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.support.text import listed, plural, without_templates
+from seatrial.testing._warnings import warn_of
 from seatrial.testing.models import Model, Models
 from seatrial.testing.shrink_size import Failure
 from seatrial.testing.sizes import Size, rank, weight
@@ -173,6 +174,19 @@ class Coverage:
         """Return the advice to add these names to the test's ``never`` setting."""
         never = [*self._models.fuzz.never, *names]
         return f"if that is intended, set never = {never}"
+
+    def conclude(self, *, is_strict: bool) -> None:
+        """Warn of the notes of a test whose runs have passed. If it is strict, fail for those that count."""
+        __tracebackhide__ = True
+        notes = list(self.notes)
+        if names := sorted(self._goals.get("violated_beyond_bounds", ())):
+            text = f"A recovery beyond the bounds violates {listed(names)}; raise the bounds to see the run."
+            notes.append(Note(NoteKind.VIOLATION, text))
+        if self.samples and self.samples.stop:
+            notes.append(Note(NoteKind.UNFINISHED, f"{self.samples.stopped_by} ended the sampled runs"))
+        if is_strict and (failures := [note for note in notes if note.kind in STRICT_CODES]):
+            raise CheckFailed("\n".join(["this test is strict, and fails for this:", *texts_of(failures)]))
+        warn_of(notes, self._models.sizes.scenario.name, stacklevel=2)
 
     def assert_reached(self) -> None:
         """Fail unless each witness in ``reaches`` was reached."""

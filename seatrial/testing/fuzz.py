@@ -38,6 +38,7 @@ from hypothesis.errors import DidNotReproduce, Unsatisfiable
 from hypothesis.stateful import run_state_machine_as_test
 from hypothesis.strategies import SearchStrategy
 
+from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.rare_states import search_rare_states
@@ -49,13 +50,13 @@ from seatrial.checker.fuzzing.state_machine import (
     SteeredMachine,
 )
 from seatrial.checker.fuzzing.steering import Guide
-from seatrial.checker.fuzzing.widening import most_deviating
 from seatrial.checker.hypothesis_internals import (
     REPRODUCE_FAILURE,
     check_internals,
     hypothesis_test,
     parameter_key,
 )
+from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
@@ -70,7 +71,6 @@ from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import warn_of_stray_checks
-from seatrial.testing._warnings import warn_of
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
@@ -78,7 +78,7 @@ from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.progress import show_progress
-from seatrial.testing.settings import FuzzSettings, gather_settings
+from seatrial.testing.settings import FuzzSettings, gather_settings, strictness
 from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
@@ -162,6 +162,8 @@ class Fuzz(FuzzTest):
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
             it is on for a whole cluster and for combined Raft features, and other Raft scenarios warn
             of a stall.
+        strict: Whether to fail, rather than warn, if a stall or a violation beyond your bounds was seen, or
+            if a declaration had no effect.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile. Unless one of them sets
@@ -197,6 +199,7 @@ class Fuzz(FuzzTest):
     # These have no default, which would hide the value in a mixin that is listed after `Fuzz`.
     properties: ClassVar[Collection[AddedProperty]]
     start_from: ClassVar[Any]
+    strict: ClassVar[bool]
 
     if TYPE_CHECKING:  # not a setting; a subclass may annotate it with a view, or with Any
         cluster = ViewDescriptor()
@@ -284,6 +287,7 @@ class _Runner:
         __tracebackhide__ = True
         models = self._models
         wide = models.widened()
+        is_strict = strictness(self._test)
         try:
             self._run_all_series(wide)
             self._search_rare_states(models, self._coverage.first)
@@ -291,17 +295,20 @@ class _Runner:
             with self._explaining(models):
                 self._coverage.assert_not_vacuous()
             if self._generates(self._settings):
-                run_sampled_searches(models, self._coverage, self._effort())
-            if not (self._coverage.samples and self._coverage.samples.finding):
-                self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls)
+                run_sampled_searches(models, self._coverage, self._effort(), is_strict=is_strict)
+            samples = self._coverage.samples or Samples()
+            if not samples.finding:
+                self._coverage.survivor = most_deviating(
+                    models.rule_calls, wide.rule_calls, samples.rule_calls
+                )
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
             raise failure.with_traceback(None) from failure.__cause__
         finally:
             type(self._test).fuzzed = self._coverage.statistics()
             models.release()
             wide.release()
-        warn_of(self._coverage.notes, models.sizes.scenario.name, stacklevel=1)
         self._coverage.assert_reached()
+        self._coverage.conclude(is_strict=is_strict)
 
     def _effort(self) -> float:
         """Return this test's time budget or number of examples, as a multiple of the default."""

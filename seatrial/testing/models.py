@@ -14,8 +14,7 @@ from seatrial.checker.fuzzing.plan import check_weights, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
-from seatrial.checker.fuzzing.widening import most_deviating
-from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.core.errors import WrongUsage
 from seatrial.testing.settings import FuzzSettings
 from seatrial.testing.sizes import InvalidCombination, Size, Sizes, describe

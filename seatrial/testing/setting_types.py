@@ -16,6 +16,7 @@ _TYPES: dict[str, type | UnionType] = {
     "mutant": type | str | None,
     "traces": str | PathLike,
     "recovery_steps": int | None,
+    "strict": bool,
     "settings": Settings | None,
     "specification": type | None,
     "log_level": int | str,

@@ -22,9 +22,9 @@ NOT_RUN_BY_PYTEST = ("setup", "setUp", "setUpClass", "setupClass", "setup_functi
 
 @frozen
 class FuzzSettings:
-    """The settings of a `Fuzz` test when it starts, except ``properties`` and ``start_from``.
+    """The settings of a `Fuzz` test when it starts, except ``properties``, ``start_from`` and ``strict``.
 
-    `Fuzz` documents each attribute. The module `members` reads the other two.
+    `Fuzz` documents each attribute.
     """
 
     scenario: Scenario | str | None
@@ -43,6 +43,14 @@ class FuzzSettings:
     def of(cls, test: object) -> "FuzzSettings":
         """Return the settings of a test instance, including those from fixtures and ``setup_method``."""
         return cls(**{field.name: _read(test, field.name) for field in fields(cls)})
+
+
+def strictness(test: object) -> bool:
+    """Return whether a test is strict. Tests had attributes of this name before it was a setting."""
+    value = getattr(test, "strict", False)
+    if not isinstance(value, bool) and not is_fixture(value):
+        _warn_if_unread(type(test), "strict", value)
+    return value is True
 
 
 def _read(test: object, name: str) -> Any:
@@ -82,15 +90,15 @@ def _check_annotations(cls: type, settings: Collection[str]) -> None:
 
 
 def _check_fixture(cls: type, owner: type, name: str) -> None:
-    """Raise WrongUsage for a fixture with a setting's name; only warn for the two newer settings.
+    """Raise WrongUsage for a fixture with a setting's name; only warn for the newer settings.
 
-    Those are ``properties`` and ``start_from``.
+    Those are ``properties``, ``start_from`` and ``strict``.
     """
     problem = (
         f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
         f"give it autouse=True, and set self.{name} in it"
     )
-    if name not in {"properties", "start_from"}:
+    if name not in {"properties", "start_from", "strict"}:
         raise WrongUsage(problem)
     if not is_requested(cls, name):  # tests had fixtures with these names before they were settings
         warn(problem, ModelWarning, stacklevel=1)

@@ -35,7 +35,7 @@ _REMEDIES = {
 }
 """For each name that is a setting elsewhere but not in a fuzz class, what to write instead."""
 
-NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from")
+NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from", "strict")
 """Names that resemble these only get a warning, because subclasses for earlier releases may use them."""
 
 

@@ -163,7 +163,7 @@ def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
 
 def test_version(run: Run) -> None:
     assert re.fullmatch(
-        r"seatrial, version (0\.8\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (0\.9\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 
@@ -258,7 +258,7 @@ def test_option_names_are_reserved() -> None:
         if option.startswith("--")
     }
     # A parameter with such a name takes precedence.
-    newer = {"verbose", "max-delays", "events", "logs", "categories", "import"}
+    newer = {"verbose", "max-delays", "events", "logs", "categories", "import", "strict"}
     assert option_names - newer == RESERVED_NAMES
     assert not RESERVED_NAMES & {
         parameter.label or parameter.name

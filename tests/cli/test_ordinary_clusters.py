@@ -70,7 +70,7 @@ def test_a_directory_does_not_hide_a_scenario(capsys, tmp_path, monkeypatch):
     assert 0 == run_in_process(capsys, *STACKED, "--help").code
 
 
-@pytest.mark.parametrize("command", ["check --max-states=5", "simulate", "play"])
+@pytest.mark.parametrize("command", ["check --no-deepen", "simulate", "play"])
 def test_toleration_needs_events(command, capsys):
     result = run_in_process(capsys, *command.split(), "kubernetes-stacked", "--toleration=60")
     assert_usage_error(result, "--toleration", "--events")

@@ -28,6 +28,7 @@ from seatrial import (
     require,
     scenario,
 )
+from seatrial.core._note import STRICT_HINT
 from seatrial.core.errors import IgnoredDeclaration
 
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
@@ -325,7 +326,7 @@ def test_a_program_can_list_the_warnings_of_a_report():
         case = check(model_of(make)).case
     listed = case.scenario.ignored_declarations(case.whole_system)
     assert len(listed) == 3
-    assert [(IgnoredDeclaration, str(ignored)) for ignored in listed] == [
+    assert [(IgnoredDeclaration, f"{ignored}\n{STRICT_HINT}") for ignored in listed] == [
         (warning.category, str(warning.message)) for warning in caught
     ]
 

@@ -137,7 +137,7 @@ def test_rows_and_the_gap_line_keep_the_caveats():
         assert caveat in gaps
 
 
-@pytest.mark.parametrize("mutant", [None, "mine:Bug"])
+@pytest.mark.parametrize("mutant", [None, "raft_mutants:LosesVote"])
 @pytest.mark.parametrize(
     ("verdict", "finished"), [(Verdict.HOLDS, 3), (Verdict.VACUOUS, 3), (Verdict.INCOMPLETE, 2)]
 )

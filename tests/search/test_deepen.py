@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from functools import partial
+from math import inf
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -11,6 +12,8 @@ from attrs import evolve, frozen
 from console import CliResult, run_in_process
 
 from seatrial.checker._phases import deepened
+from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.work import Work
 from seatrial.checker.check import check
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import time_limit
@@ -101,8 +104,8 @@ def deepen(search, given, limits):
     """Run a first search with a function, and then deepen with it."""
     with time_limit(limits.seconds):
         first = search(given, limits)
-        searches = SimpleNamespace(run_once=lambda run: search(run.given, run.limits))
-        return deepened.deepen(searches, first, limits)
+        searches = SimpleNamespace(run_once=lambda run: search(run.given, run.limits), work=Work())
+        return deepened.deepen(Question(settings=first.case.origin, limits=limits), searches, first, inf)
 
 
 def test_finds_the_smallest_violating_bounds() -> None:
@@ -152,7 +155,9 @@ def test_starts_from_the_given_parameters() -> None:
 def test_reports_the_next_bounds_when_time_runs_out() -> None:
     first = recording_search([], SAFE)({}, Limits())
     with time_limit(1e-9):
-        report = deepened.deepen(None, first, Limits())
+        report = deepened.deepen(
+            Question(settings=first.case.origin), SimpleNamespace(work=Work()), first, inf
+        )
     assert Verdict.HOLDS is report.result.verdict
     assert report.deepened is not None
     assert {"cars": 1, "laps": 1, "stops": 1} == report.deepened.next

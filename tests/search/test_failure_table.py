@@ -288,7 +288,7 @@ def test_a_toleration_is_refused_where_nothing_reads_it():
     with pytest.raises(WrongUsage, match="toleration only affects"):
         Tolerant().test_keeps_its_properties()
     with pytest.raises(WrongUsage, match="toleration only affects"):
-        check(STACKED, toleration=60, seconds=60)
+        check(STACKED, toleration=60, deepen=False)
 
 
 @pytest.mark.quick

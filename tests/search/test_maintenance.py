@@ -89,7 +89,7 @@ def test_hosts_alone_leave_out_the_zones_and_say_so():
     [
         ("--categories hosts", "did you mean host"),
         ("--categories zone", "no failure of the category zone"),
-        ("--categories host --max-states 5", "selects the failures of --events"),
+        ("--categories host --no-deepen", "selects the failures of --events"),
         ("--events 2 --stops 2", "use --stops 1"),
     ],
 )
@@ -100,7 +100,7 @@ def test_a_selection_without_effect_is_refused(capsys, options, message):
 
 def test_categories_need_events():
     with pytest.raises(WrongUsage, match="add events=1"):
-        check(STACKED, categories=["host"], seconds=60)
+        check(STACKED, categories=["host"], deepen=False)
 
 
 # Stories

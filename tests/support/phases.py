@@ -43,7 +43,7 @@ from seatrial.core.reduction import Exploration
 RECORDING = Path(__file__).with_suffix(".json")
 
 SECONDS_PER_SEARCH = 4.0
-"""Deepening has a minute, so it ends after 15 searches of an engine. No other search takes any time."""
+"""The time that a search of an engine takes, for the cases with a time limit. No other search takes any."""
 
 MODELS = "phase_models"
 MUTANTS = "raft_mutants"
@@ -221,6 +221,7 @@ def steady(searches):
     with ExitStack() as stack:
         stack.enter_context(patch("seatrial.support.clock.monotonic", now))
         stack.enter_context(patch("seatrial.checker.fuzzing.simulate.CONFIRM", Limits(states=2_000)))
+        stack.enter_context(patch("seatrial.checker._phases.deepened.BUDGET", 2_000_000))
         stack.enter_context(patch("seatrial.cli.check.cpu_count", lambda: 1))
         stack.enter_context(patch("seatrial.checker.trace.recent.cache", Path.cwd))
         for name in ("forecast.PATIENCE", "forecast.SMALL_PATIENCE", "screen.PLAIN_UPDATE_INTERVAL"):

@@ -56,17 +56,18 @@ def test_a_parameter_that_has_turned_off_deepening_gets_a_remedy(run, write_muta
 
 
 @pytest.mark.slow
-def test_a_default_deepening_says_that_a_parameter_would_turn_it_off(run, write_mutant):
+def test_a_parameter_does_not_turn_the_default_deepening_off(run, write_mutant):
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
     arguments = ("check", "raft-election", "--mutant", name, "--max-states", 30_000)
-    assert "if you set a parameter, add --deepen" in output_of(run(*arguments))
-    assert run(*arguments, "--terms", 1, "--format", "json").json["deepened"] is None
+    assert "add --deepen" not in output_of(run(*arguments))
+    deepened = run(*arguments, "--terms", 1, "--format", "json").json["deepened"]
+    assert {1} == {bounds["terms"] for bounds in deepened["clean"]}
 
 
 @pytest.mark.parametrize("options", [(), ("--deepen",), ("--terms", 1)])
 @pytest.mark.parametrize("limit", [("--max-states", 100), ("--max-depth", 3)])
 def test_deepening_is_not_advised_after_an_unfinished_search(run, write_mutant, limit, options):
-    name = write_mutant("def role_after_term_update(self, role): return role")
+    name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
     result = run("check", "raft-election", "--mutant", name, *limit, *options)
     assert "the unvisited states may expose the bug" in output_of(result)
     assert "add --deepen" not in output_of(result)

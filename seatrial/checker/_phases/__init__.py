@@ -7,7 +7,7 @@ does not apply returns its argument, as most do once a violation has been found.
 For example, plain ``seatrial check raft`` first searches every state of three servers within the default
 bounds. Further searches then cover two to five servers, more terms and entries, and a crash. Seeded random
 runs, which also check that the group recovers, come next. With a mutant of the user's, the bounds then grow
-until a minute has passed.
+until the check has done a fixed amount of `work`.
 
 The first search may turn out to be large, and a simple bug should not have to wait for it. `first.search`
 then *postpones* it, and `EARLY_PHASES` look for such bugs with a share of the time limit. If they find none,
@@ -39,9 +39,13 @@ from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import follow_mutant
+from seatrial.checker.check import idle_exemptions
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
-from seatrial.checker.search.budget import time_limit
+from seatrial.checker.search.budget import Budget, time_limit
+from seatrial.core._note import Note, NoteKind
+from seatrial.core.errors import WrongUsage
+from seatrial.support.text import say
 
 Phase = Callable[[Question, Known], Known]
 
@@ -106,18 +110,44 @@ PHASES_WITHOUT_MODE = (
     # For the user's code: the rest of the level at which the search of all states ran out of its budget.
     modes.finish_level,
 )
-"""The phases for a system that is too large to search, such as a whole cluster, if the user sets no limit."""
+"""The phases for a system that is too large to search, such as a whole cluster, if the user sets no mode."""
 
 
 def run_check(question: Question, listener: Listener = Listener()) -> Report:  # noqa: B008  # it is immutable
     """Run the phases within the user's time limit. Ctrl-C makes a report without a violation incomplete."""
     started = monotonic()
     question = evolve(question, settings=follow_mutant(question.settings))
-    deepening_deadline = time_limit(question.limits.seconds or deepened.DEFAULT_SECONDS)
+    known = Known(Searches(question, listener))
     with time_limit(question.limits.seconds):
-        known = Known(Searches(question, listener), deepening_deadline)
-        known = _run_phases(question, known, PHASES_WITHOUT_MODE if question.chooses_mode else PHASES)
-    return evolve(known.report, total_seconds=monotonic() - started)
+        if question.chooses_mode and question.asks_for_all_states:
+            known = _run_both_lists(question, known)
+        else:
+            known = _run_phases(question, known, PHASES_WITHOUT_MODE if question.chooses_mode else PHASES)
+    report = evolve(known.report, total_seconds=monotonic() - started)
+    result = report.result
+    for name, problem in idle_exemptions(report.case, question.never, result.evaluated).items():
+        if question.is_strict or name in result.violated:  # otherwise a release has passed this check
+            raise WrongUsage(problem)
+    return report.judged_strictly() if question.is_strict else report
+
+
+def _run_both_lists(question: Question, known: Known) -> Known:
+    """Run the check without a mode and, unless that finds a violation, the search that a limit asks for."""
+    without_depth = evolve(question, limits=evolve(question.limits, depth=None))
+    try:
+        plain = _run_phases(without_depth, known, PHASES_WITHOUT_MODE)
+    except WrongUsage:  # some parameters suit only the search of all states
+        return _run_phases(question, known, PHASES)
+    report = plain.report
+    if report.result.violated or report.result.interrupted:
+        return plain
+    if limit := Budget().reached(more_bytes=None):
+        return plain.with_report(stopped(report, limit))
+    notes = report.case.findings
+    if report.survival and report.verdict == "holds":
+        heading = say("The check without a limit HOLDS. It tries sequences of failures instead:")
+        notes += [Note(NoteKind.REMARK, text) for text in (heading, *report.survival.summary)]
+    return _run_phases(question, known, PHASES).with_notes(*notes)
 
 
 def _run_phases(question: Question, known: Known, phases: Sequence[Phase]) -> Known:

@@ -1,4 +1,4 @@
-"""The phase of iterative deepening: search with growing bounds until a violation is found or time runs out.
+"""The phase of iterative deepening: search with growing bounds until a violation is found.
 
 Each search raises one bound of an exhausted state space by one, and `Frontier` picks the smallest such space.
 Before the 1st, 2nd, 4th, 8th, … of these searches, random runs look ahead with larger bounds. If one finds a
@@ -8,6 +8,7 @@ violation, the next search uses the bounds that it needs.
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
+from math import ceil, inf
 
 from attrs import evolve
 
@@ -15,12 +16,13 @@ from seatrial.checker._phases.frontier import Frontier, Values
 from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import SearchRun
-from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker._phases.searches import Searches
+from seatrial.checker._phases.work import BUDGET, STEP, work_of
 from seatrial.checker.case import Case
+from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
-from seatrial.checker.search.budget import Budget, LimitReached, ending_early, time_limit
+from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of, usage
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
@@ -28,11 +30,8 @@ from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import say
 
-DEFAULT_SECONDS = 60.0
-"""The default time limit. It counts from the start of the check, but does not stop the earlier phases."""
-
-REFINING_SECONDS = 20.0
-"""The time for requested deepening once a further search of the engine has found a violation."""
+REFINING_WORK = BUDGET / 3
+"""The work for requested deepening once a further search of the engine has found a violation."""
 
 REFINING_STATES = 400_000
 REFINING_RUNS = 100
@@ -42,8 +41,22 @@ LOOKAHEAD_RUNS = 500
 LOOKAHEAD_STEPS = 100
 """One batch of random look-ahead runs."""
 
-NOTHING_GROWS = say(
-    "There is nothing to deepen: no integer parameter adds a fault, or raises a limit that was reached."
+COMPILED_STATE = 0.5
+"""The least work for one state."""
+
+NOTHING_GROWS = (
+    Note(
+        NoteKind.REMARK,
+        say(
+            "There is nothing to deepen: no integer parameter adds a fault, "
+            "or raises a limit that was reached."
+        ),
+    ),
+    Note(
+        NoteKind.WARNING,
+        "deepen=True found nothing to deepen; set other parameters yourself",
+        outputs=Output.WARNING,
+    ),
 )
 
 EXHAUSTED = frozenset({Verdict.HOLDS, Verdict.VACUOUS, Verdict.UNDETERMINED})
@@ -69,19 +82,22 @@ def search(question: Question, known: Known) -> Known:
     found = known.report
     if not question.extent.deepens:
         return known
+    budget = inf if limits.seconds else BUDGET
     if result.verdict in EXHAUSTED:
-        # After a stall, the user has something to fix, and should not wait for the whole minute.
-        is_brief = finding_of(found) and not is_requested and not limits.seconds
-        with known.deepening_deadline, ending_early(DEFAULT_SECONDS / 2 if is_brief else 0):
-            return known.with_report(deepen(searches, found, limits, is_requested=is_requested))
+        # After a stall, the user has something to fix, and should not wait as long.
+        is_brief = found.case.findings and not is_requested
+        return known.with_report(deepen(question, searches, found, budget / 2 if is_brief else budget))
     # Deepening cannot pass a first search that was not finished.
     if found.trace is None or not found.other_searches or found.other_searches[0].result.stop:
         return known
+    if found.other_searches[0].result.method or (question.given and not is_requested):
+        return known  # releases have cited the trace at hand for such a check
     first = searches.run(SearchRun(question.given, limits, is_first=True))
     if not is_requested:
         return known.with_report(_refine(searches, found, first, limits))
-    with time_limit((limits.seconds or DEFAULT_SECONDS) if result.method else REFINING_SECONDS):
-        deepened = deepen(searches, first, limits) if first.result.verdict in EXHAUSTED else first
+    if not result.method:
+        budget = searches.work.spent + REFINING_WORK
+    deepened = deepen(question, searches, first, budget) if first.result.verdict in EXHAUSTED else first
     return known.with_report(deepened) if deepened.result.verdict is result.verdict else known
 
 
@@ -105,33 +121,37 @@ def _refine(searches: Searches, found: Report, first: Report, limits: Limits) ->
     return found
 
 
-def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: bool = False) -> Report:
+def deepen(question: Question, searches: Searches, first: Report, budget: float) -> Report:
     """Raise the bounds of an exhausted search, and report the first violation.
 
-    If there is none at the enclosing `time_limit` or at Ctrl-C, return the most informative report. If
-    deepening `is_requested`, parameters that are not named after their bounds grow too, and the report says
-    if none can.
+    If there is none when the work of the check reaches `budget`, at a time limit or at Ctrl-C, return the
+    most informative report. If deepening was requested, the report says if no bound can grow.
     """
-    budget = Budget()
+    limits = question.limits
+    work = searches.work
+    clock = Budget()
+    is_requested = question.extent is Extent.REQUESTED_DEEPENING
     best = first
     runs = 0
-    frontier = Frontier(first, tries_parameters=is_requested)
+    frontier = Frontier(first, tries_parameters=is_requested, kept=() if is_requested else question.given)
     if frontier.smallest() is None:
-        warning = f"{first.case.name}: deepen=True found nothing to deepen; set other parameters yourself"
-        notes = Note(NoteKind.REMARK, NOTHING_GROWS), Note(NoteKind.WARNING, warning, outputs=Output.WARNING)
-        return evolve(first, case=first.case.with_notes(*notes)) if is_requested else first
+        return evolve(first, case=first.case.with_notes(*NOTHING_GROWS)) if is_requested else first
+    work_per_state = COMPILED_STATE if first.result.method else _work_per_state(first)
     with suppress(KeyboardInterrupt, LimitReached), keeping_failure() as shrinking:
-        while (increments := frontier.smallest()) is not None and budget.seconds_left:
+        while (increments := frontier.smallest()) is not None and work.spent < budget and clock.seconds_left:
             found = None
             is_power_of_two = len(frontier.sizes).bit_count() == 1
-            if is_power_of_two and best.result.engine != REFERENCE and frontier.has_only_named_bounds:
+            if is_power_of_two and best.result.engine != REFERENCE and frontier.can_look_ahead:
                 wider = frontier.lookahead_values(runs // LOOKAHEAD_RUNS)
                 found = run_lookahead(best.case, wider, runs, limits.memory, LOOKAHEAD_RUNS)
                 increments = increments if found is None else frontier.needed(found[0])
                 runs += LOOKAHEAD_RUNS
+                work.spent += LOOKAHEAD_RUNS * LOOKAHEAD_STEPS * STEP / 4  # most end early
             if shrinking.is_interrupted:  # only build the report
                 limits = evolve(limits, states=1)
-            report = searches.run_once(SearchRun(frontier.values(increments), limits, is_first=True))
+            run = SearchRun(frontier.values(increments), limits, is_first=True)
+            report = searches.run_once(_within(run, (budget - work.spent) / work_per_state))
+            work_per_state = _work_per_state(report)
             if shrinking.is_interrupted:
                 report = evolve(report, result=evolve(report.result, stop=CTRL_C))
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:
@@ -142,15 +162,27 @@ def deepen(searches: Searches, first: Report, limits: Limits, *, is_requested: b
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
             best = max(best, report, key=_informativeness)  # ties keep the earlier report
+    notes = first.case.notes
+    if not is_requested and work.spent < BUDGET and not clock.seconds_left:
+        notes += (Note(NoteKind.UNFINISHED, say("the larger bounds that a check without a limit tries")),)
     return evolve(
         best,
         deepened=frontier.summary(increments, runs),
-        case=evolve(best.case, notes=first.case.notes),
+        case=evolve(best.case, notes=notes),
+        rule_calls=most_deviating(best.rule_calls, first.rule_calls),
         samples=first.samples,
         other_searches=first.other_searches,
         cut_short_by=first.cut_short_by,
         can_deepen=first.can_deepen,
     )
+
+
+def _within(run: SearchRun, states: float) -> SearchRun:
+    return run if states == inf else run.at_most(max(ceil(states), 1))
+
+
+def _work_per_state(report: Report) -> float:
+    return max(work_of(report) / max(report.result.states, 1), COMPILED_STATE)
 
 
 def run_lookahead(

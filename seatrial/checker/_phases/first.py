@@ -38,7 +38,7 @@ def search(question: Question, known: Known) -> Known:
     known = evolve(known, is_postponed=False)
     searches = known.searches
     plain = SearchRun(question.given, question.first_limits, is_first=True)
-    if question.extent is Extent.ONE_SEARCH or not question.may_reduce:
+    if question.extent is Extent.ONE_SEARCH or not question.may_reduce_first:
         return known.with_report(searches.run(plain))
     scenario = resolve_scenario(question.settings.scenario)
     mutant = question.settings.mutant
@@ -65,7 +65,7 @@ def search(question: Question, known: Known) -> Known:
 def _main_reduction(question: Question, scenario: Scenario, values: Mapping[str, Any]) -> SearchRun | None:
     """Return the search with a reduction that can replace the engine's, if there is one."""
     given = question.given
-    if not question.may_reduce_first or "in-flight" in given:
+    if "in-flight" in given:
         return None
     for main in scenario.reduced_searches(values):
         agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)

@@ -1,6 +1,6 @@
 """Choose the bounds of the next search of iterative deepening."""
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from operator import le
 
 from seatrial.checker._phases.further_plan import is_valid
@@ -9,7 +9,7 @@ from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._argument import Argument
 from seatrial.core.errors import ModelError
-from seatrial.core.faults import Environment
+from seatrial.core.faults import FAULT_COUNTERS, Environment
 from seatrial.core.parameter import Parameter
 from seatrial.core.system import System
 
@@ -28,24 +28,30 @@ Increments = tuple[int, ...]
 
 
 class Frontier:
-    """Tracks the exhausted state spaces and chooses the next bounds to search."""
+    """Tracks the exhausted state spaces and chooses the next bounds to search.
 
-    def __init__(self, first: Report, *, tries_parameters: bool = False) -> None:
+    The parameters that are named after a bound grow, and so do those that raise a fault budget. With
+    `tries_parameters`, any other grows too if it raises a bound. Those that are `kept` never do.
+    """
+
+    def __init__(self, first: Report, *, tries_parameters: bool = False, kept: Collection[str] = ()) -> None:
         self.scenario, self.start = first.case.scenario, first.case.parameters
         names = {*map(_dashed, (bound.name for bound in first.case.system.bounds)), "in-flight", "copies"}
         self._case = first.case
         self._tries_parameters = tries_parameters
-        self._bounds_of = {name: {name} for name in names}
+        self._named = names
+        self._bounds_of = {name: {name} for name in names.difference(kept)}
         for parameter in self.scenario.parameters:
-            if tries_parameters and parameter.name not in names:
-                self._bounds_of[parameter.name] = set(map(_dashed, raised_bounds(first.case, parameter)))
+            if parameter.name not in {*names, *kept}:
+                raised = set(map(_dashed, raised_bounds(first.case, parameter)))
+                self._bounds_of[parameter.name] = raised if tries_parameters else raised & FAULT_COUNTERS
         self.bounds = {
             parameter: value
             for parameter in self.scenario.parameters
             if self._bounds_of.get(parameter.name) and (value := self.start.get(parameter.name)) is not None
         }
         # Otherwise a random run does not show which values of the parameters it needs.
-        self.has_only_named_bounds = all(parameter.name in names for parameter in self.bounds)
+        self.can_look_ahead = not tries_parameters or all(item.name in names for item in self.bounds)
         self.sizes: dict[Increments, int] = {}
         self._growth = [ASSUMED_GROWTH if value else ASSUMED_GROWTH / 2 for value in self.bounds.values()]
         self._violation_free: list[Increments] = []
@@ -69,7 +75,7 @@ class Frontier:
                 self._growth[index] = states / self.sizes[narrower]
             is_reached = not reached.isdisjoint(self._bounds_of[bound.name])
             may_add_states = (is_reached or not value) and self.sizes.get(narrower) != states
-            if self._tries_parameters and isinstance(bound, Argument):
+            if isinstance(bound, Argument) and (self._tries_parameters or bound.name not in self._named):
                 # One step may exceed a limit by more than one, as a broadcast does.
                 is_useful = may_add_states or is_reached
                 may_add_states = is_useful and same_size_system(self._case, self.values(wider)) is not None
@@ -87,7 +93,10 @@ class Frontier:
 
     def lookahead_values(self, turn: int) -> Values:
         """Return look-ahead parameters. Bounds grow every two turns, and odd turns enable all faults."""
-        increments = tuple(1 + turn // 2 if value else turn % 2 for value in self.bounds.values())
+        increments = tuple(
+            (1 + turn // 2 if value else turn % 2) if bound.name in self._named else 0
+            for bound, value in self.bounds.items()
+        )
         wider = self.values(increments)
         is_python_model = any(isinstance(parameter, Argument) for parameter in self.bounds)
         if is_python_model and same_size_system(self._case, wider) is None:

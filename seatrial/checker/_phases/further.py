@@ -9,7 +9,7 @@ from collections.abc import Callable, Sequence
 from attrs import evolve
 
 from seatrial.checker._phases.further_plan import Job, plan_jobs
-from seatrial.checker._phases.known import Known, found_after, has_passed, stopped, with_doubt
+from seatrial.checker._phases.known import Known, found_after, is_open, stopped, with_doubt
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.case import Case
@@ -59,8 +59,8 @@ def search_until_halfway(question: Question, known: Known) -> Known:
 
 
 def leaves_room(first: Report) -> bool:
-    """Return whether further searches follow: the first has passed, and its case has no bounds of its own."""
-    return has_passed(first) and not first.case.has_own_bounds
+    """Return whether further searches follow: the first `is_open`, and its case has no bounds of its own."""
+    return is_open(first) and not first.case.has_own_bounds
 
 
 def run_jobs(

@@ -156,23 +156,16 @@ def _jobs(first: Report, searches: Sequence[FurtherSearch], given: Mapping[str, 
     case = first.case
     scenario = case.scenario
     values = case.values
-    sizes = [item for item in scenario.parameters if item.name in given and item.wide != 0]
-    raised = [item for item in sizes if is_lower(item.default_value(values), values[item.name])]
+    sizes = {item.name for item in scenario.parameters if item.wide != 0}
     for further in searches:
-        changed = _changed_settings(further, case)
         # An added property may rightly assume the size of the cluster, and the faults that are off.
-        omits_added = bool(case.added and changed)
-        # So may a size bound, unless it is raised: a larger check must not find less than a plain one.
-        may_add_faults = not sizes or bool(raised and further.reduction)
-        may_resize = may_add_faults and raised == sizes
-        is_ruled_out = not all(may_add_faults if item.is_fault else may_resize for item in changed)
-        is_ruled_out |= omits_added and _is_about_added(case)
-        own = {name: further.parameters[name] for name in further.capped}
+        omits_added = bool(case.added and _changed_settings(further, case))
+        capped = further.capped | (sizes.intersection(further.parameters) - further.flexible)
+        own = {name: further.parameters[name] for name in capped}
         passed = {**further.parameters, **given}
         passed |= {name: value for name, value in own.items() if is_lower(value, values[name])}
-        if further.reduction and not may_add_faults:
-            passed |= {name: values[name] for name in own if name in further.reduction.bounds}
-        if not is_ruled_out and _is_allowed(further, case, given, passed):
+        is_ruled_out = omits_added and _is_about_added(case)
+        if not is_ruled_out and _is_allowed(evolve(further, capped=capped), case, given, passed):
             limit = _max_states(first, further, given)
             is_optional = further.reduction is not None
             is_only_cover = first.result.method is not None

@@ -1,14 +1,12 @@
 """`Known`, which each phase of a check passes to the next, and the ways in which phases combine reports."""
 
-from contextlib import AbstractContextManager
-
 from attrs import evolve, frozen
 
 from seatrial.checker._finding import Samples
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import CTRL_C, Stop
+from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._note import Note
 from seatrial.support.text import say
@@ -22,7 +20,6 @@ class Known:
 
     Attributes:
         searches: The exhaustive searches. It runs those that are new.
-        deepening_deadline: The time limit of deepening, which counts from the start of the check.
         postponed: The forms of the first search that were found to be large, the latest one last.
         is_postponed: Whether the `report` has only the beginning of that latest one.
         smaller: The search of the largest smaller group, if there was one.
@@ -30,7 +27,6 @@ class Known:
     """
 
     searches: Searches
-    deepening_deadline: AbstractContextManager[None]
     _report: Report | None = None
     postponed: tuple[SearchRun, ...] = ()
     is_postponed: bool = False
@@ -58,6 +54,16 @@ class Known:
 def has_passed(report: Report) -> bool:
     """Return whether a search has visited every state without finding a violation."""
     return report.result.verdict in {Verdict.HOLDS, Verdict.VACUOUS}
+
+
+def is_open(report: Report) -> bool:
+    """Return whether other searches should look for a violation that the first has not found.
+
+    A limit on states or depth applies to each search, so a mutant's bug may still show in a smaller one.
+    """
+    stop = report.result.stop
+    is_capped = stop is not None and stop.reason in {StopReason.STATES, StopReason.ACTIONS}
+    return has_passed(report) or (is_capped and bool(report.case.mutant) and not report.result.violated)
 
 
 def stopped(report: Report, stop: Stop) -> Report:

@@ -1,4 +1,4 @@
-"""The phases that check a system with a `FailureModel`, if the user has chosen neither a mode nor a limit.
+"""The phases that check a system with a `FailureModel`, if the user has not chosen a mode.
 
 Such a system, like a whole cluster, has far too many states to visit. Three methods cover different parts of
 it, and the options decide which of them are needed:
@@ -28,6 +28,7 @@ from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case, CaseSettings, build_case, resolve_scenario
 from seatrial.checker.check import assert_replays
+from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
@@ -44,7 +45,7 @@ UNCHANGED_SHARE = 0.1
 """The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
 
 LEVEL_STATES = 150_000
-"""The most states that `finish_level` visits. They cover any three steps of the default stacked cluster."""
+"""The most states that `finish_level` visits. They cover any three steps of the smaller default cluster."""
 
 
 def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
@@ -84,11 +85,8 @@ def search_states(question: Question, known: Known) -> Known:
     settings = _step_settings(question)
     model = _model(question)
     names = [*settings.selected_names(), *(name.replace("_", "-") for name in question.never)]
-    asks_for_events = (
-        question.categories is not None
-        or settings.given != question.given
-        or not {*model.goals, model.interim_goal.name}.isdisjoint(names)
-    )
+    goals = {*model.goals, model.interim_goal.name}
+    asks_for_events = question.categories is not None or not goals.isdisjoint(names)
     has_own_question = settings.mutant or settings.properties or settings.property or question.limits.deadlock
     # With the usual bounds, a search of the correct rules neither finishes nor finds anything.
     may_end = (
@@ -99,14 +97,14 @@ def search_states(question: Question, known: Known) -> Known:
         or question.engine != Engine()
         or not question.fair
     )
-    is_skipped = asks_for_events or not may_end
+    is_skipped = asks_for_events or not may_end or (settings.given != question.given and not has_own_question)
     if is_skipped and _division(question).parameters == question.given:
         return known
     # This refuses an invalid value now, although an outage may end the check before any method uses it.
     case = build_case(evolve(settings, property=None))
     if is_skipped:
         return known
-    run = SearchRun(question.given, question.limits, is_first=True)
+    run = SearchRun(settings.given, question.limits, is_first=True)
     if not case.is_outdated:  # the model of an early release's story has no events to take over
         budget = model.state_budget(case.values)
         share = 1 if has_own_question or case.mutant or case.added else UNCHANGED_SHARE
@@ -173,7 +171,6 @@ def sample(question: Question, known: Known) -> Known:
         return known
     from seatrial.checker.fuzzing._escalation import escalate  # noqa: PLC0415  # slow to import
     from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415
-    from seatrial.checker.fuzzing.widening import most_deviating  # noqa: PLC0415
 
     settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
     case = build_case(settings)
@@ -205,9 +202,10 @@ def finish_level(question: Question, known: Known) -> Known:
         return known
     if report.result.verdict is not Verdict.HOLDS or not has_users_code(report.case):
         return known
-    limits = evolve(question.limits, states=LEVEL_STATES, depth=explored.depth)
-    searches = Searches(question, known.searches.listener)
-    found = searches.run_once(SearchRun(question.given, limits, is_first=True))
+    run = SearchRun(
+        _step_settings(question).given, evolve(question.limits, depth=explored.depth), is_first=True
+    )
+    found = Searches(question, known.searches.listener).run_once(run.at_most(LEVEL_STATES))
     if found.result.violated:
         return known.with_report(found)
     if found.result.interrupted:

@@ -15,7 +15,7 @@ from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
 from seatrial.checker.case import Case, build_case
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import is_reference
 from seatrial.support.text import Identifier, say
@@ -30,7 +30,7 @@ MAX_SECONDS = 30
 def check(question: Question, known: Known) -> Known:
     """Add a note to the report if a user's mutant stalls, with a command that shows the run.
 
-    If the runs violate a checked property, that becomes the verdict, unless the user has chosen the bounds.
+    If runs within the user's bounds violate a checked property, that becomes the verdict.
     A violation during a recovery, which obeys no bounds, is only a remark.
     """
     report = known.report
@@ -42,21 +42,22 @@ def check(question: Question, known: Known) -> Known:
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
     assert case.origin is not None
-    may_widen = not question.given and not question.is_restricted
     built_in = {prop.name for prop in case.checked}.difference(case.added)
     for parameters in scenario.progress_checks(scenario.complete(question.given)):
         # The mutant may be unusable with these parameters, which the user did not set.
         with suppress(WrongUsage):
             wider = build_case(evolve(case.origin, given=parameters, property=None, properties=()))
             finding = _find_failure(wider)
-            if finding and finding.trace and may_widen and finding.property in built_in:
-                return known.with_report(violation_report(finding))
+            if finding and not question.is_restricted:
+                bounded = _find_failure(wider.rebuilt(question.given)) if question.given else finding
+                if bounded and bounded.trace and bounded.property in built_in:
+                    return known.with_report(violation_report(bounded))
             if finding and not _find_failure(wider.rebuilt({}, mutant=None)):
                 options = options_of(scenario, parameters, always=scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
                 command = command_line("simulate", case.name, case.mutant, *options, *plan)
                 text = say("{} To see the run:", finding.sentence)
-                return known.with_notes(Note(NoteKind.REMARK, text, Identifier(command)))
+                return known.with_notes(Note(finding.note_kind, text, Identifier(command)))
     return known
 
 

@@ -17,7 +17,7 @@ class Extent(Enum):
     ONE_SEARCH = auto()
     FURTHER_SEARCHES = auto()
     DEFAULT_DEEPENING = auto()
-    """Then raise the parameters that are named after a bound."""
+    """Then raise the bounds and the fault budgets that the user has not set."""
     REQUESTED_DEEPENING = auto()
     """Then raise every parameter that sets a bound or a fault budget."""
 
@@ -39,8 +39,9 @@ class Question:
         events: The length of the sequences of failures to search, instead of all states.
         categories: With `events`, the categories of those failures, or None for the usual ones.
         chooses_mode: Whether the check itself chooses between states, events and random runs; see `modes`.
-        may_reduce: Whether the scenario's reductions may be used, and the first search postponed.
-        may_reduce_first: Whether a reduction may also replace the first search. Deepening needs the engine's.
+        asks_for_all_states: Whether a search of all states follows that choice, because there is a limit.
+        may_reduce: Whether further searches may use the scenario's reductions.
+        may_reduce_first: Whether a reduction may replace the first search, and that may be postponed.
         processes: How many searches with a reduction may run at once.
     """
 
@@ -55,9 +56,11 @@ class Question:
     fair: bool = True
     open_checkpoint: CheckpointOpener | None = None
     chooses_mode: bool = False
+    asks_for_all_states: bool = False
     may_reduce: bool = True
     may_reduce_first: bool = True
     processes: int = 1
+    is_strict: bool = False
 
     @property
     def given(self) -> Mapping[str, object]:
@@ -70,11 +73,11 @@ class Question:
 
     @property
     def is_restricted(self) -> bool:
-        """Whether the user has limited the depth, or asked for just one search of their chosen scenario.
+        """Whether the user has asked for just one search of their chosen scenario.
 
         A violation in a sampled run is then a warning, and not the verdict.
         """
-        return bool(self.limits.depth) or (self.extent is Extent.ONE_SEARCH and self.settings.asked is None)
+        return self.extent is Extent.ONE_SEARCH and self.settings.asked is None
 
     @property
     def allows_deepening(self) -> bool:

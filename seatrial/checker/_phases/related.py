@@ -7,7 +7,7 @@ so naming that scenario repeats a finding.
 from attrs import evolve
 
 from seatrial.checker._phases import further, sampled
-from seatrial.checker._phases.known import Known, has_passed, stopped
+from seatrial.checker._phases.known import Known, is_open, stopped
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
@@ -15,7 +15,8 @@ from seatrial.checker.case import Case, build_case, try_related
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note
+from seatrial.core._note import Note, NoteKind
+from seatrial.support.text import Identifier, say
 
 MAX_STATES = 2_000_000
 """The limit on the first search of a related scenario, for which the user's bounds may be far too large."""
@@ -24,7 +25,7 @@ MAX_STATES = 2_000_000
 def check(question: Question, known: Known) -> Known:
     """Check each related scenario until one has a violation, or a limit ends the check."""
     report = known.report
-    if not has_passed(report) or report.case.has_own_bounds:
+    if not is_open(report) or report.case.has_own_bounds:
         return known
     notes: list[Note] = []
     for case in try_related(question.settings, build_case, notes.append):
@@ -36,8 +37,10 @@ def check(question: Question, known: Known) -> Known:
             notes += other.case.notes
         elif other.samples or other.result.states:  # after a stall, with --no-deepen, nothing has run
             notes.append(case.survival_note(other.samples.runs if other.samples else 0))
+        notes += _unfinished(question, other)
+        report = evolve(report, rule_calls=other.most_deviating_calls(report.rule_calls))
         report = _with_limit_of(question, report, other)
-        if report.cut_short_by or report.result.stop:
+        if report.cut_short_by or not is_open(report):
             break
     return known.with_report(report).with_notes(*notes)
 
@@ -46,7 +49,7 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
     """Search a related scenario unless the user wants one search, and sample it unless a stall is known."""
     assert case.origin is not None
     question = evolve(question, settings=case.origin, engine=evolve(question.engine, symmetric=False))
-    inner = Known(Searches(question, known.searches.listener), known.deepening_deadline)
+    inner = Known(Searches(question, known.searches.listener, known.searches.work))
     report = Report(case, Result(Verdict.INCOMPLETE, question.engine.name, 0, 0, 0, 0.0), None)
     if question.extent is not Extent.ONE_SEARCH:
         report = inner.searches.run(SearchRun(question.given, question.later_limits).at_most(MAX_STATES))
@@ -58,6 +61,14 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
     if report.result.violated or report.result.interrupted or sampled.finding_of(known.report):
         return report
     return sampled.with_samples(question, sampled.run_samples(question, inner.with_report(report), 1)).report
+
+
+def _unfinished(question: Question, other: Report) -> list[Note]:
+    """Return a note if the user's limit on states or depth has ended a search of a related scenario."""
+    results = [other.result, *(search.result for search in other.other_searches)]
+    if not any(result.stop and question.limits.reached(result.states, result.depth) for result in results):
+        return []
+    return [Note(NoteKind.UNFINISHED, say("the rest of the searches of {}", Identifier(other.case.name)))]
 
 
 def _with_limit_of(question: Question, report: Report, other: Report) -> Report:

@@ -10,10 +10,8 @@ from seatrial.checker.case import CaseSettings, resolve_scenario
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
+from seatrial.core.parameter import without_events_parameters
 from seatrial.registry.modules import is_reference
-
-PYTHON_SECONDS = 60
-"""The default limit on the first search of a check from Python, so that a test of an endless model ends."""
 
 
 def question_of(
@@ -30,7 +28,8 @@ def question_of(
     fair: bool = True,
     open_checkpoint: CheckpointOpener | None = None,
     processes: int = 1,
-    is_from_python: bool = False,
+    default_seconds: float | None = None,
+    is_strict: bool = False,
 ) -> Question:
     """Decide from the user's options which searches a check may run.
 
@@ -47,36 +46,42 @@ def question_of(
         fair: Whether liveness properties keep their fairness assumptions.
         open_checkpoint: Opens the checkpoint directory of the first search.
         processes: How many searches with a reduction may run at once.
-        is_from_python: Keeps three released differences from the command line. The user's mutant is not
-            deepened by default, a reduction may replace the first search even with deepening, and that
-            search has a default time limit.
+        default_seconds: The time after which the first search gives up, if the user has set no limit.
+        is_strict: Whether a finding outside the question, or anything cut short, fails the check.
     """
+    scenario = resolve_scenario(settings.scenario)
     needs_engine = names_engine or open_checkpoint is not None or engine.cluster is not None
     has_limit = lifts_time_limit or evolve(limits, deadlock=False) != Limits()
-    has_mode = needs_engine or has_limit or deepen is not None or events is not None
-    is_own_mutant = isinstance(settings.mutant, str) and is_reference(settings.mutant)
+    has_mode = needs_engine or deepen is not None or events is not None
+    mutant = settings.mutant
+    is_own_mutant = isinstance(mutant, str) and is_reference(mutant)
+    if isinstance(mutant, type):
+        is_own_mutant = scenario.find_mutation_test(mutant) is None
     if events is not None or settings.start_from is not None or deepen is False:
         extent = Extent.ONE_SEARCH
     elif deepen:
         extent = Extent.REQUESTED_DEEPENING
-    elif is_from_python or settings.given or open_checkpoint or not is_own_mutant:
-        extent = Extent.FURTHER_SEARCHES
-    else:
+    elif is_own_mutant and open_checkpoint is None:
         extent = Extent.DEFAULT_DEEPENING
-    has_default_limit = is_from_python and not has_limit and events is None
+    else:
+        extent = Extent.FURTHER_SEARCHES
+    step_values = without_events_parameters(scenario.parameters, settings.given)
+    asks_for_events = events is not None or categories is not None or step_values != settings.given
     return Question(
         settings=settings,
         extent=extent,
         limits=limits,
-        first_limits=Limits(seconds=PYTHON_SECONDS) if has_default_limit else limits,
+        first_limits=limits if has_limit or asks_for_events else evolve(limits, seconds=default_seconds),
         engine=engine,
         never=never,
         events=events,
         categories=categories,
         fair=fair,
         open_checkpoint=open_checkpoint,
-        chooses_mode=not has_mode and can_choose(resolve_scenario(settings.scenario), settings.given),
-        may_reduce=not needs_engine,
-        may_reduce_first=is_from_python or not extent.deepens,
+        chooses_mode=not has_mode and can_choose(scenario, settings.given),
+        asks_for_all_states=has_limit and not asks_for_events,
+        may_reduce=not needs_engine or mutant is not None,
+        may_reduce_first=not needs_engine,
         processes=processes,
+        is_strict=is_strict,
     )

@@ -6,9 +6,10 @@ The simulation is slow to import, so that is done only once a phase applies.
 from attrs import evolve
 
 from seatrial.checker._finding import RANDOM_RUNS, Finding, Samples
-from seatrial.checker._phases.known import Known, found_after, has_passed, stopped
+from seatrial.checker._phases.known import Known, found_after, has_passed, is_open, stopped
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.searches import EARLY_SHARE
+from seatrial.checker._phases.work import STEP
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
@@ -16,7 +17,7 @@ from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.trust import trust_options
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note
 from seatrial.registry.local import LocalName
 from seatrial.support.text import Identifier, say
 
@@ -46,7 +47,7 @@ def sample_early(question: Question, known: Known) -> Known:
 
 def sample(question: Question, known: Known) -> Known:
     """Run the sampled searches if the others have passed, and add all samples to the report."""
-    if has_passed(known.report):
+    if is_open(known.report):
         known = run_samples(question, known, share=1)
     return with_samples(question, known)
 
@@ -63,6 +64,8 @@ def run_samples(question: Question, known: Known, share: float) -> Known:
     samples = _sampling.sample(
         case, question.given, limits, is_restricted=question.is_restricted, earlier=earlier or Samples()
     )
+    if samples:
+        known.searches.work.spent += (samples.steps - (earlier.steps if earlier else 0)) * STEP
     known = evolve(known, samples=samples)
     return with_samples(question, known) if samples and samples.stop == CTRL_C else known
 
@@ -75,13 +78,11 @@ def _share_of(question: Question, share: float) -> Limits:
 def _sample_added_properties(question: Question, case: Case) -> Report | None:
     """Make random runs with the user's properties, size and faults. Return the report of a violation."""
     from seatrial.checker.fuzzing._runs import failure_of, run_at_random  # noqa: PLC0415
-    from seatrial.checker.fuzzing._sampling import limits_size  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
     from seatrial.checker.fuzzing.widening import wide_values  # noqa: PLC0415
 
     limits = _share_of(question, EARLY_SHARE)
-    bounds = [{}] if limits_size(case, question.given) else [{}, wide_values(case, question.given)]
-    for values in bounds:
+    for values in ({}, wide_values(case, question.given)):
         sized = case.rebuilt(values)
         simulation = run_at_random(sized, Plan(runs=RUNS, seconds=limits.seconds), limits.memory)
         if finding := failure_of(sized, simulation):
@@ -110,9 +111,7 @@ def with_samples(question: Question, known: Known) -> Known:
             limit = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
         report = evolve(report, cut_short_by=limit.text)
     if finding:
-        report = evolve(
-            report, case=evolve(report.case, notes=(*_notes_of(finding, report.case), *report.case.notes))
-        )
+        report = evolve(report, case=report.case.with_notes(_note_of(finding, report.case)))
     return known.with_report(evolve(report, samples=samples))
 
 
@@ -121,16 +120,16 @@ def finding_of(report: Report) -> Finding | None:
     return report.samples.finding if report.samples else None
 
 
-def _notes_of(finding: Finding, case: Case) -> list[Note]:
-    """Return the notes that describe a finding, and say how to see its run."""
-    note = Note(NoteKind.REMARK, finding.sentence)
-    if isinstance(case.mutant, LocalName) or isinstance(case.name, LocalName):
-        return [note, Note(NoteKind.REMARK, say("To see the run, print report.samples.finding.trace."))]
+def _note_of(finding: Finding, case: Case) -> Note:
+    """Return the note that describes a finding, and says how to see its run."""
+    kind = finding.note_kind
     if finding.trace is None:
-        return [note]
+        return Note(kind, finding.sentence)
+    if isinstance(case.mutant, LocalName) or isinstance(case.name, LocalName):
+        return Note(kind, finding.sentence, say("To see the run, print report.samples.finding.trace."))
     remember(finding.trace.as_json())
     command = f"seatrial show {finding.trace.id}{trust_options(case.name, case.mutant)}"
-    return [Note(NoteKind.REMARK, say("{} To see the run:", finding.sentence), Identifier(command))]
+    return Note(kind, say("{} To see the run:", finding.sentence), Identifier(command))
 
 
 def violation_report(finding: Finding) -> Report:

@@ -8,6 +8,7 @@ from attrs import evolve
 from seatrial.checker._phases.parallel import ParallelSearches
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.run import SearchRun, search_with
+from seatrial.checker._phases.work import Work, work_of
 from seatrial.checker.check import CaseSearch, SearchOptions, check_case
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
@@ -20,9 +21,10 @@ EARLY_SHARE = 0.25
 class Searches:
     """The exhaustive searches of one check."""
 
-    def __init__(self, question: Question, listener: Listener) -> None:
+    def __init__(self, question: Question, listener: Listener, work: Work | None = None) -> None:
         settings = question.settings
         self.listener = listener
+        self.work = work or Work()
         self._results: list[tuple[SearchRun, Report]] = []
         self._count = 0
         self._total = 0
@@ -62,6 +64,7 @@ class Searches:
         self._count += 1
         self.listener.on_search_start(self._count, self._total if self._count <= self._total else None)
         report = self._parallel.search(run)
+        self.work.spent += work_of(report)
         self.listener.on_search_end(report.result, run.is_first)
         return report
 

@@ -46,6 +46,7 @@ def simulate_with_related(
             if _is_final(other):
                 report = other
                 break
+            report = evolve(report, related_calls=(*report.related_calls, other.rule_calls))
             notes.append(other.case.survival_note(other.simulation.runs))
     if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
         notes = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))

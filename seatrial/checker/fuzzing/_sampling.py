@@ -12,15 +12,16 @@ from attrs import define, evolve
 
 from seatrial.checker._finding import Finding, FindingKind, Sample, Samples
 from seatrial.checker.case import Case, build_case
+from seatrial.checker.check import search_case
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.widening import wide_values
+from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.runs import IN_FLIGHT, states_of, usage
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import is_lower
 from seatrial.core.recovery import ENDLESS_STEPS
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import keeping_failure
@@ -37,6 +38,9 @@ RECOVERY_SHARE = 0.25
 
 MAX_FAILURES = 6
 """The search goes on after a stall, or a run beyond the user's settings, until this many have failed."""
+
+STATES_WITHIN_BOUNDS = 300_000
+"""The limit on the search that tries to repeat a violation within the user's bounds."""
 
 SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
@@ -59,7 +63,6 @@ def sample(
     The searches continue after the `earlier` ones, which a limit has cut short.
     """
     scenario = case.scenario
-    is_restricted |= limits_size(case, given)
     if case.mutant is None and scenario.protocol and scenario.protocol.__module__.startswith("seatrial."):
         effort *= 0 if is_restricted else UNCHANGED_SHARE
     if effort * STEPS < MIN_STEPS or not can_sample(case):
@@ -74,6 +77,7 @@ def sample(
         [*earlier.searches],
         earlier.finding,
         earlier.failures,
+        earlier.rule_calls,
     )
     stop = None
     try:
@@ -83,14 +87,9 @@ def sample(
         stop = error.stop
     except KeyboardInterrupt:
         stop = evolve(CTRL_C, text="Ctrl-C")  # as in the JSON of earlier releases
-    return Samples(tuple(sampler.searches), sampler.finding, stop, sampler.failures)
-
-
-def limits_size(case: Case, given: Collection[str]) -> bool:
-    """Return whether the user has set a size bound, other than to raise it."""
-    values = case.values
-    bounds = (item for item in case.scenario.parameters if item.name in given and item.wide != 0)
-    return not all(is_lower(item.default_value(values), values[item.name]) for item in bounds)
+    return Samples(
+        tuple(sampler.searches), sampler.finding, stop, sampler.failures, rule_calls=sampler.rule_calls
+    )
 
 
 def can_sample(case: Case) -> bool:
@@ -120,7 +119,7 @@ def sampled_checks(
 class _Sampler:
     """Makes sampled runs at each cluster size until they add up to `steps` steps.
 
-    It collects the results in `searches`, `finding` and `failures`, as described for `Samples`.
+    It collects the results in `searches`, `finding`, `failures` and `rule_calls`, as described for `Samples`.
     """
 
     _case: Case
@@ -132,6 +131,7 @@ class _Sampler:
     searches: list[Sample]
     finding: Finding | None
     failures: int
+    rule_calls: RuleCalls | None
 
     def run(self, budget: Budget) -> None:
         max_failures = 1 if self._is_restricted else MAX_FAILURES
@@ -144,6 +144,7 @@ class _Sampler:
                     self._record(check, failure)
                     if self.failures == max_failures or (self.finding and self.finding.is_verdict):
                         return
+            self.rule_calls = most_deviating(self.rule_calls, check.run.case.rule_calls())
             check.run.clear()
 
     def _run_until_failure(
@@ -177,16 +178,35 @@ class _Sampler:
         with keeping_failure() as shrinking:
             failure = _without_endless_steps(check.shrink(_without_duplicates(check, failure)))
         case = self._fitted(check.case_of(failure), failure)
-        trace = check.trace_of(failure, case)
-        is_allowed = all(case.parameters.get(name) == self._case.parameters.get(name) for name in self._given)
-        is_allowed &= not any(action.kind in self._disabled for action in failure.violation.actions)
-        is_violation = failure.is_unsafe and trace is not None
-        is_verdict = is_violation and is_allowed and not self._is_restricted
-        if is_verdict or self.finding is None:
-            self.finding = evolve(failure, case=case, trace=trace, is_verdict=is_verdict)
+        failure = evolve(failure, case=case, trace=check.trace_of(failure, case))
+        if failure.is_unsafe and failure.trace and not (self._is_restricted or shrinking.is_interrupted):
+            allowed = self._within_bounds(failure, case)
+            if allowed and not any(action.kind in self._disabled for action in allowed.violation.actions):
+                failure = evolve(allowed, is_verdict=True)
+        if failure.is_verdict or self.finding is None:
+            self.finding = failure
         self.failures += 1
         if shrinking.is_interrupted:
             raise KeyboardInterrupt
+
+    def _within_bounds(self, failure: Finding, case: Case) -> Finding | None:
+        """Return a violation that keeps the user's bounds: this one, or else one that a short search finds.
+
+        A story ignores the bounds, so it may exceed one that the bug does not need to.
+        """
+        given = {name: self._case.values[name] for name in self._given}
+        if all(case.values[name] == value for name, value in given.items()):
+            return failure
+        needed = usage(case.system, states_of(case.system, failure.violation.actions))
+        sizes = {name: value for name, value in needed.items() if name in case.parameters}
+        with suppress(WrongUsage):
+            bounded = case.rebuilt(sizes | given, property=failure.property)
+            result = search_case(bounded, Limits(states=STATES_WITHIN_BOUNDS))
+            if result.interrupted:
+                raise KeyboardInterrupt
+            if violation := result.violation:
+                return Finding(failure.kind, violation, case=bounded, trace=bounded.trace_of(violation))
+        return None
 
     def _fitted(self, case: Case, failure: Finding) -> Case:
         """Return a case with the user's bounds, of which those that the run exceeds are raised."""

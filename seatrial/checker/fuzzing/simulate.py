@@ -30,8 +30,8 @@ from seatrial.checker.fuzzing.plan import (
 from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.fuzzing.widening import faults_off, most_deviating, wide_values
-from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.fuzzing.widening import faults_off, wide_values
+from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import (
     Budget,
@@ -128,11 +128,14 @@ class SimulationReport:
     wide: WideRuns | None = None
     total_seconds: float | None = None
     demands_recovery: bool = False
+    related_calls: tuple[RuleCalls | None, ...] = ()
 
     @property
     def rule_calls(self) -> RuleCalls | None:
-        """The calls of the mutated rule, if there is one."""
-        return most_deviating(self.case.rule_calls(), self.wide.case.rule_calls() if self.wide else None)
+        """The calls of the mutated rule, if there is one, in the runs in which it differed most."""
+        return most_deviating(
+            self.case.rule_calls(), self.wide.case.rule_calls() if self.wide else None, *self.related_calls
+        )
 
     @property
     def verdict(self) -> Verdict:

@@ -10,7 +10,6 @@ from contextlib import suppress
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.plan import disabled_kinds
-from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
@@ -55,11 +54,6 @@ def _are_valid(case: Case, values: Mapping[str, object]) -> bool:
         system, _ = build_system(case.scenario.at(parameters), parameters, mutant)
         return len(follow(system, case.start.actions)) == len(case.start.actions)
     return False
-
-
-def most_deviating(*statistics: RuleCalls | None) -> RuleCalls | None:
-    """Return the call statistics in which the mutated rule differed most often from the correct one."""
-    return max(filter(None, statistics), key=lambda calls: (calls.deviations, calls.calls), default=None)
 
 
 def size_bounds(case: Case) -> dict[str, int | None]:

@@ -165,3 +165,8 @@ def _field_types(record: Any) -> Iterator[tuple[str, Any]]:
     if attrs.has(kind):
         with suppress(NameError, TypeError, SyntaxError, AttributeError):
             yield from ((field.name, field.type) for field in attrs.fields(attrs.resolve_types(kind)))
+
+
+def most_deviating(*statistics: RuleCalls | None) -> RuleCalls | None:
+    """Return the call statistics in which the mutated rule differed most often from the correct one."""
+    return max(filter(None, statistics), key=lambda calls: (calls.deviations, calls.calls), default=None)

@@ -6,6 +6,7 @@ from attrs import evolve
 
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Result
+from seatrial.core._note import STRICT_HINT
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
 from seatrial.support._context import set_variable
@@ -28,7 +29,7 @@ def with_order_budget(system: System, engine: Engine, search: Callable[[], Resul
         result = search()
     lines = tuple(sorted(budget.sampled_lines))
     if lines and result.violation is None:  # a passing test shows no report
-        warn_without_raising(describe_sampled_orders(lines), stacklevel=1)
+        warn_without_raising(f"{describe_sampled_orders(lines)}\n{STRICT_HINT}", stacklevel=1)
     return evolve(result, sampled_orders=lines)
 
 

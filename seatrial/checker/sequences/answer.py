@@ -6,7 +6,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Path, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of
 from seatrial.checker.survival import Finding, Row, Survival, in_order
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -34,8 +34,9 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
     remarks = list(model.remarks(values, causes)) if outage is None else []
     caveats = list(model.caveats(values, is_new=is_new))
     if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
-        remarks.append(say("NOT CHECKED: failures in other categories ({}); see --categories", skipped))
-        caveats.append(Note(NoteKind.SCOPE, say("failures in other categories ({})", skipped)))
+        remarks.append(say("Failures in other categories ({}) are left out; see --categories.", skipped))
+        text = say("failures in other categories ({})", skipped)
+        caveats.append(Note(NoteKind.SCOPE, text, outputs=Output.JSON))
     table = table_of(graph) if covered else ()
     return Survival(
         covered,

@@ -25,6 +25,7 @@ from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import ReplayedStory, recorded_run, start_of
 from seatrial.checker.view_property import ViewCheck
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import FailureModel, Merging
 from seatrial.core.process import Event, Outcome, ProcessId
@@ -107,6 +108,9 @@ def check_sequences(
             finished = _search_all_starts(search, case, events, merging, limits)
     _check_categories(finished, categories or ())
     report = _with_room_remark(_report(finished, events, goals, never), room)
+    assert report.survival is not None
+    lapses = (Note(NoteKind.LAPSE, text) for text in report.survival.lapses)
+    report = evolve(report, case=report.case.with_notes(*lapses))
     unfinished = finished.unfinished
     if unfinished is not None:
         purpose = say("first placements that differ only in names")

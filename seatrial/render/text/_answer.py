@@ -3,10 +3,10 @@
 import re
 from collections.abc import Iterator, Sequence
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
-from seatrial.core._note import CAVEATS, SENTENCES, Note, NoteKind, Output, select, texts_of
+from seatrial.core._note import CAVEATS, FINDINGS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
@@ -32,6 +32,7 @@ LABELS = {
     NoteKind.WITNESSES: NOT_CHECKED,
     NoteKind.MESSAGES: NOT_CHECKED,
     NoteKind.WARNING: None,
+    NoteKind.IGNORED: None,
     NoteKind.CUT_SHORT: None,
     NoteKind.NO_PROPERTY: None,
     NoteKind.METHOD: None,
@@ -52,6 +53,7 @@ class Answer:
         colour: Green for a complete pass, red for a failure, and otherwise yellow.
         notes: Everything that qualifies the verdict.
         checked: What was searched.
+        briefly_checked: The same for a pipe, without the bounds that its statistics have.
         seconds: The time of all searches.
         next_step: What to try next.
     """
@@ -62,6 +64,7 @@ class Answer:
     checked: Sequence[str]
     seconds: float
     next_step: str | None
+    briefly_checked: Sequence[str] = ()
 
     @property
     def suggestions(self) -> list[Suggestion]:
@@ -73,7 +76,7 @@ class Answer:
         """Return ``answer`` of the JSON report."""
         return {
             "headline": self.headline,
-            "findings": texts_of(select(self.notes, Output.JSON, SENTENCES)),
+            "findings": texts_of(select(self.notes, Output.JSON, FINDINGS | REMARKS)),
             "model": next(iter(texts_of(select(self.notes, Output.JSON, [NoteKind.MODEL]))), None),
             "checked": list(self.checked),
             "caveats": [
@@ -113,15 +116,17 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     """
     lines = coloured(paragraph(answer.headline, "", "  ", language=language), answer.colour)
     notes = select(answer.notes, Output.PIPE if statistics else Output.TERMINAL)
-    for text in texts_of(note for note in notes if note.kind in SENTENCES):
+    for text in texts_of(note for note in notes if note.kind in FINDINGS | REMARKS):
         lines += coloured(sentence_lines(text, language))
     lines += coloured([*exhibits, ""])
     if statistics and (labelled := texts_of(select(answer.notes, Output.LINE))):
         for text in labelled:
             lines += coloured(sentence_lines(text, language))
         lines.append(("", None))
+    if statistics and answer.briefly_checked:
+        answer = evolve(answer, checked=answer.briefly_checked)
     lines += _rows(answer, notes, language)
-    for text in texts_of(note for note in notes if note.kind in CAVEATS and LABELS[note.kind] is None):
+    for text in texts_of(note for note in notes if note.kind in LABELS and LABELS[note.kind] is None):
         lines += coloured(sentence_lines(text, language), "yellow")
     if statistics:
         lines += coloured(["", localize(say("Statistics:"), language), *statistics])
@@ -149,7 +154,7 @@ def _rows(answer: Answer, notes: Sequence[Note], language: str) -> Iterator[Line
     for label in dict.fromkeys(filter(None, LABELS.values())):
         items = []
         for note in notes:
-            if note.kind in CAVEATS and LABELS[note.kind] is label:
+            if LABELS.get(note.kind) is label:
                 items.append(note.text)
                 if isinstance(note.remedy, Identifier):
                     items.append(note.remedy)

@@ -8,7 +8,7 @@ from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output
 from seatrial.core._suggestion import suggest_options
 from seatrial.render.lines import format_parameters, names_of
 from seatrial.render.text import report as sentences
@@ -22,6 +22,7 @@ from seatrial.render.text.further import (
     doubt_line,
     first_search,
     format_bounds,
+    highest_bounds,
     labelled,
     method_lines,
     real_bounds,
@@ -46,6 +47,7 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
             *_other_searches(report),
             *_sampled_searches(report),
         ],
+        briefly_checked=[_size(report), *_sampled_searches(report)] if _has_other_models(report) else (),
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report, is_saved=is_saved),
     )
@@ -59,12 +61,13 @@ def _notes(report: Report) -> Iterator[Note]:
     if report.survival:  # events replace the budgets of faults
         faults = {parameter.name: 0 for parameter in case.scenario.parameters if parameter.is_fault}
         context = evolve(context, parameters={**case.parameters, **faults})
-    own = [*case.all_notes(context)]
-    if answers := sentences.separate_answers(report):
-        yield Note(NoteKind.REMARK, answers)
+    own = [note for note in case.all_notes(context) if note not in case.findings]
+    yield from _first_notes(report)
     for note in own:
         if note.kind is NoteKind.MODEL and note.outputs & Output.REPORT and _has_other_models(report):
             yield evolve(note, text=say("{} (in the first search)", note.text))
+        elif note.kind is NoteKind.IGNORED and report.strict_failure:
+            yield evolve(note, text=say("{}", note.text), outputs=Output.REPORT)
         elif _applies(note, report):
             yield note
     if report.survival:
@@ -76,10 +79,21 @@ def _notes(report: Report) -> Iterator[Note]:
         )
     if result.verdict in {Verdict.HOLDS, Verdict.VACUOUS} and not case.mutant and not case.start:
         yield from (note for note in own if note.kind is NoteKind.CONCLUSION)
-    for text in _diagnostics(report):
+    for text in (*sentences.rule_notes(report), *sentences.growth_lines(report)):
         yield Note(NoteKind.REMARK, text)
     yield from _omissions(report)
     yield from _method_caveats(report)
+
+
+def _first_notes(report: Report) -> Iterator[Note]:
+    """Yield the findings outside the question, and the answers to the scenario's separate questions."""
+    yield from report.case.findings
+    if report.case.findings and report.exit_code == 0:
+        yield Note(NoteKind.REMARK, STRICT_HINT)
+    if report.case.findings and report.result.verdict is Verdict.VACUOUS:
+        yield Note(NoteKind.REMARK, say("This never occurred: {}.", names_of(report.unexercised)))
+    if answers := sentences.separate_answers(report):
+        yield Note(NoteKind.REMARK, answers)
 
 
 def _has_other_models(report: Report) -> bool:
@@ -98,45 +112,41 @@ def _colour(report: Report) -> str:
     if report.result.verdict in {Verdict.VACUOUS, Verdict.INCOMPLETE, Verdict.UNDETERMINED}:
         return "yellow"
     if report.exit_code:
-        return "red"
-    is_doubtful = report.samples and (report.samples.finding or report.samples.stopped_by)
+        return "yellow" if report.verdict == Verdict.INCOMPLETE.value else "red"
+    is_doubtful = report.case.findings or (report.samples and report.samples.stopped_by)
     return "yellow" if count_unfinished(report) or report.case.mutant or is_doubtful else "green"
 
 
 def _coverage_warnings(report: Report) -> Iterator[Note]:
-    name = report.case.name
-    if not report.case.scenario.has_property:
-        yield Note(NoteKind.NO_PROPERTY, f"{name}: {sentences.NO_PROPERTY}", outputs=Output.WARNING)
+    if not report.case.scenario.has_property:  # a report has it in its headline
+        yield Note(NoteKind.NO_PROPERTY, sentences.NO_PROPERTY, outputs=Output.WARNING)
     if options := only_sampled(report):
         text = say(
             "The verdict does not cover {}, which events cannot use. Random runs have tried it.", options
         )
         yield Note(NoteKind.REMARK, text)
-        yield Note(NoteKind.WARNING, f"{name}: {text}", outputs=Output.WARNING)
-    if report.samples and report.samples.finding:
-        yield Note(NoteKind.WARNING, f"{name}: {' '.join(report.case.warnings)}", outputs=Output.WARNING)
+        yield Note(NoteKind.WARNING, text, outputs=Output.WARNING)
     yield from cut_short_notes(report)
-
-
-def _diagnostics(report: Report) -> Iterator[str]:
-    notes = [*sentences.rule_notes(report)]
-    if notes and report.trace is None and report.samples and report.samples.finding:
-        yield say("The following concerns only the exhaustive searches:")
-    yield from notes
-    yield from sentences.growth_lines(report)
 
 
 def _properties(names: Sequence[str]) -> str:
     return names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
 
-def _main_search(report: Report) -> str:
+def _size(report: Report) -> str:
     count = report.result.states
     size = say("{} state" if count == 1 else "{} states", f"{count:,}")
     if holding := _properties(sentences.with_status(report, "holds")):
         size = say("{properties} in {states}", properties=holding, states=size)
     if report.survival:
         return say("{}, with sequences of events up to length {}", size, report.survival.events)
+    return size
+
+
+def _main_search(report: Report) -> str:
+    size = _size(report)
+    if report.survival:
+        return size
     bounds = format_bounds(bounds_in_words(report.case, first_search(report)))
     if report.case.scenario.failure_model():  # it has dozens of parameters, so omit those left unset
         bounds = format_parameters(report.case.scenario, report.case.parameters)
@@ -172,13 +182,7 @@ def _sampled_searches(report: Report) -> Iterator[str]:
 
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
     """Return `subject`, with the highest value of each bound that `searches` raise above the first's."""
-    highest: dict[str, int | None] = {}
-    for name, first in real_bounds(report.case, first_search(report)).items():
-        if isinstance(first, int):
-            values = [search.get(name, first) for search in searches]
-            largest = max((value for value in values if isinstance(value, int)), default=first)
-            if None in values or largest > first:
-                highest[name] = None if None in values else largest
+    highest = highest_bounds(real_bounds(report.case, first_search(report)), searches)
     network = ""
     if all(highest.get(name, 0) is None for name in NETWORK_PARAMETERS):
         highest = {name: value for name, value in highest.items() if name not in NETWORK_PARAMETERS}
@@ -193,7 +197,10 @@ def _omissions(report: Report) -> Iterator[Note]:
     if report.trace is None:
         yield from _unsearched(report)
         if report.result.verdict is not Verdict.INCOMPLETE:  # otherwise they may still occur
-            yield from _unexercised(report)
+            for note in _unexercised(report):
+                # The statistics of a pipe list these, but do not say which are impossible.
+                is_listed = note.kind is not NoteKind.INAPPLICABLE
+                yield evolve(note, outputs=Output.TERMINAL | Output.JSON) if is_listed else note
     elif report.case.witness is None and (report.survival is None or report.survival.violation):
         text = say("whether there are other bugs, because the search stops at the first")
         yield Note(NoteKind.OTHER_BUGS, text)
@@ -267,6 +274,8 @@ def _method_caveats(report: Report) -> Iterator[Note]:
 
 
 def _next_step(report: Report, *, is_saved: bool) -> str | None:
+    if report.case.findings and report.trace is None:
+        return None
     if report.result.verdict is not Verdict.VACUOUS:
         return after_check(report, is_saved=is_saved)
     advice: list[str] = []

@@ -1,15 +1,20 @@
 """The lines of a report about the further searches of a check."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 
 from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note, NoteKind, Output
-from seatrial.render.lines import format_pairs, label_of, names_of, paragraph
+from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output
+from seatrial.render.lines import format_pairs, grid_lines, label_of, names_of, paragraph
 from seatrial.support.text import Identifier, as_typed, clauses, joined, say
+
+Bounds = Mapping[str, int | str | None]
+
+MIN_ROWS = 3
+"""Fewer searches than this are shorter as lines than as a table."""
 
 NETWORK_PARAMETERS = ("losses", "duplicates", "cuts", "in-flight", "copies")
 
@@ -77,8 +82,11 @@ def _network(bounds: Mapping[str, int | str | None]) -> str:
     return say("{} (up to {} in flight)", faults, bounds["in-flight"]) if bounds["in-flight"] else faults
 
 
-def further_lines(report: Report, language: str) -> Iterator[str]:
-    """Yield a line for each search besides the one that the report describes, and for those left out."""
+def further_lines(report: Report, language: str, *, verbose: bool = True) -> Iterator[str]:
+    """Describe the searches besides the one that the report is about, and those that were left out.
+
+    Unless the report is `verbose`, those that hold are only summed up in a table.
+    """
     if report.other_searches:
         heading = say("further searches, where they differ from the above (--no-deepen skips them):")
         if report.result.method or report.survival:  # --no-deepen would change the first search, or nothing
@@ -86,7 +94,12 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
         if report.result.violated:
             heading = say("earlier searches, where they differ from the above:")
         yield from paragraph(heading, "  ", language=language)
-        lines = [_search_line(report, search) for search in report.other_searches]
+        searches = list(report.other_searches)
+        holding = [search for search in searches if search.result.verdict is Verdict.HOLDS]
+        if len(holding) >= MIN_ROWS and not verbose:
+            yield from (f"  {line}" for line in grid_lines(_rows(report, holding), language))
+            searches = [search for search in searches if search.result.verdict is not Verdict.HOLDS]
+        lines = [_search_line(report, search) for search in searches]
         if report.result.verdict is Verdict.HOLDS:
             lines.extend(_added_coverage(report))
         for line in lines:
@@ -94,6 +107,39 @@ def further_lines(report: Report, language: str) -> Iterator[str]:
     if report.skipped_searches:
         line = say("further searches that your settings rule out: {}", joined("; ", report.skipped_searches))
         yield from paragraph(line, "  ", language=language)
+
+
+def _rows(report: Report, searches: Sequence[SearchSummary]) -> list[list[str]]:
+    """Return a table with a row for each purpose of the searches, which has their highest bounds."""
+    case = report.case
+    above = real_bounds(case, first_search(report))
+    by_purpose: dict[str, list[SearchSummary]] = {}
+    for search in searches:
+        by_purpose.setdefault(search.purpose, []).append(search)
+    rows: list[list[str]] = [
+        [say("searches that hold"), say("highest bounds, not all at once"), say("states")]
+    ]
+    for purpose, group in by_purpose.items():
+        raised = highest_bounds(above, [real_bounds(case, search) for search in group])
+        limited = {name: value for name, value in raised.items() if value is not None}
+        states = sum(search.result.states for search in group)
+        unlimited = [*labelled(case, dict.fromkeys(name for name in raised if name not in limited))]
+        # A reduction lifts too many bounds for a cell. The report on a terminal names them.
+        lifted = say("no limit on {}", unlimited) if unlimited and not group[0].result.method else ""
+        rows.append([purpose, clauses(format_bounds(labelled(case, limited)), lifted), f"{states:,}"])
+    return rows
+
+
+def highest_bounds(first: Bounds, searches: Sequence[Bounds]) -> dict[str, int | None]:
+    """Return the highest value of each bound that `searches` raise above the `first`. None is no limit."""
+    highest: dict[str, int | None] = {}
+    for name, start in first.items():
+        if isinstance(start, int):
+            values = [search.get(name, start) for search in searches]
+            largest = max((value for value in values if isinstance(value, int)), default=start)
+            if None in values or largest > start:
+                highest[name] = None if None in values else largest
+    return highest
 
 
 def method_lines(report: Report) -> Iterator[str]:
@@ -121,13 +167,13 @@ def cut_short_notes(report: Report) -> Iterator[Note]:
         purposes.append("sampled runs")
     unfinished = "; ".join(dict.fromkeys(purposes)) or "those with the mutant's features"
     text = (
-        f"{report.case.name} holds only for the bounds that were finished: {report.cut_short_by} cut short "
+        f"holds only for the bounds that were finished: {report.cut_short_by} cut short "
         f"the further searches ({unfinished}). Raise the limit to finish them"
     )
     keyword = "first_nodes" if report.survival else "deepen=False"
-    yield Note(NoteKind.CUT_SHORT, f"{text}, or pass {keyword}", outputs=Output.WARNING)
+    yield Note(NoteKind.CUT_SHORT, f"it {text}, or pass {keyword}", outputs=Output.WARNING)
     option = "" if report.result.method or report.survival else ", or pass --no-deepen"
-    yield Note(NoteKind.CUT_SHORT, f"{text}{option}", outputs=Output.NOTICE)
+    yield Note(NoteKind.CUT_SHORT, f"{report.case.name} {text}{option}. {STRICT_HINT}", outputs=Output.NOTICE)
 
 
 def _search_line(report: Report, search: SearchSummary) -> str:

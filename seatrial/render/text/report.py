@@ -35,6 +35,14 @@ NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 
 NO_PROPERTY = say("The scenario has no properties, so this only shows that no exception is raised.")
 
+VERDICT_LABELS = {
+    "holds": say("HOLDS"),
+    "violated": say("VIOLATED"),
+    "vacuous": say("VACUOUS"),
+    "incomplete": say("INCOMPLETE"),
+    "undetermined": say("UNDETERMINED"),
+}
+
 QUESTIONS = {"is it the model?": say("does it match the model?")}
 """The wording of questions whose key in JSON is too terse to print."""
 
@@ -51,7 +59,17 @@ shows it. The probability grows roughly with the square of the number of states,
 
 def headline(report: Report) -> str:
     """Return a report's first line: the scenario, any mutant, and the verdict."""
-    return say("{}: {}", subject_of(report.case), _verdict(report))
+    verdict: str
+    has_findings = report.case.findings and not report.result.violated and report.verdict in VERDICT_LABELS
+    if report.strict_failure and not has_findings:
+        verdict = say("INCOMPLETE (--strict). Nothing is violated, but something was cut short or ignored.")
+    elif has_findings:  # the next sentence states them
+        label = VERDICT_LABELS[report.verdict]
+        reason = Identifier("--strict") if report.strict_failure else report.result.stopped_by
+        verdict = say("{} ({}).", label, reason) if reason else say("{}.", label)
+    else:
+        verdict = _verdict(report)
+    return say("{}: {}", subject_of(report.case), verdict)
 
 
 def subject_of(case: Case) -> str:
@@ -353,10 +371,14 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 def rule_notes(report: Report) -> Iterator[str]:
     """Yield notes on how the mutated rule was called, and on how to expose a mutant that has survived.
 
-    There are none without a mutant, or if the mutant caused a violation.
+    There are none without a mutant, if the mutant caused a violation, or if a finding shows its bug.
     """
-    calls = _most_informative_calls(report)
-    if calls is None or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
+    calls = report.rule_calls if report.trace else report.most_deviating_calls()
+    if (
+        calls is None
+        or report.case.findings
+        or (report.result.verdict is Verdict.VIOLATED and calls.deviations)
+    ):
         return
     yield clauses(joined("; ", map(_describe_calls, calls.by_rule)), _conclusion(report, calls))
     searches: tuple[Report | SearchSummary, ...] = (report, *report.other_searches)
@@ -377,26 +399,11 @@ def rule_notes(report: Report) -> Iterator[str]:
     for test in report.case.scenario.mutation_tests:
         if hint := _zoo_hint(report, calls, test):
             yield hint
-    if is_reference(report.case.mutant) and report.can_deepen:
-        yield _suggest_deepening(report)
+    if is_reference(report.case.mutant) and report.can_deepen and not report.deepened:
+        yield say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
     elsewhere = _scenarios_testing(calls.rule, report.case.scenario)
     if elsewhere:
         yield say("built-in mutants of this rule are caught in: {}", names_of(elsewhere))
-
-
-def _suggest_deepening(report: Report) -> str:
-    """Return how to let the bounds grow for the user's own mutant. Setting any parameter turns that off."""
-    if report.deepened:
-        return say("if you set a parameter, add --deepen, or the bounds no longer grow")
-    return say("to let the bounds grow until a violation appears, add {}", suggest_options("--deepen"))
-
-
-def _most_informative_calls(report: Report) -> RuleCalls | None:
-    """Return the statistics of the search with the trace, or else of that in which the rule differed most."""
-    if report.rule_calls is None or report.trace is not None:
-        return report.rule_calls
-    others = [search.rule_calls for search in report.other_searches if search.rule_calls is not None]
-    return max([report.rule_calls, *others], key=lambda calls: (calls.deviations, calls.calls))
 
 
 def _scenarios_testing(rule: str, scenario: Scenario) -> list[str]:

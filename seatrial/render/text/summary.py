@@ -62,7 +62,7 @@ def _labelled_lines(report: Report, language: str, *, verbose: bool) -> Iterator
     other_goals = report.survival.other_goals() if report.survival else ()
     for line in (*other_goals, *statistics(report, verbose=verbose)):
         yield from sentence_lines(line, language)
-    yield from further_lines(report, language)
+    yield from further_lines(report, language, verbose=verbose)
     for line in deepening_lines(report):
         yield from sentence_lines(line, language)
 

@@ -45,8 +45,6 @@ def survival_notes(report: Report, survival: Survival) -> Iterator[Note]:
     """Yield the answer of a search over events, the kinds of event, and the assumptions."""
     for text in (*survival.summary, *survival.layout):
         yield Note(NoteKind.REMARK, text)
-    for text in survival.lapses:
-        yield Note(NoteKind.WARNING, f"{report.case.name}: {text}", outputs=Output.WARNING)
     events = say(
         "events, after each of which the cluster settles: {}", names_of(report.result.taken) or say("nothing")
     )

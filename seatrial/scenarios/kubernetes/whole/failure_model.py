@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
@@ -50,6 +50,8 @@ SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 
 COUNTED_FAILURES = ("deaths", "cuts", "stops")
 """The budgets with which a user can ask for several failures in a row."""
+
+ONLY_ZONE = say("Losing the only zone stops everything, and is not checked; see --zones.")
 
 OMISSIONS = (
     say("failures during a recovery"),
@@ -219,7 +221,10 @@ class ClusterFailures(StagedVerbs):
             *OMISSIONS,
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
         ]
-        return [*assumptions_of(values, is_new=is_new), Note(NoteKind.SCOPE, listed(omissions))]
+        caveats = [*assumptions_of(values, is_new=is_new), Note(NoteKind.SCOPE, listed(omissions))]
+        if not layout_of(values).zones:  # a report has it among the `remarks`
+            caveats.append(Note(NoteKind.SCOPE, ONLY_ZONE, outputs=Output.JSON))
+        return caveats
 
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:
@@ -237,7 +242,7 @@ class ClusterFailures(StagedVerbs):
             selection = suggest_options(f"--property {keeps_serving.name}", Promise.VIOLATION)
             remarks.append(say("To count that as an outage, use {}.", selection))
         if not layout_of(values).zones:
-            remarks.append(say("NOT CHECKED: losing the only zone, which stops everything; see --zones"))
+            remarks.append(ONLY_ZONE)
         return remarks
 
     @staticmethod

@@ -1,0 +1,38 @@
+"""`Work`, which replaces the clock in the default budget of a check, so that every machine agrees."""
+
+from attrs import define
+
+from seatrial.checker.report import Report
+from seatrial.checker.search.engines import REFERENCE
+
+BUDGET = 48_000_000
+"""The work of a check that deepens without a time limit. A unit takes about a microsecond."""
+
+STEP = 110
+"""The work of one step of a random run."""
+
+COMPILED_TRANSITION = 0.2
+REFERENCE_TRANSITION = 100
+REDUCED_TRANSITION = 500
+
+SEARCH = 20_000
+"""The work of building a model and starting its search."""
+
+NEW_VALUE = 350
+"""The work for each distinct local state or message, for which the model's own code has to run."""
+
+
+@define
+class Work:
+    """The work that the searches and the random runs of a check have done so far."""
+
+    spent: float = 0
+
+
+def work_of(report: Report) -> float:
+    """Estimate the work of a search from its counts."""
+    result = report.result
+    per_transition = REFERENCE_TRANSITION if result.engine == REFERENCE else COMPILED_TRANSITION
+    if result.method:
+        per_transition = REDUCED_TRANSITION
+    return SEARCH + result.transitions * per_transition + len(report.case.system.interned) * NEW_VALUE
