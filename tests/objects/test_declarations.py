@@ -249,8 +249,12 @@ RESTART_PLACES = {
         EFFECT,
         {"above": HELPER, "body": "part = Part()\ndef restart(self): self.part.restart()"},
     ),
-    "function below": (WARNED, {"below": "HERE"}),
-    "inside a method": (WARNED, {"body": "def _unused(self):\n    HERE"}),
+    "function above": (WARNED, {"above": "HERE"}),
+    "function below": (REFUSED, {"below": "HERE"}),
+    "below a base": (REFUSED, {"above": "class Base:\n    def f(self): pass\nHERE", "bases": "Base, "}),
+    "function below another class": (WARNED, {"below": "class Other(Process):\n    def f(self): pass\nHERE"}),
+    "function for another class": (WARNED, {"below": "HERE\nclass Other(Node):\n    restart = restart"}),
+    "inside a method": (REFUSED, {"body": "def _unused(self):\n    HERE"}),
     "property": (REFUSED, {"body": "@property  #!\nHERE"}),
     "cached property": (REFUSED, {"body": "@functools.cached_property  #!\nHERE"}),
     "static method": (REFUSED, {"body": "@staticmethod  #!\nHERE"}),
@@ -263,6 +267,10 @@ def test_restart_in_each_place(load, place):
     expected, parts = RESTART_PLACES[place]
     source = model_with(on_node(action(name="restart")), options="crashes=1", **parts)
     assert expected == outcome(load, source)
+
+
+def test_a_misplaced_restart_is_harmless_without_crashes(load):
+    assert outcome(load, model_with(on_node(action(name="restart")), below="HERE")) == HOLDS
 
 
 COUNTER = """

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 from inspect import isfunction
+from itertools import pairwise
 from typing import get_origin
 
 from seatrial.core.errors import IgnoredDeclaration
@@ -13,11 +14,12 @@ from seatrial.objects.declarations.fields import (
     defaults_of,
     definition_of,
     scope_of,
+    user_bases,
 )
 from seatrial.objects.declarations.marks import definitions_of, mode_of, owner_of
 from seatrial.objects.declarations.usage import functions_of
 from seatrial.objects.inspection.bytecode import defined_at
-from seatrial.objects.inspection.instructions import nested_code
+from seatrial.objects.inspection.instructions import all_instructions, nested_code
 from seatrial.objects.inspection.origin import location
 from seatrial.objects.process import Process, is_method
 from seatrial.objects.system import System
@@ -54,11 +56,16 @@ def ignored_by_crashes(system: System) -> Iterator[IgnoredDeclaration]:
                 # An alias such as ``Term = Durable[int]`` may serve for both fields and parameters.
                 may_hide_violation=not any(map(durable_fields, classes)),
             )
-        for code in nested_code(definition_of(cls).code):
+        scope = definition_of(cls).code
+        prefixes = tuple(f"{base.__qualname__}." for base in user_bases(cls))
+        for previous, code in pairwise(nested_code(scope)):
             is_stray = code.co_name == "restart" and "self" in code.co_varnames and not owner_of(code)
             if is_stray and not hasattr(cls, "restart"):
+                loaded = {op.loaded for op in all_instructions(scope)}
                 yield IgnoredDeclaration(
-                    f"restart is not a method of {cls.__name__}; indent it like one ({location(code)})"
+                    f"restart is not a method of {cls.__name__}; indent it like one ({location(code)})",
+                    # Unless it follows a method of this class and is unused, it may serve another model.
+                    may_hide_violation=previous.co_qualname.startswith(prefixes) and "restart" not in loaded,
                 )
 
 
