@@ -144,7 +144,7 @@ def test_a_wired_process_that_is_not_in_the_system_is_refused(create):
         create(store)
         return System(store=store, writer=Writer())
 
-    with pytest.raises(WrongUsage, match=r"a Writer is created, but it is not in the System.*line \d+"):
+    with pytest.raises(WrongUsage, match=r"of Writer is created, but it is not in the System.*line \d+"):
         check(model_of(make))
 
 
@@ -153,7 +153,7 @@ def test_a_forgotten_list_of_processes_is_refused():
         _ = [Writer() for _ in range(2)]
         return System(store=Store(), writer=Writer())
 
-    with pytest.raises(WrongUsage, match="a Writer is created"):
+    with pytest.raises(WrongUsage, match="of Writer is created"):
         check(model_of(make))
 
 
@@ -180,7 +180,7 @@ def forgotten_in_helper(count=2):
 
 @pytest.mark.parametrize("make", [forgotten, forgotten_list, forgotten_after_wiring, forgotten_in_helper])
 def test_no_parameter_excuses_a_process_in_an_unused_variable(make):
-    with pytest.raises(WrongUsage, match="a Writer is created"):
+    with pytest.raises(WrongUsage, match="of Writer is created"):
         check(model_of(make))
 
 
@@ -219,7 +219,7 @@ def copied():
 
 @pytest.mark.parametrize("make", [switched, sliced, exchanged, repeated, looked_up, sliced_by_constant])
 def test_a_scenario_may_select_among_its_processes(make):
-    with pytest.warns(IgnoredDeclaration, match="a Writer is created") as caught:
+    with pytest.warns(IgnoredDeclaration, match="of Writer is created") as caught:
         check(model_of(make))
     assert len(caught) == 1
 

@@ -26,8 +26,8 @@ def omitted_processes(system: System) -> Iterator[IgnoredDeclaration]:
             has_variants = bool(system.build.parameters) or any(map(_may_select, bodies))
             is_forgotten = not has_variants or any(place in _unused_assignments(body) for body in bodies)
             yield IgnoredDeclaration(
-                f"a {type(process).__name__} is created, but it is not in the System and so takes no step; "
-                f"pass it to System, or do not create it ({place})",
+                f"an instance of {type(process).__name__} is created, but it is not in the System and so "
+                f"takes no step; pass it to System, or do not create it ({place})",
                 may_hide_violation=is_forgotten and _could_act_on_others(process),
             )
 
