@@ -462,6 +462,8 @@ def fill_default(process: Participant, name: str) -> None:
 def _read_new(process: Participant, name: str) -> Any:
     """Read an attribute of a process under construction, filling in its default on first use."""
     cls, values = type(process), object.__getattribute__(process, "__dict__")
+    if name == "__dataclass_fields__" and (build := BUILD.get()):  # a template for `dataclasses.replace`
+        build.created.pop(id(process), None)
     if name in WHOLE_OBJECT:
         for field in fields_of(cls):
             if values.get(field) is UNKNOWN:

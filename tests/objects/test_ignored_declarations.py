@@ -5,7 +5,7 @@ test_declarations.py tries each decorator and annotation in each place.
 
 import copy
 import warnings
-from dataclasses import dataclass, make_dataclass
+from dataclasses import dataclass, make_dataclass, replace
 from itertools import permutations
 
 import pytest
@@ -212,20 +212,34 @@ def sliced_by_constant():
     return System(store=Store(), writers=[Writer(), Writer()][:1])
 
 
+def overwritten():
+    writers = [Writer(), Writer()]
+    writers[0] = Writer(atomic=True)
+    return System(store=Store(), writers=writers)
+
+
+def replaced():
+    store = Store()
+    return System(store=store, writer=replace(Writer(store), atomic=True))
+
+
 def copied():
     template = Writer()
     return System(store=Store(), writers=[copy.copy(template), copy.deepcopy(template)])
 
 
-@pytest.mark.parametrize("make", [switched, sliced, exchanged, repeated, looked_up, sliced_by_constant])
+@pytest.mark.parametrize(
+    "make", [switched, sliced, exchanged, repeated, looked_up, sliced_by_constant, overwritten]
+)
 def test_a_scenario_may_select_among_its_processes(make):
     with pytest.warns(IgnoredDeclaration, match="of Writer is created") as caught:
         check(model_of(make))
     assert len(caught) == 1
 
 
-def test_a_template_need_not_be_in_the_system():
-    check(model_of(copied))
+@pytest.mark.parametrize("make", [copied, replaced])
+def test_a_template_need_not_be_in_the_system(make):
+    check(model_of(make))
 
 
 def test_a_process_that_may_be_harmless_is_a_warning():
