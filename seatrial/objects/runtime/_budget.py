@@ -33,7 +33,7 @@ MAX_COMBINATIONS = 64
 """How many runs may vary several sets at once, after each set has been varied on its own."""
 
 ALLOWANCE = 12_000_000
-"""The work that every search may spend on other orders. It takes about five CPU seconds."""
+"""The work that every search may spend on other orders. It takes about five CPU seconds for short steps."""
 
 MAX_RATIO = 2
 """The further work that each unit of the search's own work earns. It pays for the two runs of a sample."""
