@@ -59,6 +59,12 @@ class Findings:
     def verdict(self) -> Verdict:
         return self.cases[0].verdict
 
+    @property
+    def spares_only_node(self) -> bool:
+        """Whether the cluster has one node, and no failure that was tried loses it."""
+        only, *others = self.cluster.nodes
+        return not others and not any(only.name in case.failure.lost for case in self.cases)
+
     def bad_orders(self) -> Iterator[BadOrder]:
         for case in self.cases:
             if case.drain_run:

@@ -31,6 +31,8 @@ def answer(findings: Findings) -> Iterator[str]:
     if len(cases) > 1:
         count = sum(case.impact is impact for case in cases)
         failures = say("{} of the {} failures tried", f"{count:,}", f"{len(cases):,}")
+    if findings.spares_only_node:
+        yield say("Losing the only node stops everything, and this result leaves that out.")
     if impact is Impact.NONE:
         yield say("The cluster survives {}.", failures)
     elif impact is Impact.DOWN:

@@ -182,6 +182,15 @@ def test_unreadable_dump(capsys, tmp_path):
     assert_usage_error(run_in_process(capsys, "audit", tmp_path), "there are no nodes")
 
 
+@pytest.mark.parametrize("source", [".", "nodes.json", "all.txt"])
+def test_the_old_layout_of_cluster_info_is_named(capsys, tmp_path, source):
+    nodes = {"selfLink": "/api/v1/nodes", "Items": [{"name": "a", "Spec": {}, "Status": {}}]}
+    pods = {"selfLink": "/api/v1/namespaces/default/pods", "Items": None}
+    (tmp_path / "nodes.json").write_text(json.dumps(nodes), encoding="utf-8")
+    (tmp_path / "all.txt").write_text(f"{json.dumps(nodes)}\n{json.dumps(pods)}", encoding="utf-8")
+    assert_usage_error(run_in_process(capsys, "audit", tmp_path / source), "capitalized fields such as Items")
+
+
 @pytest.mark.parametrize("content", ["", "{}", "[]", "not a list", '{"members": 1}', "+--+\n| ID |\n"])
 def test_malformed_member_list(capsys, tmp_path, content):
     (tmp_path / "members").write_text(content, encoding="utf-8")

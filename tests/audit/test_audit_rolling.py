@@ -20,6 +20,7 @@ from audit_objects import (
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage, replay
+from seatrial.audit.text import render_text
 
 APART = {"affinity": {"podAntiAffinity": {REQUIRED: [term(HOST, app="web")]}}}
 
@@ -91,6 +92,19 @@ def test_only_node_is_drained_and_uncordoned(tmp_path):
     assert ("holds", ["rolling drain of a"]) == (report.verdict, [case.name for case in report.cases])
     assert "Losing the only node" in str(report)
     assert not audit(tmp_path, [node("a", "x"), *workload("web", "a")], lose="zone=x")
+
+
+@pytest.mark.parametrize("is_terminal", [False, True])
+@pytest.mark.parametrize(
+    ("nodes", "options", "is_said"),
+    [("a", {}, True), ("a", {"rolling": True}, True), ("a", {"lose": "a"}, False), ("ab", {}, False)],
+)
+def test_the_first_sentence_says_what_losing_the_only_node_does(
+    tmp_path, nodes, options, is_said, is_terminal
+):
+    report = audit(tmp_path, [*map(node, nodes), *workload("web", "a")], **options)
+    first, *_ = render_text(report.findings, is_terminal=is_terminal).splitlines()
+    assert is_said == ("losing the only node stops everything" in first.lower())
 
 
 @pytest.mark.parametrize("option", [("--surge",), ("--batch", "2")])

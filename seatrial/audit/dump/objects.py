@@ -95,6 +95,10 @@ class NotObjectsError(WrongUsage):
     """A file is valid JSON or YAML, but holds something else, or only one page of a list."""
 
 
+class OldLayoutError(NotObjectsError):
+    """A list has capitalized fields, as old releases of ``kubectl cluster-info dump`` wrote them."""
+
+
 def is_built_in(reference: Fields, kind: str) -> bool:
     """Return whether the audit reads `kind`, and the ``apiVersion`` of `reference` is in that kind's group.
 
@@ -153,6 +157,11 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
             )
         elif kind == "Table" and "rows" in item.content:
             raise WrongUsage(f"{file} holds a table in place of objects; use {DUMP_COMMAND}")
+        elif not kind and item.content.keys() >= {"Items", "selfLink"}:
+            raise OldLayoutError(
+                f"{file} has capitalized fields such as Items, as from an old kubectl cluster-info dump, "
+                f"and that layout cannot be read; {DUMP_AGAIN}"
+            )
         elif not (kind or (implied and "metadata" in item and not _is_wrapper(value))):
             raise NotObjectsError(
                 f"{file} holds something other than Kubernetes objects with a kind; use {DUMP_COMMAND}"

@@ -35,6 +35,8 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
     dump = read_dump(sources)
     objects = dump.objects
     if not objects["Node"]:
+        if dump.old_layouts:
+            raise dump.old_layouts[0]
         names = ", ".join(map(name_of, sources)) or "the dump"
         raise WrongUsage(f"there are no nodes in {names}; create the dump with {DUMP_COMMAND}")
     if len(objects["Node"]) > MAX_NODES:

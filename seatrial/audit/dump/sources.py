@@ -17,6 +17,7 @@ from seatrial.audit.dump.objects import (
     DUMP_AGAIN,
     REFUSING_KINDS,
     Objects,
+    OldLayoutError,
     add_objects,
     built_in_items,
     held_kinds,
@@ -60,6 +61,7 @@ class Dump:
         enables_policies: Whether a list of API resources shows that mutating policies were turned on.
         parts: The files in directories and archives from which objects were read.
         doubtful: The files that may be failed dumps, each with whether its content comes from kubectl.
+        old_layouts: The errors of the files that were skipped because their layout is too old.
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
@@ -77,6 +79,7 @@ class Dump:
     enables_policies: bool = False
     parts: list[BundleFile] = Factory(list)
     doubtful: dict[BundleFile, bool] = Factory(dict)
+    old_layouts: list[OldLayoutError] = Factory(list)
 
     def has(self, kind: str) -> bool:
         """Return whether a kind was dumped."""
@@ -223,6 +226,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
         dump.mentioned |= layer.mentioned
         dump.running |= layer.running
         dump.doubtful |= layer.doubtful
+        dump.old_layouts += layer.old_layouts
         dump.empty_pod_lists += layer.empty_pod_lists
         dump.enables_policies |= layer.enables_policies
         for warning in layer.warnings:
@@ -349,6 +353,8 @@ def _read_text(dump: Dump, file: BundleFile, text: str) -> _Items | None:
         except WrongUsage as error:
             if relevance.is_damaged_part(file, text, error):
                 raise
+            if isinstance(error, OldLayoutError):
+                dump.old_layouts.append(error)
         else:
             dump.listed |= listed
             return items if items or kind else None
