@@ -18,6 +18,8 @@ TABLE_TARGET = 2.0
 STEP_TARGET = 1.5
 REPETITIONS = 3
 
+GOALS = ["writes-succeed", "new-pod-runs", "replicas-restored"]
+
 RUNBOOK = Path(__file__).parents[1] / "examples" / "runbook.py"
 
 
@@ -47,7 +49,7 @@ def main() -> int:
     )
     print(f"ask components: {table:.2f} (target {TABLE_TARGET})")
     example = runpy.run_path(str(RUNBOOK))
-    plain = {size: check_seconds(size, example["GOALS"]) for size in (3, 4, 5, 6)}
+    plain = {size: check_seconds(size, GOALS) for size in (3, 4, 5, 6)}
     ratios = []
     of_default = []
     for title, steps in example["PROCEDURES"].items():

@@ -2,6 +2,7 @@
 
 import runpy
 import shutil
+from itertools import islice
 from pathlib import Path
 
 import pytest
@@ -273,20 +274,26 @@ def test_merging_after_a_story_changes_no_cell(steps, monkeypatch):
 
 
 EXPECTED_MEMBERS = {
-    "Replace cp3: remove, then add": [(2, 2), (2, 3), (3, 3)],
-    "Replace cp3: add, then remove": [(3, 4), (4, 4), (3, 3)],
-    "Grow from three to five": [(3, 4), (4, 4), (4, 5), (5, 5)],
+    "Replace a dead cp3: remove, then kubeadm join": [(2, 3), (2, 2), (2, 2), (2, 2), (3, 3)],
+    "Replace cp3 with a voter, which current kubeadm never adds": [(3, 4), (4, 4), (3, 3)],
+    "Upgrade one host at a time: cp1, and then likewise the others": [(2, 3), *[(3, 3)] * 9],
+    "Grow from three to five": [(3, 3), (3, 3), (4, 4), (4, 4), (4, 4), (5, 5)],
     "Reboot in turn": [(2, 3), (3, 3)] * 3,
 }
 """The members that are up, and all members, after each step."""
 
 
+@pytest.fixture(scope="module")
+def example():
+    return runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("title", EXPECTED_MEMBERS)
-def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(title):
-    example = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
-    rows = example["runbook"](example["PROCEDURES"][title])
+def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(example, title):
+    rows = example["runbook"](example["PROCEDURES"][title], workers=2)
     for (_, members, risk), (up, total) in zip(rows, EXPECTED_MEMBERS[title], strict=True):
-        assert f"{up} of {total} members up" == members
+        assert f"{up} of {total} members up" == members.removesuffix(" + learner")
         assert (2 * (up - 1) > total) == (risk == "survives any one host")
         assert risk.startswith("survives") or risk.endswith("API writes: FAIL until repair")
 
@@ -299,10 +306,43 @@ def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(title):
         ("kubernetes-external", ("stall_disk", "db1"), "writes already fail: some time out"),
     ],
 )
-def test_the_example_reports_every_lasting_harm(scenario, step, risk):
-    example = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
+def test_the_example_reports_every_lasting_harm(example, scenario, step, risk):
     ((_, _, actual),) = example["runbook"]([step], scenario, workers=2)
     assert risk == actual
+
+
+@pytest.mark.parametrize(
+    ("words", "harm"),
+    [
+        ("dead cp3 in the wrong order", "etcdserver: unhealthy cluster"),
+        ("Upgrade in the wrong", "already fail"),
+    ],
+)
+def test_the_second_step_of_each_wrong_order_is_a_row_with_its_harm(example, words, harm):
+    (steps,) = (steps for title, steps in example["PROCEDURES"].items() if words in title)
+    _, (_, _, actual) = islice(example["runbook"](steps, workers=2), 2)
+    assert harm in actual
+
+
+def test_a_refused_step_ends_the_procedure(example):
+    ((step, _, verdict),) = example["runbook"]([("promote", "cp1"), ("crash", "cp1")])
+    assert ("promote cp1", True) == (step, verdict.startswith("refused"))
+
+
+@pytest.mark.parametrize(
+    ("given", "cause"),
+    [
+        ({"workers": 1}, "a new pod stays Pending"),
+        ({"workers": 2, "replicas": 0, "stateful_replicas": 2}, "db has 1 of its 2 replicas on Ready nodes"),
+    ],
+)
+def test_an_outage_that_has_begun_is_not_blamed_on_a_further_failure(example, given, cause):
+    ((_, _, verdict),) = example["runbook"]([("crash", "w1")], control_planes=1, **given)
+    assert f"already failing: {cause}" == verdict
+
+
+def test_the_example_states_the_assumptions_of_the_check(example):
+    assert "the load balancer never fails" in " ".join(example["assumptions"](control_planes=1, workers=1))
 
 
 def test_failures_that_are_not_counted_still_get_an_answer():
