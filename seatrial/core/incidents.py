@@ -54,6 +54,7 @@ class Effect:
         serving: For a workload, the fewest replicas that serve.
         cause: Why requests fail, in one of the row's failures.
         is_total: Whether every request fails, reads too.
+        missing: For each goal that counts the replicas of this workload, how many it lacks.
     """
 
     heading: str
@@ -63,6 +64,7 @@ class Effect:
     serving: int | None = None
     cause: str | None = field(default=None, eq=False)
     is_total: bool = field(default=False, eq=False, repr=False)
+    missing: Mapping[str, int] = field(factory=dict, eq=False, repr=False)
 
 
 @frozen

@@ -21,6 +21,20 @@ DESIGNS = [
     for (topology, option), members, zones in product(SIZE_OPTIONS.items(), range(1, 8), range(1, 4))
 ]
 
+NAMED_ZONES = [
+    "kubernetes-stacked --control-planes 5 --control-plane-zones dc1,dc1,dc1,dc2,dc2",
+    "kubernetes-stacked --control-planes 5 --control-plane-zones dc1,dc1,dc1,dc2,dc2 --zones 2",
+    "kubernetes-stacked --control-plane-zones dc1,dc1,dc2 --zones 2",
+    "kubernetes-stacked --control-plane-zones dc1,dc1,dc2 --worker-zones dc1,dc2 --zones 2",
+    "kubernetes-stacked --control-plane-zones a,a,b --zones 2",
+    "kubernetes-stacked --control-plane-zones dc1,dc1,dc2,dc3",
+    "kubernetes-stacked --control-plane-zones dc1,dc1,dc1,dc2,dc3,dc4 --zones 4",
+    "kubernetes-stacked --worker-zones dc1,dc2 --zones 2",
+    "kubernetes-external --control-plane-zones dc1,dc2 --member-zones dc1,dc1,dc2",
+    "kubernetes-external --control-plane-zones dc1,dc2 --zones 2",
+    "kubernetes-external --member-zones dc1,dc1,dc2 --zones 2",
+]
+
 OUTAGES = [
     "kubernetes-stacked --control-planes 3 --worker-nodes 0 --events 2",
     "kubernetes-stacked --control-planes 5 --worker-nodes 0 --events 2",
@@ -62,6 +76,7 @@ IN_CI = {
     "kubernetes-external --members 2 --zones 2",
     "kubernetes-stacked --api-endpoint balancer",
     "kubernetes-stacked --worker-nodes 1",
+    "kubernetes-stacked --control-plane-zones dc1,dc1,dc2 --zones 2",
     "lease-lock",
 }
 
@@ -104,7 +119,7 @@ def is_kept(suggestion, result, before):
     "command",
     [
         pytest.param(command, marks=[pytest.mark.slow if command in IN_CI else pytest.mark.deep])
-        for command in (*DESIGNS, *OUTAGES, *CHOSEN_MODES, *FAMILIES)
+        for command in (*DESIGNS, *NAMED_ZONES, *OUTAGES, *CHOSEN_MODES, *FAMILIES)
     ],
 )
 @pytest.mark.usefixtures("brief_shortening")

@@ -434,7 +434,7 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
             lambda c: (c.backup(), c.crash("cp2", "cp3"), c.restore(), c.restore(), c.restart("cp2", "cp3")),
             "split brain",
         ),
-        (lambda _: settled(control_plane_zones="a,b,b"), "some hosts have no zone; also give worker_zones"),
+        (lambda _: settled(worker_zones="a,b,b"), "have no zone; also give control_plane_zones"),
         (lambda _: settled(zones=2, worker_zones="a,b,c"), "placed in a, b, c"),
         (lambda c: c.scale("db", 1), "pass stateful_replicas"),
         (lambda c: c.scale("web", -1), "invalid replicas"),

@@ -1,5 +1,6 @@
 """``check --events`` on other endpoints, spread replicas and a database that needs a majority."""
 
+import re
 from collections import Counter
 from itertools import product
 
@@ -131,6 +132,55 @@ def test_the_spread_placements_are_those_of_a_brute_force(zones, replicas):
     found = {tuple(sorted(FIRST_NODES.display_value(value, values).split(","))) for value in others}
     found.add(tuple(sorted(pod.node for pod in layout_of(values).spec.stored[:replicas])))
     assert found == {tuple(sorted(nodes)) for nodes in product(zone_of, repeat=replicas) if is_spread(nodes)}
+
+
+@pytest.mark.parametrize("spreads", [0, 1])
+@pytest.mark.parametrize(("web", "db"), [(1, 1), (2, 3), (3, 2), (4, 2)])
+def test_each_workload_starts_as_if_it_were_alone(web, db, spreads):
+    def placements(web, db):
+        given = {"zones": 2, "replicas": web, "stateful-replicas": db, "spread-zones": spreads}
+        case = make_case(STACKED, given)
+        layout = layout_of(case.values)
+        yield [pod.node for pod in layout.spec.stored[: web + db]]
+        for value in other_placements(layout, case.values, by_host=True, by_name=()):
+            yield FIRST_NODES.display_value(value, case.values).split(",")
+
+    def distinct(lists):
+        return {tuple(sorted(nodes)) for nodes in lists}
+
+    together = list(placements(web, db))
+    assert distinct(placements(web, 0)) == distinct(nodes[:web] for nodes in together)
+    assert distinct(placements(0, db)) == distinct(nodes[web:] for nodes in together)
+
+
+def designs_that_lose_replicas():
+    """Yield clusters in which a lost worker or zone leaves a workload short of replicas."""
+    for workers, web, db in product((2, 3), (0, 1, 2), (1, 3, 4)):
+        yield {"workers": workers, "replicas": web, "stateful-replicas": db}
+    for web in (2, 3):
+        yield {"workers": 3, "replicas": web, "stateful-replicas": 5 - web, "capacity": 2}
+    for replicas in (3, 4):
+        yield {"zones": 3, "worker-zones": "a,b,c,c", "replicas": 1, "stateful-replicas": replicas}
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("given", [*designs_that_lose_replicas()], ids=str)
+def test_the_headline_has_the_number_in_the_table(given):
+    small = {"control-planes": 3 if "zones" in given else 1, "cuts": 0}
+    report = check_sequences(STACKED, small | given, events=1, never=["writes-succeed", "new-pod-runs"])
+    survival = report.survival
+    workload, count = re.match(r"(\w+) has (\d+) of its", survival.cause).groups()
+    assert int(count) == row_with(survival, *survival.outage)[workload].serving
+    assert survival.cause == report.trace.finding
+    assert "the table shows the worst even placement" in survival.assumptions[0]
+
+
+def test_workers_fill_the_named_zones_and_the_report_says_so():
+    survival = survival_of({"control-plane-zones": "dc1,dc1,dc2", "cuts": 0})
+    *_, first, second, remark = survival.layout
+    assert ("zone dc1: cp1, cp2, w1, w3", "zone dc2: cp3, w2") == (first, second)
+    assert remark.startswith("The workers were spread over these zones")
+    assert "--control-plane-zones dc1,dc2,new-site" in survival.remedy
 
 
 @pytest.mark.parametrize(("spreads", "node"), [(0, "w2"), (1, "w4")])

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Path, Settled, failure_model_of
-from seatrial.checker.sequences.table import table_of
+from seatrial.checker.sequences.table import table_of, worst_in_row
 from seatrial.checker.survival import Finding, Row, Survival, in_order
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.text import Identifier, joined, say
@@ -21,7 +21,7 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
     for goal in goals:
         is_met = first_outage(graph, [goal]) is None
         statuses[goal] = ("holds" if covered == events else "unchecked") if is_met else "violated"
-    outage = first_outage(graph, goals)
+    outage = reported_outage(graph, goals, covered)
     values = case.values
     is_new = case.start is None
     interrupted = first_outage(graph, [model.interim_goal.name])
@@ -78,6 +78,14 @@ def _lapses(graph: Graph, table: Sequence[Row]) -> Iterator[str]:
             message=message,
             waits=say(" ({})", joined("; ", waits)) if waits else "",
         )
+
+
+def reported_outage(graph: Graph, goals: Collection[str], covered: int) -> Settled | None:
+    """Return the `first_outage` or, if the table has a row for it, the worst outage in that row."""
+    outage = first_outage(graph, goals)
+    if outage is None or outage.unmet is None or len(outage.run.incidents) != 1 or not covered:
+        return outage
+    return worst_in_row(graph, outage, outage.unmet.property)
 
 
 def first_outage(graph: Graph, goals: Collection[str]) -> Settled | None:

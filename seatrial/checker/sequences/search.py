@@ -19,7 +19,7 @@ from seatrial.checker.search.verdict import (
     Result,
     Verdict,
 )
-from seatrial.checker.sequences.answer import covered_events, first_outage, survival_of
+from seatrial.checker.sequences.answer import covered_events, reported_outage, survival_of
 from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, needs_settling
 from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
@@ -336,7 +336,8 @@ def _report(search: _Search, events: int, goals: Sequence[str], never: Collectio
         result, evaluated=frozenset(graph.inspector.evaluated), witnesses=dict.fromkeys(graph.witnesses, "")
     )
     unexercised = tuple(name for name in case.added if name not in {*result.evaluated, *never})
-    shown = next((state for state in graph.states if state.violation), None) or first_outage(graph, goals)
+    shown = next((state for state in graph.states if state.violation), None)
+    shown = shown or reported_outage(graph, goals, covered)
     trace = None
     if shown is not None:
         violation, trace = trace_of(

@@ -3,7 +3,7 @@
 from collections.abc import Hashable, Mapping, Sequence
 from functools import partial
 
-from seatrial.checker.sequences.graph import Edge, Graph, failure_model_of
+from seatrial.checker.sequences.graph import Edge, Graph, Settled, failure_model_of
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.survival import Row
 from seatrial.checker.trace.file import Trace
@@ -16,18 +16,47 @@ MAX_LISTED = 2
 
 def table_of(graph: Graph) -> tuple[Row, ...]:
     """Return the rows of a graph in which every start has been expanded."""
-    edges = [edge for edge in graph.edges if edge.source in graph.starts and not edge.incident.is_repair]
+    incidents = list(dict.fromkeys(edge.incident for edge in _single_failures(graph)))
+    return tuple(_row(graph, edges, incidents) for edges in _edges_by_row(graph))
+
+
+def worst_in_row(graph: Graph, outage: Settled, goal: str) -> Settled:
+    """Return the state that lacks the most replicas for `goal` in the row of a single failure's `outage`.
+
+    The row shows the worst placement of the pods, and the report of the outage must agree with it. Of equally
+    bad states, `outage` is preferred.
+    """
+
+    def is_reported_alike(edge: Edge) -> bool:
+        unmet = graph.states[edge.target].unmet
+        return unmet is not None and unmet.property == goal
+
+    def missing(edge: Edge) -> list[int]:
+        # The goal's message is about the first workload by name that lacks a replica.
+        return [effect.missing.get(goal, 0) for _, effect in sorted(_effects(graph, [edge]).items())]
+
+    for edges in _edges_by_row(graph):
+        if own := [edge for edge in edges if graph.states[edge.target] is outage]:
+            alike = filter(is_reported_alike, edges)
+            return graph.states[max([*own, *alike], key=missing).target]
+    return outage
+
+
+def _single_failures(graph: Graph) -> list[Edge]:
+    return [edge for edge in graph.edges if edge.source in graph.starts and not edge.incident.is_repair]
+
+
+def _edges_by_row(graph: Graph) -> list[list[Edge]]:
     # Starts that differ only in names were merged, so symmetric failures share their outcomes.
     symmetric: dict[Hashable, list[Edge]] = {}
-    for edge in edges:
+    for edge in _single_failures(graph):
         symmetric.setdefault(graph.symmetry_classes.get(edge.incident, edge.incident), []).append(edge)
     rows: dict[Hashable, list[Edge]] = {}
     for group in symmetric.values():
         wording = Text(group[0].incident.text).template
         cells = [(effect.status, effect.text, effect.serving) for effect in _effects(graph, group).values()]
         rows.setdefault((wording, *cells), []).extend(group)
-    incidents = list(dict.fromkeys(edge.incident for edge in edges))
-    return tuple(_row(graph, group, incidents) for group in rows.values())
+    return list(rows.values())
 
 
 def _effects(graph: Graph, edges: Sequence[Edge]) -> Mapping[str, Effect]:

@@ -24,6 +24,8 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     MAX_HOSTS,
     MAX_WORKERS,
     ZONES,
+    named_zones,
+    placement_of,
     probes_readyz,
     total_replicas,
     uses_readyz,
@@ -33,6 +35,9 @@ from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier, clauses, joined, say
 
+NEW_ZONES = ("new-site", "other-site", "third-site")
+"""The names that a remedy gives to further zones, if the user's own are not letters."""
+
 
 def diagnose(
     values: Values, view: KubernetesView, outage: Sequence[Incident] | None, goal: str | None
@@ -41,7 +46,7 @@ def diagnose(
 
     `view` is the state in which `goal` fails. Without an outage, it is the first settled state.
     """
-    layout = (*size_lesson(len(view.etcd.voters)), *_zones(view))
+    layout = (*size_lesson(len(view.etcd.voters)), *_zones(values, view))
     if outage is None:
         return Diagnosis(layout=layout)
     if goal != keeps_serving.name and not view.etcd.has_quorum:
@@ -73,10 +78,12 @@ def _better_design(values: Values, options: str, outage: Sequence[Incident]) -> 
     return remedy
 
 
-def _zones(view: KubernetesView) -> Iterator[str]:
+def _zones(values: Values, view: KubernetesView) -> Iterator[str]:
     for zone in sorted({host.zone for host in view.hosts if host.zone}):
         hosts = [Identifier(host.name) for host in view.hosts if host.zone == zone]
         yield say("zone {}: {}", Identifier(zone), joined(", ", hosts))
+    if values["workers"] and not values["worker-zones"] and len(named_zones(values)) > 1:
+        yield say("The workers were spread over these zones. To place them yourself, use --worker-zones.")
 
 
 def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> Diagnosis:
@@ -121,8 +128,13 @@ def _design(values: Values, members: int, *, spreads: bool = False) -> str:
         zone for name in (placement, "control-plane-zones", "worker-zones") for zone in zones_in(values[name])
     ]
     if values[placement] or (spreads and listed):
-        zones = [*dict.fromkeys([*listed, *ZONES])]
-        options.append(f"--{placement} {quote(write_zones([zones[index % 3] for index in range(members)]))}")
+        unused = ZONES if set(listed) <= set(ZONES) else NEW_ZONES
+        names = [*dict.fromkeys([*listed, *unused])]
+        zones = [names[index % 3] for index in range(members)]
+        options.append(f"--{placement} {quote(write_zones(zones))}")
+        count = len(named_zones({**values, placement: placement_of(zones)}))
+        if values["zones"] not in {1, count}:  # the user's number would contradict the list
+            options.append(f"--zones {count}")
     elif spreads:
         options.insert(0, "--zones 3")
     return " ".join(options)
@@ -241,9 +253,14 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
             say("health checks use /readyz"), say("{} does not", suggest_options("--health-check tcp"))
         )
     if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
-        yield assumed(say("pods start spread over nodes, not zones"), _spreading(values))
+        yield assumed(say("each workload's pods start spread over nodes, not zones"), _spreading(values))
     if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
         yield assumed(say("the pods of db start on different nodes, if those have room"))
+    if is_new and not values[FIRST_NODES.name] and total_replicas(values):
+        yield assumed(
+            say("the table shows the worst even placement of the pods"),
+            say("{} selects one", Identifier(FIRST_NODES.option)),
+        )
     room = say("each node has room for {} pods", values["capacity"])
     yield assumed(clauses(room, say("no new pod is bound to a lost node before it is found unreachable")))
     yield assumed(say("default timers, {} s toleration", values["toleration"]), "--toleration")

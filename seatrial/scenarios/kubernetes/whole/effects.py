@@ -11,11 +11,13 @@ from collections.abc import Sequence
 from math import ceil
 from typing import Literal
 
+from attrs import evolve
+
 from seatrial.core.incidents import Course, Duration, Effect
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.scenarios.kubernetes.whole import timers
-from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
-from seatrial.scenarios.kubernetes.whole.health import Health
+from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, replicas_restored, writes_succeed
+from seatrial.scenarios.kubernetes.whole.health import Health, Workload
 from seatrial.support.text import Identifier, say
 
 MAX_SECONDS_SHOWN = 180
@@ -41,8 +43,16 @@ def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[st
         "new_pods": _new_pods(courses, control + timers.POD_START if control.high else control),
     }
     for index, workload in enumerate(courses[0].before.workloads):
-        effects[workload.name] = _workload(courses, index, replacement)
+        missing = max(_missing(course.after.workloads[index]) for course in courses)
+        cell = _workload(courses, index, replacement)
+        effects[workload.name] = evolve(cell, missing={replicas_restored.name: missing})
     return effects
+
+
+def _missing(workload: Workload) -> int:
+    """Return how many replicas a workload lacks. One that needs only a majority, and has it, lacks none."""
+    has_majority = workload.serving >= workload.needed > 1
+    return 0 if workload.is_restored or has_majority else workload.replicas - workload.serving
 
 
 def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:

@@ -4,7 +4,7 @@ Whether a workload survives a failure depends on where its pods are, so `other_p
 alternatives to the default placement for a search to try.
 """
 
-from collections.abc import Collection, Hashable, Iterator, Sequence
+from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 
 from attrs import frozen
 
@@ -91,8 +91,9 @@ def other_placements(
 ) -> Iterator[int]:
     """Yield a value of ``--first-nodes`` for each even placement of the replicas, other than the default.
 
-    The pods may be created in any order. Of placements that are symmetric, only one is yielded. With
-    ``spread-zones``, each workload is even over the zones, and the pods are even within each zone.
+    Each workload is even over the nodes, and so are all pods together. With ``spread-zones``, each workload
+    is even over the zones instead, and those rules apply within each zone. The pods may be created in any
+    order. Of placements that are symmetric, only one is yielded.
 
     Args:
         layout: The cluster with the default placement.
@@ -139,20 +140,30 @@ def other_placements(
 def _even_choices(
     layout: Layout, values: Values, pod: Pod, nodes: Sequence[NodeName | None]
 ) -> list[NodeName]:
-    """Return the hosts that can take the initial pod `pod` while the load stays even.
+    """Return the hosts that can take the initial pod `pod` while its workload and the load stay even.
 
+    kube-scheduler's default constraints count only the pods of the same workload.
     `nodes` has the host of each initial pod, or None for a pod that is not placed yet.
     """
     hosts = list(map(NodeName, _pod_hosts(values)))
     placed = [(other, node) for other, node in zip(_initial_pods(layout), nodes, strict=True) if node]
     candidates = next_nodes(values, hosts, layout.zones, placed, pod)
+    siblings = [node for other, node in placed if type(other) is type(pod)]
     if not values["spread-zones"]:
         fewest, fuller_hosts = divmod(len(nodes), len(hosts))
         may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
-        return [host for host in candidates if nodes.count(host) < fewest + may_exceed]
-    by_load = sorted(candidates, key=nodes.count, reverse=True)
-    lightest = {layout.zones[host]: nodes.count(host) for host in by_load}
-    return [host for host in candidates if nodes.count(host) == lightest[layout.zones[host]]]
+        apart = _emptiest_in_each_zone(candidates, siblings, {})
+        return [host for host in apart if nodes.count(host) < fewest + may_exceed]
+    apart = _emptiest_in_each_zone(candidates, siblings, layout.zones)
+    return [host for host in _emptiest_in_each_zone(candidates, nodes, layout.zones) if host in apart]
+
+
+def _emptiest_in_each_zone(
+    hosts: Sequence[NodeName], used: Sequence[NodeName | None], zones: Mapping[str, str]
+) -> list[NodeName]:
+    """Return the hosts that occur in `used` no more often than any other of `hosts` in the same zone."""
+    fewest = {zones.get(host): used.count(host) for host in sorted(hosts, key=used.count, reverse=True)}
+    return [host for host in hosts if used.count(host) == fewest[zones.get(host)]]
 
 
 def role_of(host: str, endpoint: Endpoint) -> str:

@@ -285,11 +285,12 @@ def zones_in_turn(values: Values) -> Sequence[str]:
     that range, the zones of those hosts are used instead.
     """
     counted = ZONES[: values["zones"]]
-    named = _named_zones(values)
+    named = named_zones(values)
     return counted if set(named) <= set(counted) else named
 
 
-def _named_zones(values: Values) -> list[str]:
+def named_zones(values: Values) -> list[str]:
+    """Return the zones that the lists of zones mention, each once."""
     placements = ("control-plane-zones", "worker-zones", "member-zones", "spare-zones")
     return list(dict.fromkeys(zone for name in placements for zone in zones_in(values.get(name, 0))))
 
@@ -420,7 +421,7 @@ def _validate_prerequisites(values: Values) -> str | None:
         return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
     if values["stateful-quorum"] and not values["stateful-replicas"]:
         return "--stateful-quorum has no effect without a StatefulSet; add --stateful-replicas 3"
-    if values["spread-zones"] and values["zones"] == 1 and not _named_zones(values):
+    if values["spread-zones"] and values["zones"] == 1 and not named_zones(values):
         return "--spread-zones has no effect in one zone; add --zones 3"
     if values["learners"] and not values["member-changes"]:
         return "--learners has no effect without changes of members; add --member-changes 2"
@@ -429,13 +430,15 @@ def _validate_prerequisites(values: Values) -> str | None:
 
 def _validate_zones(declared: tuple[Parameter, ...], values: Values) -> str | None:
     placements = [parameter for parameter in declared if isinstance(parameter, Placement)]
-    used = set(_named_zones(values))
+    used = set(named_zones(values))
     needed = [parameter for parameter in placements if parameter.size and values[parameter.size]]
     missing = [parameter.option for parameter in needed if not values[parameter.name]]
     counted = set(zones_in_turn(values))
-    if used and missing and values["zones"] == 1:
-        return f"some hosts have no zone; also give {' and '.join(missing)}, or --zones to spread them"
-    if not missing and len(_named_zones({**values, "spare-zones": 0})) == values["zones"]:
+    # Workers fill the named zones, as the report says. The zones of etcd decide too much to be guessed.
+    required = [option for option in missing if option != "--worker-zones"]
+    if used and required and values["zones"] == 1:
+        return f"some hosts have no zone; also give {' and '.join(required)}, or --zones to spread them"
+    if not missing and len(named_zones({**values, "spare-zones": 0})) == values["zones"]:
         return None  # a spare host may be in a further zone
     if values["zones"] > 1 and (len(counted) != values["zones"] or (not missing and used != counted)):
         return f"--zones is {values['zones']}, but hosts are placed in {', '.join(sorted(used))}; correct one"
