@@ -507,3 +507,4 @@ def test_the_command_line(load, capsys, command):
     output = run_in_process(capsys, *command, f"{name}:first")
     assert "warning: the fault crashes cannot occur" in output.err
     assert "with crashes" not in output.out
+    assert "--crashes" not in output.out

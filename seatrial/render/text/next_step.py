@@ -159,6 +159,8 @@ def _larger_models(report: Report) -> Iterator[str]:
         value = values[parameter.name]
         if parameter.metavar != "N" or not parameter.can_grow(value, values):
             continue
+        if scenario.ignores(report.case.whole_system, parameter.name):
+            continue
         searched = [bounds[parameter.name] for bounds in finished]
         if None in searched:
             continue
