@@ -58,3 +58,12 @@ def test_shiviz_has_the_messages_of_the_load_balancer(capsys):
     options = ("--events", 1, "--first-nodes", "w2,w2", "--format", "shiviz")
     result = run_in_process(capsys, "check", "kubernetes-external", *options)
     assert "1. db1 times out" in result.out, result.err
+
+
+def test_the_verdict_counts_the_actions_that_never_occurred(capsys):
+    result = run_in_process(
+        capsys, "simulate", "kubernetes-stacked", "--runs", 1, "--steps", 5, "--recovery-steps", 0
+    )
+    verdict, rest = " ".join(result.out.split()).split(" kinds of step.")
+    assert "host-died" in verdict
+    assert ("restart-container" in verdict, "restart-container" in rest) == (False, True)

@@ -84,6 +84,8 @@ def _caveats(report: SimulationReport) -> Iterator[Note]:
         yield Note(NoteKind.SCOPE, outages)
     if off := faults_never_taken(report.case, report.plan.weights):
         yield Note(NoteKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
+    if untaken := _untaken_cluster_actions(report):
+        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", names_of(untaken)))
     if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses
         yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(missed)))
     recoveries = [Note(NoteKind.RECOVERY, line) for line in _recoveries(report)]
@@ -175,8 +177,23 @@ def _verdict(report: SimulationReport) -> str:
     return say(
         "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.{}",
         say(" ({})", last.stopped_by) if last.stopped_by else "",
-        say(" Never occurred: {}.", missing) if missing else "",
+        say(" Never occurred: {}.", _briefly_unexercised(report)) if missing else "",
     )
+
+
+def _briefly_unexercised(report: SimulationReport) -> str:
+    actions = _untaken_cluster_actions(report)
+    items: list[str] = [Identifier(name) for name in report.unexercised if name not in actions]
+    if actions:
+        items.append(say("{} kind of step" if len(actions) == 1 else "{} kinds of step", len(actions)))
+    return listed(items)
+
+
+def _untaken_cluster_actions(report: SimulationReport) -> list[str]:
+    """Return the actions that a whole cluster never took. Names such as ``end`` would puzzle in a verdict."""
+    if report.case.scenario.failure_model() is None:
+        return []
+    return [kind.name for kind in report.case.system.kinds if kind.name in report.unexercised]
 
 
 def _describe_shrinking(report: SimulationReport) -> str:
