@@ -17,6 +17,7 @@ from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import INTERRUPTED, Limits, Result
+from seatrial.cli._review import review_document
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.forecast import is_routine, quicker_commands, refuse_oversized, with_forecast
@@ -164,7 +165,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
     SCENARIO is a name from `seatrial list`, or my_module:scenario. A whole cluster has too many states, so
-    its check tries sequences of failures, and random runs for whatever those cannot cover.
+    its check tries sequences of failures, and random runs for whatever those cannot cover. Its Markdown and
+    HTML are a document for a design review.
     """
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj
@@ -238,7 +240,17 @@ def check(  # noqa: PLR0917  # click passes every option by name
     chosen = language or ENGLISH
     text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
     summary = None if verbose or coverage else partial(summarize, report, language=chosen, answer=answer)
-    publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
+    document = review_document(report, answer, form, language)
+    publish(
+        report.as_json(),
+        text,
+        form,
+        output,
+        report.trace,
+        language=language,
+        summary=summary,
+        document=document,
+    )
     is_bare_trace = form in TRACE_FORMATS and output is None
     _print_notices(report, answer, workers, is_bare_trace=is_bare_trace, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code

@@ -10,6 +10,9 @@ from seatrial.cli.help import GroupedCommand
 from seatrial.cli.output import publish
 from seatrial.cli.scenario_command import ScenarioCommand
 
+ARGUMENTS = "seatrial.arguments"
+"""The key under which ``Context.meta`` has the command's arguments as they were typed."""
+
 
 class LimitedCommand(ScenarioCommand, GroupedCommand):
     """A command whose limits also cover parsing, which imports the scenario and may build its system."""
@@ -18,6 +21,7 @@ class LimitedCommand(ScenarioCommand, GroupedCommand):
         """Read the limits first, then parse everything within them."""
         if ctx.resilient_parsing:
             return super().parse_args(ctx, args)
+        ctx.meta[ARGUMENTS] = tuple(args)
         parser = self.make_parser(ctx)
         parser.ignore_unknown_options = True
         raw, _, _ = parser.parse_args([*args])

@@ -68,6 +68,13 @@ class Effect:
 
 
 @frozen
+class ExplainedNote(Note):
+    """A note whose `details` say the same at length, for a document whose reader does not know the tool."""
+
+    details: tuple[str, ...] = field(kw_only=True)
+
+
+@frozen
 class Diagnosis:
     """Sentences on the `cause` of an outage, on its `remedy`, and on the `layout` that they refer to."""
 

@@ -16,11 +16,14 @@ if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
 
 
+def table_headings(rows: Sequence[Row]) -> list[str]:
+    return [say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())]
+
+
 def table_lines(rows: Sequence[Row], language: str) -> list[str]:
     """Return the table of the effects of each failure."""
-    headings = [say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())]
     body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in rows)
-    return grid_lines([headings, *body], language)
+    return grid_lines([table_headings(rows), *body], language)
 
 
 def brief_story(narrative: "Narrative") -> "Narrative":

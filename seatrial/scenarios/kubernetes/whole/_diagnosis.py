@@ -9,12 +9,13 @@ from attrs import evolve
 
 from seatrial.core._note import Note, NoteKind
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
-from seatrial.core.incidents import Diagnosis, Incident
+from seatrial.core.incidents import Diagnosis, ExplainedNote, Incident
 from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.raft.quorum import tolerated
 from seatrial.properties.kubernetes.view import KubernetesView
+from seatrial.scenarios.kubernetes.whole.faults import RANDOM_FAULTS
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
 from seatrial.scenarios.kubernetes.whole.health import free_room
@@ -37,6 +38,16 @@ from seatrial.support.text import Identifier, clauses, joined, say
 
 NEW_ZONES = ("new-site", "other-site", "third-site")
 """The names that a remedy gives to further zones, if the user's own are not letters."""
+
+FAULTS_AT_LENGTH = {
+    "cut-link": say("other network partitions, such as a broken link between just two hosts"),
+    "fail": say("containers that crash"),
+    "halt": say("restoring etcd from a backup"),
+    "quota-alarms": say("etcd's database reaching its size limit"),
+    "disk-stalls": say("an etcd member's disk hanging"),
+    "expired-certificates": say("the control plane's certificates expiring"),
+}
+"""An operator's words for the faults whose `omission` is too brief for a document."""
 
 
 def diagnose(
@@ -238,6 +249,7 @@ def _spreading(values: Values) -> str | None:
 def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
     """Yield the assumptions of a search over failures, each with any option that changes it."""
     assumed = partial(Note, NoteKind.ASSUMPTION)
+    explained = partial(ExplainedNote, NoteKind.ASSUMPTION)
     endpoint = ENDPOINTS[values["api-endpoint"]]
     if endpoint is Endpoint.RELIABLE:
         yield assumed(
@@ -262,6 +274,26 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
             say("{} selects one", Identifier(FIRST_NODES.option)),
         )
     room = say("each node has room for {} pods", values["capacity"])
-    yield assumed(clauses(room, say("no new pod is bound to a lost node before it is found unreachable")))
-    yield assumed(say("default timers, {} s toleration", values["toleration"]), "--toleration")
+    binding = say("no new pod is bound to a lost node before it is found unreachable")
+    yield explained(clauses(room, binding), details=(say("{} ({})", room, Identifier("--capacity")), binding))
+    toleration = values["toleration"]
+    timers = say("all timers have their defaults, and pods stay on a lost node for {} s", toleration)
+    yield explained(
+        say("default timers, {} s toleration", toleration),
+        "--toleration",
+        details=(say("{} ({})", timers, Identifier("--toleration")),),
+    )
     yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))
+
+
+def omissions_of(values: Values) -> Iterator[str]:
+    """Yield the failures that a search over events leaves out, in an operator's words."""
+    yield say("a second failure before the cluster has recovered from the first")
+    yield from (FAULTS_AT_LENGTH.get(fault.kind, fault.omission) for fault in RANDOM_FAULTS)
+    yield say("maintenance, such as scaling, deleting pods and replacing etcd members")
+    yield say("requests from users who lack the permission")
+    optional = {"stops": say("one component stopping while its host stays up")}
+    optional |= {name: FAULTS_AT_LENGTH.get(name, kind.omission) for name, kind in KINDS.items()}
+    for name, fault in optional.items():
+        if not values[name]:
+            yield say("{} ({} adds it)", fault, Identifier(f"--{name} 1"))

@@ -6,7 +6,16 @@ from typing import Any, ClassVar
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import Course, Diagnosis, Division, Effect, FieldKind, Incident, Merging
+from seatrial.core.incidents import (
+    Course,
+    Diagnosis,
+    Division,
+    Effect,
+    ExplainedNote,
+    FieldKind,
+    Incident,
+    Merging,
+)
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
@@ -17,7 +26,7 @@ from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
-from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose
+from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose, omissions_of
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.scenarios.kubernetes.whole.effects import effects_of
 from seatrial.scenarios.kubernetes.whole.faults import FAULTS, RANDOM_FAULTS, VERBS, Situation, incidents_in
@@ -221,7 +230,8 @@ class ClusterFailures(StagedVerbs):
             *OMISSIONS,
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
         ]
-        caveats = [*assumptions_of(values, is_new=is_new), Note(NoteKind.SCOPE, listed(omissions))]
+        scope = ExplainedNote(NoteKind.SCOPE, listed(omissions), details=tuple(omissions_of(values)))
+        caveats = [*assumptions_of(values, is_new=is_new), scope]
         if not layout_of(values).zones:  # a report has it among the `remarks`
             caveats.append(Note(NoteKind.SCOPE, ONLY_ZONE, outputs=Output.JSON))
         return caveats

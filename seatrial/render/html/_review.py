@@ -1,0 +1,41 @@
+"""Render the review of a whole cluster as a self-contained, bilingual page, with a picture of its hosts."""
+
+from attrs import evolve
+from markupsafe import Markup
+
+from seatrial.checker.narration.description import Describer
+from seatrial.checker.report import Report
+from seatrial.checker.scripting.run import Run
+from seatrial.checker.sequences.graph import failure_model_of
+from seatrial.render import _review
+from seatrial.render.bilingual import HTML_LANGUAGES, to_bilingual
+from seatrial.render.html.page import render
+from seatrial.render.pictures.strip import picture_series
+from seatrial.render.text.survival import table_headings
+
+
+def review_html(review: _review.Review, report: Report, language: str | None) -> str:
+    """Return the page. Without a `language`, it opens in that of the browser."""
+    return render(
+        "review.html.jinja",
+        to_bilingual(_review.TITLE),
+        language=language and HTML_LANGUAGES[language],
+        assets=["review.css"],
+        review=review,
+        words=_review,
+        headings=table_headings(review.table) if review.table else (),
+        figures=_figures(report),
+    )
+
+
+def _figures(report: Report) -> list[Markup]:
+    """Draw the cluster before its first failure, in each language."""
+    case = evolve(report.case, checked=())  # the report has any violation already
+    run = Run(case)
+    if report.survival:  # otherwise the bounds may be too small to elect a leader
+        failure_model_of(case)(run, set()).settle()
+    picture = Describer(case.scenario).picture(run.state.locals)
+    if picture is None:
+        return []
+    drawings = (picture_series([(picture, None)], code, has_legend=True) for code in HTML_LANGUAGES)
+    return [Markup(svg) for (svg,) in drawings]  # noqa: S704  # the XML writer has escaped all text

@@ -1,0 +1,95 @@
+"""The report on a whole cluster as a document, in Markdown and HTML."""
+
+import json
+import shlex
+
+import pytest
+from console import run_in_process
+from markdown_it import MarkdownIt
+from pages import ParsedPage
+
+from seatrial.checker.search.checkpoint import version
+
+SMALL = ("check", "kubernetes-stacked", "--worker-nodes", "2", "--replicas", "1", "--categories", "host")
+OUTAGE = (*SMALL, "--control-planes", "1")
+
+
+def page_of(document, form):
+    """Parse a document strictly. Markdown is read as GitHub does, with tables and raw HTML."""
+    return ParsedPage(MarkdownIt().enable("table").render(document) if form == "markdown" else document)
+
+
+def text_of(page):
+    return " ".join("".join(page.texts).split())
+
+
+@pytest.mark.parametrize("form", ["markdown", "html"])
+@pytest.mark.parametrize("words", [SMALL, OUTAGE], ids=["holds", "outage"])
+def test_the_document_has_all_that_the_report_says(capsys, tmp_path, words, form):
+    expected = run_in_process(capsys, *words, "--format", "json")
+    result = run_in_process(capsys, *words, "--format", form, "-o", tmp_path / "review")
+    assert (expected.code, "") == (result.code, result.err)
+    document = (tmp_path / "review").read_text(encoding="utf-8")
+    page = page_of(document, form)
+    report = expected.json
+    answer = report["answer"]
+    table = report["survival"]["table"]
+    statements = [
+        answer["headline"],
+        answer["model"],
+        *answer["findings"],
+        "the load balancer never fails",
+        "pods stay on a lost node for 300 s",
+        *(row["failure"] for row in table),
+        *(effect["text"] for row in table for effect in row["effects"].values()),
+        "the only zone",
+        "a second failure before the cluster has recovered",
+        shlex.join(["seatrial", *words, "--format", form]),
+        f"seatrial {version()}",
+    ]
+    if words is OUTAGE:
+        statements += [report["trace"]["id"], report["survival"]["remedy"], report["survival"]["explanation"]]
+    assert [] == [statement for statement in statements if statement not in text_of(page)]
+    tags = [tag for tag, _ in page.elements]
+    assert len(table) + 1 == tags.count("tr")
+    assert (form == "html") == ("svg" in tags)
+    assert str(tmp_path) not in document
+    assert form == "html" or len(document.splitlines()) < 80
+
+
+def test_the_documents_commands_give_its_trace(capsys):
+    document = run_in_process(capsys, *OUTAGE, "--format=markdown").out
+    (block,) = (token.content for token in MarkdownIt().parse(document) if token.type == "fence")
+    _, *arguments = shlex.split(block)
+    assert document == run_in_process(capsys, *arguments).out
+    (trace,) = (line.split()[-1] for line in document.splitlines() if line.startswith("## Trace"))
+    assert "cp1" in run_in_process(capsys, "show", trace).out
+
+
+@pytest.mark.parametrize("form", ["markdown", "html"])
+def test_the_names_of_zones_stay_text(capsys, form):
+    zones = ["<img src=x>|*a*", "[b](c) `d` &amp; ```"]
+    options = ["--control-plane-zones", json.dumps(zones), "--categories", "zone", "--replicas", "1"]
+    page = page_of(
+        run_in_process(capsys, "check", "kubernetes-stacked", *options, "--format", form).out, form
+    )
+    for zone in zones:
+        assert f"zone {zone}: cp" in text_of(page)
+        assert any(zone in text and "is lost" in text for text in page.texts)
+    assert {"img", "a", "em"}.isdisjoint(tag for tag, _ in page.elements)
+
+
+def test_an_incomplete_check_has_no_table_and_says_so(capsys):
+    result = run_in_process(capsys, "check", "kubernetes-stacked", "--max-states", "1", "--format", "html")
+    page = ParsedPage(result.out)
+    assert (20, True) == (result.code, "INCOMPLETE" in text_of(page))
+    assert "table" not in [tag for tag, _ in page.elements]
+
+
+def test_the_suffix_of_a_file_does_not_select_the_document(capsys, tmp_path):
+    result = run_in_process(capsys, *OUTAGE, "-o", tmp_path / "review.md")
+    assert "will contain JSON" in result.err
+    assert "violated" == json.loads((tmp_path / "review.md").read_text(encoding="utf-8"))["verdict"]
+    shown = run_in_process(capsys, "show", tmp_path / "review.md", "--format", "markdown").out
+    assert "## Steps" in shown
+    assert "API writes" not in shown
