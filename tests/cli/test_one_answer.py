@@ -32,7 +32,7 @@ ALWAYS_RUN = {
     "two-zones-check-seconds",
     "forgetful-check-plain",
 }
-SAMPLE_PERIOD = 25
+SAMPLE_PERIOD = 40
 
 
 def parameter_ways(subject):
@@ -64,7 +64,7 @@ def cases():
     for name, front_end, way, values, limits in questions():
         identifier = f"{name}-{front_end}-{way}"
         is_sampled = identifier in ALWAYS_RUN or crc32(identifier.encode()) % SAMPLE_PERIOD == 0
-        marks = pytest.mark.slow if is_sampled else pytest.mark.deep
+        marks = [pytest.mark.slow] if is_sampled else [pytest.mark.deep, pytest.mark.sampled]
         yield pytest.param(SUBJECTS[name], front_end, values, limits, id=identifier, marks=marks)
 
 
@@ -87,7 +87,8 @@ def ask_check(subject, values, limits, **attributes):
 
 def ask_fuzz(subject, values, traces, **attributes):
     members = {"scenario": subject.scenario, "parameters": values, "traces": traces, **attributes}
-    test = seed(0)(type("Test", (Fuzz,), {**members, "settings": settings(max_examples=100, database=None)}))
+    usual = settings(max_examples=resolve_scenario(subject.scenario).fuzz_runs, database=None)
+    test = seed(0)(type("Test", (Fuzz,), {**members, "settings": usual}))
     with pytest.raises((CheckFailed, ExceptionGroup)):
         test().test_keeps_its_properties()
     assert test.fuzzed["violated"]

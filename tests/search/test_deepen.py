@@ -105,7 +105,8 @@ def deepen(search, given, limits):
     with time_limit(limits.seconds):
         first = search(given, limits)
         searches = SimpleNamespace(run_once=lambda run: search(run.given, run.limits), work=Work())
-        return deepened.deepen(Question(settings=first.case.origin, limits=limits), searches, first, inf)
+        question = Question(settings=evolve(first.case.origin, given={}), limits=limits)
+        return deepened.deepen(question, searches, first, inf)
 
 
 def test_finds_the_smallest_violating_bounds() -> None:
@@ -203,13 +204,16 @@ def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> No
     assert "100 random runs looked further ahead" in result.out
 
 
-@pytest.mark.parametrize("args", [("--no-deepen",), ("--requests", "1", "--in-flight", "2")])
-def test_explicit_bounds_or_no_deepen_disable_deepening(
-    run: Callable[..., CliResult], args: tuple[str, ...]
-) -> None:
-    result = run(*args, "--format", "json")
+def test_no_deepen_disables_deepening(run: Callable[..., CliResult]) -> None:
+    result = run("--no-deepen", "--format", "json")
     assert result.json["deepened"] is None
     assert result.json["trace"] is None
+
+
+def test_default_deepening_keeps_the_given_bounds(run: Callable[..., CliResult]) -> None:
+    deepened = run("--requests", "1", "--in-flight", "2", "--format", "json").json["deepened"]
+    spaces = [*deepened["clean"], deepened["next"]]
+    assert {(1, 2)} == {(bounds["requests"], bounds["in-flight"]) for bounds in spaces}
 
 
 def test_falls_back_to_the_random_run() -> None:

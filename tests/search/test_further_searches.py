@@ -91,7 +91,7 @@ def test_every_declared_search_is_valid():
 
 @pytest.mark.parametrize("scenario", ["raft", evolve(RAFT, name="derived")], ids=["raft", "derived"])
 def test_a_double_vote_is_found(scenario):
-    report = check(scenario, mutant=VotesForAll, violates="election-safety")
+    report = check(scenario, mutant=VotesForAll, violates="election-safety", servers=3)
     assert 28_048 == report.other_searches[0].result.states
     assert (1, "compiled") == (report.trace.parameters["terms"], report.result.engine)
 
@@ -102,22 +102,22 @@ def test_given_faults_apply_to_the_further_searches():
 
 
 def test_deepen_false_runs_one_search():
-    report = check("raft", mutant=VotesForAll, deepen=False)
+    with pytest.warns(ModelWarning, match="With other bounds"):
+        report = check("raft", mutant=VotesForAll, deepen=False)
     assert (28_048, ()) == (report.result.states, report.other_searches)
 
 
 def test_given_bounds_are_obeyed_exactly():
-    report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
-    assert [(2, 2)] == [
-        (item.parameters["in-flight"], item.parameters["terms"]) for item in report.other_searches
-    ]
+    with pytest.warns(ModelWarning, match="With other bounds"):
+        report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
+    for name in ("in-flight", "terms", "requests"):
+        assert 2 == max(item.parameters[name] for item in report.other_searches)
 
 
 def test_a_given_bound_leaves_the_others_free():
-    assert (
-        3
-        == check("raft", mutant=VotesForAll, violates="one-vote-per-term", terms=3).trace.parameters["terms"]
-    )
+    trace = check("raft", mutant=VotesForAll, violates="one-vote-per-term", terms=3).trace
+    assert trace.parameters["terms"] <= 3
+    assert 2 != trace.parameters["in-flight"]
 
 
 def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):

@@ -24,11 +24,12 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.engines import REFERENCE
+from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.runs import states_of, usage
 from seatrial.checker.search.verdict import Limits, Verdict, Violation
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.shrinking import keeping_failure
-from seatrial.support.text import say
+from seatrial.support.text import Identifier, say
 
 REFINING_WORK = BUDGET / 3
 """The work for requested deepening once a further search of the engine has found a violation."""
@@ -82,7 +83,7 @@ def search(question: Question, known: Known) -> Known:
     found = known.report
     if not question.extent.deepens:
         return known
-    budget = inf if limits.seconds else BUDGET
+    budget = inf if question.fills_time_limit else BUDGET
     if result.verdict in EXHAUSTED:
         # After a stall, the user has something to fix, and should not wait as long.
         is_brief = found.case.findings and not is_requested
@@ -116,12 +117,12 @@ def _refine(searches: Searches, found: Report, first: Report, limits: Limits) ->
         report = searches.run_once(
             SearchRun(frontier.values(increments), limits, is_first=True).at_most(REFINING_STATES)
         )
-        if report.result.verdict is found.result.verdict and not report.result.stop:
+        if report.result.verdict is found.result.verdict and not (report.result.stop or _is_assumed(report)):
             return evolve(report, deepened=frontier.summary(None, runs))
     return found
 
 
-def deepen(question: Question, searches: Searches, first: Report, budget: float) -> Report:
+def deepen(question: Question, searches: Searches, first: Report, budget: float) -> Report:  # noqa: C901  # one loop
     """Raise the bounds of an exhausted search, and report the first violation.
 
     If there is none when the work of the check reaches `budget`, at a time limit or at Ctrl-C, return the
@@ -132,6 +133,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
     clock = Budget()
     is_requested = question.extent is Extent.REQUESTED_DEEPENING
     best = first
+    notes = first.case.notes
     runs = 0
     frontier = Frontier(first, tries_parameters=is_requested, kept=() if is_requested else question.given)
     if frontier.smallest() is None:
@@ -158,11 +160,17 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
                 report = _attach_violation(report, found[1], best.case)
             if report.result.verdict is Verdict.INCOMPLETE:
                 break
+            if not is_requested and _is_assumed(report):
+                text = say(
+                    "The bounds stopped growing, because larger ones violate {} even without the mutant.",
+                    [*map(Identifier, report.result.violated)],
+                )
+                notes += (Note(NoteKind.REMARK, text),)
+                break
             if report.result.verdict not in EXHAUSTED:
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
             best = max(best, report, key=_informativeness)  # ties keep the earlier report
-    notes = first.case.notes
     if not is_requested and work.spent < BUDGET and not clock.seconds_left:
         notes += (Note(NoteKind.UNFINISHED, say("the larger bounds that a check without a limit tries")),)
     return evolve(
@@ -175,6 +183,21 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
         cut_short_by=first.cut_short_by,
         can_deepen=first.can_deepen,
     )
+
+
+def _is_assumed(report: Report) -> bool:
+    """Return whether a run violates a property of the user's with the correct rules too.
+
+    Such a property relies on the default bounds, as when it assumes that no server is down.
+    """
+    case = report.case
+    violation = report.result.violation
+    if violation is None or violation.property not in case.added:
+        return False
+    from seatrial.checker.fuzzing.shrink import replayed  # noqa: PLC0415  # slow to import
+
+    correct = case.rebuilt({}, mutant=None)
+    return replayed(correct.system, Inspector(correct.checked), violation.actions) is not None
 
 
 def _within(run: SearchRun, states: float) -> SearchRun:

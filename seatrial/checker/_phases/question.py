@@ -38,6 +38,7 @@ class Question:
         first_limits: The limits of the first search, which may have a default.
         events: The length of the sequences of failures to search, instead of all states.
         categories: With `events`, the categories of those failures, or None for the usual ones.
+        fills_time_limit: Whether deepening goes on until the user's time limit, beyond its usual work.
         chooses_mode: Whether the check itself chooses between states, events and random runs; see `modes`.
         asks_for_all_states: Whether a search of all states follows that choice, because there is a limit.
         may_reduce: Whether further searches may use the scenario's reductions.
@@ -55,6 +56,7 @@ class Question:
     categories: Collection[str] | None = None
     fair: bool = True
     open_checkpoint: CheckpointOpener | None = None
+    fills_time_limit: bool = False
     chooses_mode: bool = False
     asks_for_all_states: bool = False
     may_reduce: bool = True

@@ -29,6 +29,7 @@ def question_of(
     open_checkpoint: CheckpointOpener | None = None,
     processes: int = 1,
     default_seconds: float | None = None,
+    limit_is_effort: bool = False,
     is_strict: bool = False,
 ) -> Question:
     """Decide from the user's options which searches a check may run.
@@ -47,6 +48,8 @@ def question_of(
         open_checkpoint: Opens the checkpoint directory of the first search.
         processes: How many searches with a reduction may run at once.
         default_seconds: The time after which the first search gives up, if the user has set no limit.
+        limit_is_effort: Whether a time limit also prolongs the default deepening, as releases have it for a
+            command without parameters. Elsewhere, a generous limit must not make a pass take that long.
         is_strict: Whether a finding outside the question, or anything cut short, fails the check.
     """
     scenario = resolve_scenario(settings.scenario)
@@ -78,6 +81,7 @@ def question_of(
         categories=categories,
         fair=fair,
         open_checkpoint=open_checkpoint,
+        fills_time_limit=bool(limits.seconds and (deepen or limit_is_effort)),
         chooses_mode=not has_mode and can_choose(scenario, settings.given),
         asks_for_all_states=has_limit and not asks_for_events,
         may_reduce=not needs_engine or mutant is not None,
