@@ -1,7 +1,7 @@
 """The failures that recovery checks and sampled searches find, and the record of those searches."""
 
 import builtins
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from enum import Enum, auto
 
 from attrs import frozen
@@ -11,7 +11,7 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
-from seatrial.core._note import NoteKind
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.system import Action
 from seatrial.support.text import Identifier, joined, say
@@ -187,3 +187,10 @@ class Samples:
             "finding": self.finding.as_json() if self.finding else None,
             "added_properties": self.has_added,
         }
+
+
+def recovery_notes(violated: Collection[str]) -> list[Note]:
+    """Return a note if recoveries have `violated` properties of the user's, but only beyond the bounds."""
+    names = [Identifier(name) for name in sorted(violated)]
+    text = say("A recovery beyond the bounds violates {}; raise the bounds to see the run.", names)
+    return [Note(NoteKind.VIOLATION, text)] if names else []

@@ -10,7 +10,7 @@ from phase_models import NeverCatchesUp
 from raft_mutants import LosesVote
 
 from seatrial import CheckFailed, Fuzz, ModelWarning, Process, System, WrongUsage, check, may, scenario
-from seatrial.checker._phases import deepened
+from seatrial.checker._phases import deepened, modes
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
@@ -205,3 +205,16 @@ def test_the_loss_of_the_only_zone_is_a_caveat():
     report = check("kubernetes-stacked")
     assert any("only zone" in caveat["text"] for caveat in report.as_json()["answer"]["caveats"])
     assert 1 == str(report).lower().count("not checked:")
+
+
+def no_bare_pods(cluster):
+    """Only a recovery creates one, to see whether a new pod runs."""
+    return not any(pod.is_bare for pod in cluster.pods)
+
+
+def test_a_violation_in_a_recovery_beyond_the_bounds_fails_a_strict_check(monkeypatch):
+    monkeypatch.setattr(modes, "RUNS", 5)
+    monkeypatch.setattr("seatrial.checker.fuzzing._escalation.escalate", lambda *_: None)
+    with pytest.raises(CheckFailed, match="A recovery beyond the bounds violates no-bare-pods") as failure:
+        check("kubernetes-stacked", properties=[no_bare_pods], never=["replicas-restored"], strict=True)
+    assert 12 == failure.value.report.exit_code

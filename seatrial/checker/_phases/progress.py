@@ -11,7 +11,7 @@ from contextlib import suppress
 from attrs import evolve
 
 from seatrial.checker._finding import Finding
-from seatrial.checker._phases.known import Known, has_passed
+from seatrial.checker._phases.known import Known, found_after, is_open
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.sampled import violation_report
 from seatrial.checker.case import Case, build_case
@@ -23,21 +23,18 @@ from seatrial.support.text import Identifier, say
 RUNS = 30
 RECOVERY_STEPS = 2_000
 
-MAX_SECONDS = 30
-"""The runs take about a second. This limit only ends a rule that never returns."""
-
 
 def check(question: Question, known: Known) -> Known:
     """Add a note to the report if a user's mutant stalls, with a command that shows the run.
 
     If runs within the user's bounds violate a checked property, that becomes the verdict.
-    A violation during a recovery, which obeys no bounds, is only a remark.
+    A violation during a recovery, which obeys no bounds, is only a finding.
     """
     report = known.report
     case = report.case
     scenario = case.scenario
     is_users_mutant = is_reference(case.mutant)
-    if not is_users_mutant or not has_passed(report) or case.has_own_bounds or scenario.sampled_groups({}):
+    if not is_users_mutant or not is_open(report) or case.has_own_bounds or scenario.sampled_groups({}):
         return known
     from seatrial.checker.reproduction import command_line, options_of  # noqa: PLC0415  # slow to import
 
@@ -51,7 +48,7 @@ def check(question: Question, known: Known) -> Known:
             if finding and not question.is_restricted:
                 bounded = _find_failure(wider.rebuilt(question.given)) if question.given else finding
                 if bounded and bounded.trace and bounded.property in built_in:
-                    return known.with_report(violation_report(bounded))
+                    return known.with_report(found_after(report, violation_report(bounded)))
             if finding and not _find_failure(wider.rebuilt({}, mutant=None)):
                 options = options_of(scenario, parameters, always=scenario.random_parameters)
                 plan = ("--runs", str(RUNS), "--recovery-steps", str(RECOVERY_STEPS))
@@ -68,5 +65,4 @@ def _find_failure(case: Case) -> Finding | None:
 
     if case.recovery() is None:
         return None
-    plan = Plan(runs=RUNS, seconds=MAX_SECONDS, recovery_steps=RECOVERY_STEPS)
-    return failure_of(case, run_at_random(case, plan))
+    return failure_of(case, run_at_random(case, Plan(runs=RUNS, recovery_steps=RECOVERY_STEPS)))

@@ -13,7 +13,7 @@ STEP = 110
 
 COMPILED_TRANSITION = 0.2
 REFERENCE_TRANSITION = 100
-REDUCED_TRANSITION = 500
+REDUCED_TRANSITION = 540
 
 SEARCH = 20_000
 """The work of building a model and starting its search."""
@@ -32,7 +32,7 @@ class Work:
 def work_of(report: Report) -> float:
     """Estimate the work of a search from its counts."""
     result = report.result
+    if result.method:  # it may have run in another process, so its new values are not known
+        return SEARCH + result.transitions * REDUCED_TRANSITION
     per_transition = REFERENCE_TRANSITION if result.engine == REFERENCE else COMPILED_TRANSITION
-    if result.method:
-        per_transition = REDUCED_TRANSITION
     return SEARCH + result.transitions * per_transition + len(report.case.system.interned) * NEW_VALUE

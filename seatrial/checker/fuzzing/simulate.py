@@ -59,7 +59,7 @@ from seatrial.support.former import former_fields
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
 from seatrial.support.text import without_templates
 
-MACRO_STEP_LIMITS = Limits(states=10_000, seconds=5)
+MACRO_STEP_LIMITS = Limits(states=10_000)
 """Limits for each macro-step search when no time limit is given."""
 
 CONFIRM = Limits(states=3_000_000, seconds=5)

@@ -173,7 +173,8 @@ def cut_short_notes(report: Report) -> Iterator[Note]:
     keyword = "first_nodes" if report.survival else "deepen=False"
     yield Note(NoteKind.CUT_SHORT, f"it {text}, or pass {keyword}", outputs=Output.WARNING)
     option = "" if report.result.method or report.survival else ", or pass --no-deepen"
-    yield Note(NoteKind.CUT_SHORT, f"{report.case.name} {text}{option}. {STRICT_HINT}", outputs=Output.NOTICE)
+    hint = "" if report.strict_failure else f". {STRICT_HINT}"
+    yield Note(NoteKind.CUT_SHORT, f"{report.case.name} {text}{option}{hint}", outputs=Output.NOTICE)
 
 
 def _search_line(report: Report, search: SearchSummary) -> str:
