@@ -11,6 +11,7 @@ from raft_mutants import LosesVote
 
 from seatrial import CheckFailed, Fuzz, ModelWarning, Process, System, WrongUsage, check, may, scenario
 from seatrial.checker._phases import deepened, modes
+from seatrial.checker._phases.work import work_of
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
@@ -154,6 +155,7 @@ def test_a_search_that_a_limit_has_ended_fails_a_strict_check(capsys):
     strict = run_in_process(capsys, *arguments, "--strict")
     assert 20 == strict.code
     assert "UNFINISHED" in strict.out
+    assert "To fail for this" not in strict.out + strict.err
 
 
 def test_a_clean_check_passes_strictly():
@@ -218,3 +220,12 @@ def test_a_violation_in_a_recovery_beyond_the_bounds_fails_a_strict_check(monkey
     with pytest.raises(CheckFailed, match="A recovery beyond the bounds violates no-bare-pods") as failure:
         check("kubernetes-stacked", properties=[no_bare_pods], never=["replicas-restored"], strict=True)
     assert 12 == failure.value.report.exit_code
+
+
+def test_the_work_of_a_check_does_not_depend_on_its_processes(monkeypatch):
+    """A child process keeps the values that it has built to itself."""
+    report = check("raft-election", servers=5, terms=1, never=["leader-replaced"])
+    assert report.result.method
+    before = work_of(report)
+    monkeypatch.setattr(type(report.case.system), "interned", ())
+    assert before == work_of(report)

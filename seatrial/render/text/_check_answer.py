@@ -8,7 +8,7 @@ from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output
+from seatrial.core._note import STRICT_CODES, STRICT_HINT, Note, NoteKind, Output
 from seatrial.core._suggestion import suggest_options
 from seatrial.render.lines import format_parameters, names_of
 from seatrial.render.text import report as sentences
@@ -37,10 +37,11 @@ MAX_NAMES = 3
 
 def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
     """Build the `Answer` for a check's report. If `is_saved`, it does not suggest saving the trace."""
+    notes = list(_notes(report))
     return Answer(
         headline=sentences.headline(report),
-        colour=_colour(report),
-        notes=[*_notes(report)],
+        colour=_colour(report, notes),
+        notes=notes,
         checked=[
             _main_search(report),
             *_explored(report),
@@ -107,14 +108,13 @@ def _applies(note: Note, report: Report) -> bool:
     return note.kind is not NoteKind.CONCLUSION
 
 
-def _colour(report: Report) -> str:
+def _colour(report: Report, notes: Sequence[Note]) -> str:
     """Return green for a complete pass, red for a failure, and otherwise yellow."""
-    if report.result.verdict in {Verdict.VACUOUS, Verdict.INCOMPLETE, Verdict.UNDETERMINED}:
+    if report.verdict in {"vacuous", "incomplete", "undetermined"}:
         return "yellow"
     if report.exit_code:
-        return "yellow" if report.verdict == Verdict.INCOMPLETE.value else "red"
-    is_doubtful = report.case.findings or (report.samples and report.samples.stopped_by)
-    return "yellow" if count_unfinished(report) or report.case.mutant or is_doubtful else "green"
+        return "red"
+    return "yellow" if report.case.mutant or any(note.kind in STRICT_CODES for note in notes) else "green"
 
 
 def _coverage_warnings(report: Report) -> Iterator[Note]:
