@@ -4,9 +4,10 @@
     python benchmarks/one_command.py check NAME...    check mutants, each in a process of its own
     python benchmarks/one_command.py fuzz NAME...     fuzz them
 
-A name is that of a class in `public_bugs.py` or `correct_variants.py`, or a group: tuning, held-out, bugs or
-correct. A check of a correct variant deepens until a minute has passed; ``--no-deepening`` ends it before
-that phase. The exit code is 1 if a target is missed among the selected cases.
+A name is that of a mutant, or of a group: tuning, held-out or bugs from `public_bugs.py`; server-tuning,
+server-held-out, server-bugs or server-earlier from `server_bugs.py`; or correct from `correct_variants.py`.
+Both commands are strict. ``--no-deepening`` ends a check before its further samples and its deepening.
+The exit code is 1 if a target is missed among the selected cases.
 """
 
 import json
@@ -19,6 +20,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
+import server_bugs
 from correct_variants import VARIANTS
 from hypothesis import Verbosity, seed, settings
 from public_bugs import BUGS, HELD_OUT, TUNING, Bug
@@ -26,6 +28,10 @@ from public_bugs import BUGS, HELD_OUT, TUNING, Bug
 from seatrial import CheckFailed, Cluster, Fuzz, check
 
 TARGETS = {"check": 0.95, "fuzz": 0.85}
+SERVER_TARGETS = {"check": 0.9, "fuzz": 0.8}
+"""The targets of a selection that has only mutants from `server_bugs.py`."""
+
+SCRIPTED = (*BUGS, *server_bugs.BUGS, *server_bugs.EARLIER)
 MAX_SECONDS = 60
 NOTHING = "nothing"
 
@@ -33,6 +39,10 @@ GROUPS = {
     "tuning": [bug.mutant for bug in TUNING],
     "held-out": [bug.mutant for bug in HELD_OUT],
     "bugs": [bug.mutant for bug in BUGS],
+    "server-tuning": [bug.mutant for bug in server_bugs.TUNING],
+    "server-held-out": [bug.mutant for bug in server_bugs.HELD_OUT],
+    "server-bugs": [bug.mutant for bug in server_bugs.BUGS],
+    "server-earlier": [bug.mutant for bug in server_bugs.EARLIER],
     "correct": list(VARIANTS),
 }
 CLASSES = {cls.__name__: cls for group in GROUPS.values() for cls in group}
@@ -111,7 +121,8 @@ def measure(command: str, mutants: list[type], *, deepens: bool) -> bool:
             is_in_time = command == "fuzz" or seconds <= MAX_SECONDS
             reported.append(is_in_time and not outcome.startswith((NOTHING, "ALARM")))
     print(f"{sum(reported)} of {len(reported)} bugs were reported, and {alarms} correct variants.")
-    return not alarms and sum(reported) >= TARGETS[command] * len(reported)
+    targets = SERVER_TARGETS if all(cls.__module__ == server_bugs.__name__ for cls in mutants) else TARGETS
+    return not alarms and sum(reported) >= targets[command] * len(reported)
 
 
 def main() -> None:
@@ -122,11 +133,11 @@ def main() -> None:
     options = parser.parse_args()
     warnings.simplefilter("ignore")
     if options.command == "harm":
-        rows = [(bug, harm_of(bug, bug.mutant), harm_of(bug, None)) for bug in BUGS]
+        rows = [(bug, harm_of(bug, bug.mutant), harm_of(bug, None)) for bug in SCRIPTED]
         for bug, harm, control in rows:
             print(f"| {bug.mutant.__name__} | {bug.report} | {harm} | {control} |")
         sys.exit(any(harm == NOTHING or control != NOTHING for _, harm, control in rows))
-    names = options.names or ["bugs", "correct"]
+    names = options.names or ["bugs", "server-bugs", "correct"]
     if unknown := [name for name in names if name not in {*GROUPS, *CLASSES}]:
         parser.error(f"there is no mutant or group {unknown[0]}")
     mutants = [cls for name in names for cls in GROUPS.get(name) or [CLASSES[name]]]

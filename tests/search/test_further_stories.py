@@ -1,7 +1,9 @@
-"""The stories that follow the first ones of a size, and the transfers that a recovery offers."""
+"""The stories that follow the first ones of a size, and the phase of a check that runs them."""
 
 import pytest
 
+from seatrial import CheckFailed, check
+from seatrial.checker._phases.work import STEP
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._sampling import sampled_checks
 from seatrial.model.raft.snapshots.rules import Snapshots
@@ -27,10 +29,10 @@ class TransfersToLearners(Transfer):
         return target != leader
 
 
-def check_of(scenario, mutant, servers):
+def sampler_of(scenario, mutant, servers):
     given = {"servers": servers}
-    _, check = next(sampled_checks(make_case(scenario, given, mutant), given))
-    return check
+    _, sampler = next(sampled_checks(make_case(scenario, given, mutant), given))
+    return sampler
 
 
 @pytest.mark.parametrize(
@@ -42,23 +44,54 @@ def check_of(scenario, mutant, servers):
     ],
 )
 def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, name):
-    check = check_of(scenario, mutant, servers)
-    failures = (check.sample(seed, recovers=name != "linearizable", is_further=True) for seed in range(600))
+    sampler = sampler_of(scenario, mutant, servers)
+    failures = (sampler.sample(seed, recovers=name != "linearizable", is_further=True) for seed in range(600))
     failure = next(filter(None, failures))
     assert name == failure.property
-    assert name == check.repeat(failure.story, failure.seed).property
+    assert name == sampler.repeat(failure.story, failure.seed).property
 
 
 @pytest.mark.parametrize(
     "scenario", ["raft", "raft+etcd+read-index+snapshots+single-change+learners+transfer"]
 )
 def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
-    check = check_of(scenario, None, 4)
+    sampler = sampler_of(scenario, None, 4)
     for seed in range(12):
-        assert check.sample(seed, recovers=False, is_further=True) is None
-        story = list(check.run.actions)
-        state = check.run.state
-        assert check.repeat(story, seed) is None
-        check.run.start_at(None)
-        assert all(map(check.run.try_take, story))
-        assert state == check.run.state
+        assert sampler.sample(seed, recovers=False, is_further=True) is None
+        story = list(sampler.run.actions)
+        state = sampler.run.state
+        assert sampler.repeat(story, seed) is None
+        sampler.run.start_at(None)
+        assert all(map(sampler.run.try_take, story))
+        assert state == sampler.run.state
+
+
+class Harmless(ReadIndex):
+    def read_context(self, command, rounds):
+        return f"round {rounds}"
+
+
+SMALL = {"servers": 3, "terms": 1, "never": ["leader-replaced"]}
+
+
+@pytest.fixture
+def few_first_stories(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.STEPS", 500)
+
+
+@pytest.mark.slow
+def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_stories, monkeypatch):
+    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 100_000_000)
+    with pytest.raises(CheckFailed, match="linearizable") as failure:
+        check("raft", mutant=ReadsShareARound)
+    assert "read-index" in failure.value.report.case.name
+    assert "random runs" == failure.value.report.result.engine
+
+
+def test_the_further_stories_get_at_least_half_of_the_remaining_work(few_first_stories, monkeypatch):
+    def steps(budget):
+        monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", budget)
+        return check("raft+read-index", mutant=Harmless, **SMALL).samples.steps
+
+    added = 1_000_000
+    assert added / 2 <= (steps(3_000_000 + added) - steps(3_000_000)) * STEP <= added

@@ -6,8 +6,8 @@ does not apply returns its argument, as most do once a violation has been found.
 
 For example, plain ``seatrial check raft`` first searches every state of three servers within the default
 bounds. Further searches then cover two to five servers, more terms and entries, and a crash. Seeded random
-runs, which also check that the group recovers, come next. With a mutant of the user's, the bounds then grow
-until the check has done a fixed amount of `work`.
+runs, which also check that the group recovers, come next. With a mutant of the user's, more runs follow,
+and then the bounds grow until the check has done a fixed amount of `work`.
 
 The first search may turn out to be large, and a simple bug should not have to wait for it. `first.search`
 then *postpones* it, and `EARLY_PHASES` look for such bugs with a share of the time limit. If they find none,
@@ -27,6 +27,7 @@ from seatrial.checker._phases import (
     deepened,
     first,
     further,
+    further_samples,
     modes,
     progress,
     readings,
@@ -78,6 +79,8 @@ PHASES = (
     sampled.sample,
     # The same searches and samples in the scenarios that have the features which the mutant changes.
     related.check,
+    # For a mutant of the user's: more random runs in all of those scenarios, with rarer events.
+    further_samples.sample,
     # Searches with growing bounds, on request or for a mutant of the user's.
     deepened.search,
     # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.

@@ -83,11 +83,9 @@ def search(question: Question, known: Known) -> Known:
     found = known.report
     if not question.extent.deepens:
         return known
-    budget = inf if question.fills_time_limit else BUDGET
     if result.verdict in EXHAUSTED:
-        # After a stall, the user has something to fix, and should not wait as long.
-        is_brief = found.case.findings and not is_requested
-        return known.with_report(deepen(question, searches, found, budget / 2 if is_brief else budget))
+        budget = inf if question.fills_time_limit else default_budget(question, found)
+        return known.with_report(deepen(question, searches, found, budget))
     # Deepening cannot pass a first search that was not finished.
     if found.trace is None or not found.other_searches or found.other_searches[0].result.stop:
         return known
@@ -96,10 +94,17 @@ def search(question: Question, known: Known) -> Known:
     first = searches.run(SearchRun(question.given, limits, is_first=True))
     if not is_requested:
         return known.with_report(_refine(searches, found, first, limits))
+    budget = inf if question.fills_time_limit else BUDGET
     if not result.method:
         budget = searches.work.spent + REFINING_WORK
     deepened = deepen(question, searches, first, budget) if first.result.verdict in EXHAUSTED else first
     return known.with_report(deepened) if deepened.result.verdict is result.verdict else known
+
+
+def default_budget(question: Question, report: Report) -> float:
+    """Return the work of a check without a time limit. After a stall, the user should not wait as long."""
+    is_brief = report.case.findings and question.extent is not Extent.REQUESTED_DEEPENING
+    return BUDGET / 2 if is_brief else BUDGET
 
 
 def _refine(searches: Searches, found: Report, first: Report, limits: Limits) -> Report:

@@ -5,6 +5,7 @@ from attrs import evolve, frozen
 from seatrial.checker._finding import Samples
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
+from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
@@ -24,6 +25,7 @@ class Known:
         is_postponed: Whether the `report` has only the beginning of that latest one.
         smaller: The search of the largest smaller group, if there was one.
         samples: The sampled searches, which may have run before the report could include them.
+        related_samples: Those of each related scenario.
     """
 
     searches: Searches
@@ -32,6 +34,7 @@ class Known:
     is_postponed: bool = False
     smaller: SearchSummary | None = None
     samples: Samples | None = None
+    related_samples: tuple[tuple[Case, Samples], ...] = ()
 
     @property
     def has_report(self) -> bool:

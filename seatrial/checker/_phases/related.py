@@ -32,6 +32,8 @@ def check(question: Question, known: Known) -> Known:
         other = _check_case(question, known.with_report(report), case)
         if other.result.violated:
             return known.with_report(other)
+        if other.samples:
+            known = evolve(known, related_samples=(*known.related_samples, (case, other.samples)))
         if sampled.finding_of(other):
             report = evolve(report, samples=other.samples)
             notes += other.case.notes

@@ -28,7 +28,10 @@ from seatrial.support.shrinking import keeping_failure
 
 STEPS = 16_000
 MIN_STEPS = 500
-"""The steps at each size. With fewer than `MIN_STEPS`, building the models is not worthwhile."""
+"""The steps at each size. With fewer than `MIN_STEPS`, building the models is not worthwhile.
+
+With more effort, the stories beyond `STEPS` have rarer events too.
+"""
 
 UNCHANGED_SHARE = 0.04
 """The effort for seatrial's own rules, which a benchmark tests for far longer."""
@@ -160,7 +163,9 @@ class _Sampler:
             seeks_stall = self._recovers and self.finding is None
             recovers = seeks_stall and done.recovering_steps <= done.steps * RECOVERY_SHARE
             probes = seeks_stall and done.runs % 2 == 0
-            failure = check.sample(done.runs, recovers=recovers, probes=probes)
+            failure = check.sample(
+                done.runs, recovers=recovers, probes=probes, is_further=done.steps >= STEPS
+            )
             counts = Sample(
                 done.group,
                 runs=done.runs + 1,

@@ -54,7 +54,7 @@ LARGER_ELECTIONS = say(
     Identifier("--property leader-completeness --property state-machine-safety"),
 )
 
-NO_STEERING = say("the rules read self.server, so no search term by term has steered the runs")
+NO_STEERING = say("the rules read self.server, so any runs listed as steered were only random")
 
 _SERVERS_NEEDED = {
     2: (

@@ -1,0 +1,95 @@
+"""The phase that gives most of the deepening's budget to further random runs, for a mutant of the user's.
+
+Larger bounds find few of the bugs that the first runs have missed, and more runs find most. The scenarios and
+their sizes take turns, in rounds of growing effort, so that no bug waits for all the runs of another.
+"""
+
+from collections.abc import Iterator
+from itertools import count
+
+from attrs import evolve
+
+from seatrial.checker._finding import Samples
+from seatrial.checker._phases.deepened import default_budget
+from seatrial.checker._phases.known import Known, is_open
+from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.sampled import finding_of, with_samples
+from seatrial.checker._phases.work import STEP
+from seatrial.checker.case import Case
+from seatrial.checker.monitoring.deviation import most_deviating
+from seatrial.checker.report import Report
+from seatrial.checker.search._stop import StopReason
+from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.verdict import Limits
+from seatrial.registry.modules import is_reference
+
+SHARE = 0.6
+"""The share of the remaining work that these runs get. Deepening has the rest."""
+
+ROUNDS = (0.25, 1)
+"""The part of that share which has been used after each round. Each round builds the models again."""
+
+
+def sample(question: Question, known: Known) -> Known:
+    """Continue the sampled searches of the user's scenario and of the related ones."""
+    report = known.report
+    applies = question.extent.deepens and is_reference(report.case.mutant) and is_open(report)
+    if not applies or known.samples is None or report.cut_short_by:
+        return known
+    from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415  # slow to import
+
+    work = known.searches.work
+    finding = finding_of(report)
+    sampled = [(report.case, known.samples), *known.related_samples]
+    sizes = sum(len(samples.searches) for _, samples in sampled)
+    budget = default_budget(question, report)
+    extra = (budget - work.spent) * SHARE / (STEP * _sampling.STEPS * max(sizes, 1))
+    if extra <= 0:
+        return known
+    for share, limits in _rounds(question):
+        for index, (case, before) in enumerate(sampled):
+            earlier = evolve(before, finding=finding)
+            after = _sampling.sample(case, question.given, limits, effort=1 + share * extra, earlier=earlier)
+            assert after is not None
+            work.spent += (after.steps - before.steps) * STEP
+            finding = after.finding
+            sampled[index] = case, after
+            report = _with_new_count(report, case, before, after)
+            if after.stop or (finding and finding.is_verdict):
+                is_own_limit = limits.seconds and after.stop and after.stop.reason is StopReason.SECONDS
+                stop = None if is_own_limit else after.stop
+                return _with_result(
+                    question, known, report, evolve(sampled[0][1], finding=finding, stop=stop)
+                )
+    return _with_result(question, known, report, evolve(sampled[0][1], finding=finding))
+
+
+def _rounds(question: Question) -> Iterator[tuple[float, Limits]]:
+    """Yield the effort and the limits of each round. With a time limit, they go on until half has passed."""
+    memory = question.later_limits.memory
+    for share in ROUNDS:
+        yield share, Limits(memory=memory)
+    seconds = question.limits.seconds
+    if seconds and question.fills_time_limit:
+        for doublings in count(1):
+            left = Budget().seconds_left - seconds / 2
+            if left <= 0:
+                return
+            yield 2**doublings, Limits(seconds=left, memory=memory)
+
+
+def _with_new_count(report: Report, case: Case, before: Samples, after: Samples) -> Report:
+    """Update the note that counts the runs of a related scenario."""
+    old = case.survival_note(before.runs)
+    notes = tuple(case.survival_note(after.runs) if note == old else note for note in report.case.notes)
+    calls = most_deviating(report.rule_calls, after.rule_calls)
+    return evolve(report, case=evolve(report.case, notes=notes), rule_calls=calls)
+
+
+def _with_result(question: Question, known: Known, report: Report, samples: Samples) -> Known:
+    """Replace the samples of a report. An earlier finding already has its note."""
+    earlier = finding_of(report)
+    is_known = earlier is not None and samples.finding is earlier
+    new = evolve(samples, finding=None) if is_known else samples
+    known = with_samples(question, evolve(known, samples=new).with_report(evolve(report, samples=None)))
+    return known.with_report(evolve(known.report, samples=samples))
