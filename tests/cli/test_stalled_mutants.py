@@ -8,15 +8,17 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import ModelWarning, check
-from seatrial.checker._phases import run_check
-from seatrial.checker._phases.question import Question
+from seatrial.checker._phases import deepened, run_check
+from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.case import CaseSettings
+from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import summarize
 from seatrial.scenarios.raft.scenarios import RAFT
+from seatrial.support import clock
 
 WARNING = "This mutant can stop making progress"
 ELECTION = ("check", "raft-election", "--no-deepen")
@@ -123,3 +125,22 @@ def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given, verdic
     report = run_check(Question(settings=CaseSettings(ONE_TERM, given, SkipsTheLogCheck), may_reduce=False))
     assert verdict == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]
+
+
+def test_deepening_until_a_time_limit_leaves_the_stall_in_the_report(monkeypatch):
+    def use_up_the_time(question, searches, first, budget):
+        later = clock.monotonic() + 10_000
+        monkeypatch.setattr(clock, "monotonic", lambda: later)
+        return first
+
+    monkeypatch.setattr(deepened, "deepen", use_up_the_time)
+    scenario = evolve(UNSAMPLED, further_searches=lambda _: ())
+    question = Question(
+        settings=CaseSettings(scenario, {}, NeverRepairs),
+        extent=Extent.DEFAULT_DEEPENING,
+        limits=Limits(seconds=1_000),
+        fills_time_limit=True,
+        may_reduce=False,
+        is_strict=True,
+    )
+    assert 13 == run_check(question).exit_code

@@ -16,6 +16,7 @@ from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.render.text._check_answer import answer_of
 from seatrial.support import clock
 
 
@@ -135,7 +136,8 @@ def is_boolean(lamp):
 
 def test_an_ignored_declaration_fails_a_strict_check(tmp_path):
     with pytest.warns(ModelWarning, match=r"(?s)crashes.*strict=True"):
-        assert "holds" == check(lamp).verdict
+        report = check(lamp)
+    assert ("holds", "yellow") == (report.verdict, answer_of(report).colour)
     with pytest.warns(ModelWarning), pytest.raises(CheckFailed, match=r"(?s)INCOMPLETE.*crashes") as failure:
         check(lamp, strict=True)
     assert 20 == failure.value.report.exit_code
@@ -171,6 +173,13 @@ def test_never_does_not_switch_off_an_invariant(capsys):
     refused = run_in_process(capsys, *arguments, "--mutant", "vote-twice")
     assert 2 == refused.code
     assert "--property" in refused.err
+
+
+def test_never_leaves_an_expected_violation_alone():
+    name = "one-vote-per-term"
+    with pytest.warns(ModelWarning, match="--property"):
+        report = check("raft-election", mutant="vote-twice", violates=name, never=[name])
+    assert name == report.trace.property
 
 
 def test_a_bound_that_rules_a_bug_out_is_kept():

@@ -81,6 +81,8 @@ PHASES = (
     related.check,
     # For a mutant of the user's: more random runs in all of those scenarios, with rarer events.
     further_samples.sample,
+    # If deepening will use up a time limit: the check of progress below.
+    progress.check_early,
     # Searches with growing bounds, on request or for a mutant of the user's.
     deepened.search,
     # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
@@ -129,7 +131,8 @@ def run_check(question: Question, listener: Listener = Listener()) -> Report:  #
     report = evolve(known.report, total_seconds=monotonic() - started)
     result = report.result
     for name, problem in idle_exemptions(report.case, question.never, result.evaluated).items():
-        if question.is_strict or name in result.violated:  # otherwise a release has passed this check
+        # A release has passed any other such check, including one that expects this violation.
+        if question.is_strict or (name in result.violated and question.settings.property is None):
             raise WrongUsage(problem)
     return report.judged_strictly() if question.is_strict else report
 

@@ -30,13 +30,12 @@ def search(question: Question, known: Known) -> Known:
     """Run the further searches, if the first one has passed."""
     if question.extent is Extent.ONE_SEARCH or not leaves_room(known.report):
         return known
-    return known.with_report(run_jobs(question, known, known.report, may_reduce=question.may_reduce))
+    return known.with_report(run_jobs(question, known, known.report))
 
 
 def search_early(question: Question, known: Known) -> Known:
     """Run the further searches before a postponed first search, within a share of the time limit."""
-    report = run_jobs(question, known, known.report, may_reduce=question.may_reduce, is_early=True)
-    return known.with_report(report)
+    return known.with_report(run_jobs(question, known, known.report, is_early=True))
 
 
 def search_until_halfway(question: Question, known: Known) -> Known:
@@ -54,7 +53,7 @@ def search_until_halfway(question: Question, known: Known) -> Known:
         return known
     with ending_early(seconds * SHARE_FOR_SAMPLES):
         reserved = seconds * (0.5 - SHARE_FOR_SAMPLES)
-        report = run_jobs(question, known, first, may_reduce=question.may_reduce, reserved_seconds=reserved)
+        report = run_jobs(question, known, first, reserved_seconds=reserved)
     return known.with_report(report) if report.result.violated or report.result.interrupted else known
 
 
@@ -64,13 +63,7 @@ def leaves_room(first: Report) -> bool:
 
 
 def run_jobs(
-    question: Question,
-    known: Known,
-    first: Report,
-    *,
-    may_reduce: bool,
-    reserved_seconds: float = 0,
-    is_early: bool = False,
+    question: Question, known: Known, first: Report, *, reserved_seconds: float = 0, is_early: bool = False
 ) -> Report:
     """Run the further searches until one finds a violation. Skip those that a finished one contains.
 
@@ -79,7 +72,7 @@ def run_jobs(
     """
     budget = Budget()
     limits = question.later_limits
-    jobs, skipped = plan_jobs(first, question.given, may_reduce=may_reduce)
+    jobs, skipped = plan_jobs(first, question.given, may_reduce=question.may_reduce)
     first = evolve(first, skipped_searches=tuple(skipped))
     search = known.searches.run_early if is_early else known.searches.run
     done: list[tuple[Job, SearchSummary]] = []

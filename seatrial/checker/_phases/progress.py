@@ -24,7 +24,17 @@ RUNS = 30
 RECOVERY_STEPS = 2_000
 
 
+def check_early(question: Question, known: Known) -> Known:
+    """Check for progress now, if deepening will leave no time for it."""
+    return _check(question, known) if question.fills_time_limit else known
+
+
 def check(question: Question, known: Known) -> Known:
+    """Check for progress, unless `check_early` has done so."""
+    return known if question.fills_time_limit else _check(question, known)
+
+
+def _check(question: Question, known: Known) -> Known:
     """Add a note to the report if a user's mutant stalls, with a command that shows the run.
 
     If runs within the user's bounds violate a checked property, that becomes the verdict.

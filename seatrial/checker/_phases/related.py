@@ -59,7 +59,7 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
         if not (
             report.result.violated or case.has_own_bounds or (stop and stop.reason is not StopReason.STATES)
         ):
-            report = further.run_jobs(question, inner, report, may_reduce=question.may_reduce)
+            report = further.run_jobs(question, inner, report)
     if report.result.violated or report.result.interrupted or sampled.finding_of(known.report):
         return report
     return sampled.with_samples(question, sampled.run_samples(question, inner.with_report(report), 1)).report

@@ -22,7 +22,7 @@ def search(question: Question, known: Known) -> Known:
         run = SearchRun(question.given, question.later_limits)
         cited = known.searches.run(run.at_most(further.CITED_STATES), NOTICE)
         if further.leaves_room(cited):
-            cited = further.run_jobs(question, known, cited, may_reduce=False)
+            cited = further.run_jobs(evolve(question, may_reduce=False), known, cited)
         return known.with_report(cited) if cited.trace else known
     if known.is_postponed and found.result.engine != RANDOM_RUNS:
         cited = known.searches.run(known.postponed[-1].at_most(further.CITED_STATES), NOTICE)
