@@ -84,7 +84,7 @@ def review_of(report: Report, answer: Answer, command: str, version: str) -> Rev
         scope=[section for section in scope if section.items],
         version=version,
         command=command,
-        story=report.trace and _story(report.trace),
+        story=None if report.trace is None else _story(report.trace),
     )
 
 

@@ -180,7 +180,7 @@ def test_workers_fill_the_named_zones_and_the_report_says_so():
     *_, first, second, remark = survival.layout
     assert ("zone dc1: cp1, cp2, w1, w3", "zone dc2: cp3, w2") == (first, second)
     assert remark.startswith("The workers were spread over these zones")
-    assert "--control-plane-zones dc1,dc2,new-site" in survival.remedy
+    assert "--control-plane-zones dc1,dc2,a" in survival.remedy
 
 
 @pytest.mark.parametrize(("spreads", "node"), [(0, "w2"), (1, "w4")])

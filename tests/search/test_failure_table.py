@@ -219,10 +219,10 @@ def test_resume_is_named(tmp_path):
     assert "--resume" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
 
 
-def test_the_pods_of_one_workload_may_start_together():
+def test_a_second_workload_does_not_push_the_pods_of_the_first_together():
     given = {"control-planes": 1, "workers": 2, "cuts": 0, "replicas": 2, "stateful-replicas": 2}
     report = check_sequences(STACKED, given, events=1, property="keeps-serving")
-    assert ("violated", 0) == (report.verdict, row_of(report, "w1 dies")["web"].serving)
+    assert ("holds", 1) == (report.verdict, row_of(report, "w1 dies")["web"].serving)
 
 
 def test_a_zone_that_is_cut_off_from_the_balancer_does_not_serve():

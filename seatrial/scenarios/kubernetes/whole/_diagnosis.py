@@ -36,10 +36,7 @@ from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
 from seatrial.support.text import Identifier, clauses, joined, say
 
-NEW_ZONES = ("new-site", "other-site", "third-site")
-"""The names that a remedy gives to further zones, if the user's own are not letters."""
-
-FAULTS_AT_LENGTH = {
+FAULTS_AT_LENGTH: dict[str, str] = {
     "cut-link": say("other network partitions, such as a broken link between just two hosts"),
     "fail": say("containers that crash"),
     "halt": say("restoring etcd from a backup"),
@@ -139,8 +136,7 @@ def _design(values: Values, members: int, *, spreads: bool = False) -> str:
         zone for name in (placement, "control-plane-zones", "worker-zones") for zone in zones_in(values[name])
     ]
     if values[placement] or (spreads and listed):
-        unused = ZONES if set(listed) <= set(ZONES) else NEW_ZONES
-        names = [*dict.fromkeys([*listed, *unused])]
+        names = [*dict.fromkeys([*listed, *ZONES])]
         zones = [names[index % 3] for index in range(members)]
         options.append(f"--{placement} {quote(write_zones(zones))}")
         count = len(named_zones({**values, placement: placement_of(zones)}))
