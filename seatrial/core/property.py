@@ -6,7 +6,7 @@ Its docstring is the description in reports. See `seatrial.core.liveness` for li
 
 from collections.abc import Callable, Hashable, Sequence
 from enum import Enum, StrEnum
-from functools import cache, lru_cache
+from functools import cache
 from types import ModuleType
 from typing import Any, Protocol, TypeVar
 
@@ -14,6 +14,7 @@ from attrs import evolve, field, frozen
 
 from seatrial._compat.two_names import comparable
 from seatrial.core.rule import description_of
+from seatrial.support._caches import state_cache
 from seatrial.support.former import former_fields
 
 PropertyResult = str | None
@@ -194,7 +195,7 @@ def _decorator(
 @cache
 def _memoized(projection: Callable[[Any], Hashable]) -> Callable[[Any], Hashable]:
     """Memoize a projection, with one cache for all properties that use it."""
-    return lru_cache(PROJECTION_CACHE_SIZE)(projection)
+    return state_cache(PROJECTION_CACHE_SIZE)(projection)
 
 
 def _with_projection(

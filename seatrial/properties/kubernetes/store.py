@@ -1,7 +1,6 @@
 """Properties of etcd and its clients: durability, read consistency, watch caches and restores."""
 
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
 from itertools import product
 from typing import TypeVar
 
@@ -17,6 +16,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority
+from seatrial.support._caches import state_cache
 from seatrial.support.text import say
 
 T = TypeVar("T")
@@ -28,7 +28,7 @@ CACHE_SIZE = 1 << 12
 """The number of member states to memoize. Most steps change only one member."""
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def objects_in(data: Data) -> frozenset[str]:
     """Return the names of the generic objects in `data`."""
     return frozenset(obj.name for obj in data.values(Thing))
@@ -41,7 +41,7 @@ def store_and_user(state: ProcessState) -> ProcessState:
     return User(state.id, state.who, state.outcomes) if isinstance(state, User) else IGNORED_STATE
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _project_member(member: Member) -> Member:
     """Project a member onto its committed and pending objects, without revisions."""
     items = frozenset(Item(obj.key, obj, 0) for obj in member.data.values(Thing))

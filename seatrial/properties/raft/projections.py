@@ -4,10 +4,9 @@ A property selects one with ``projection=``. All other fields are reset to their
 evaluates the property only once for states with equal projections.
 """
 
-from functools import lru_cache
-
 from seatrial.core.property import PROJECTION_CACHE_SIZE
 from seatrial.model.raft.state import Durable, History, Log, Role, Server, ServerId, Volatile
+from seatrial.support._caches import state_cache
 
 FOLLOWING = Volatile()
 LEADING = Volatile(role=Role.LEADER)
@@ -54,7 +53,7 @@ def vote(server: Server) -> Server:
     return _projected(server.id, server.durable.current_term, voted_for=server.durable.voted_for)
 
 
-@lru_cache(PROJECTION_CACHE_SIZE, typed=True)
+@state_cache(PROJECTION_CACHE_SIZE, typed=True)
 def _projected(
     server: ServerId,
     term: int = 0,

@@ -4,13 +4,13 @@ A deleted key leaves a tombstone, so that watches report the deletion. Compactio
 """
 
 from collections.abc import Callable, Iterable
-from functools import lru_cache
 from typing import Any, TypeVar
 
 from attrs import frozen
 
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.objects import Key, Pod, Value, describe_deletion
+from seatrial.support._caches import state_cache
 from seatrial.support.text import joined, say
 
 V = TypeVar("V")
@@ -60,7 +60,7 @@ class Data:
         return say("revision {}: {}", self.revision, items or "empty")
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
     revision = data.revision + 1
     if isinstance(value, Pod) and not value.uid:
@@ -75,7 +75,7 @@ def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
     return tuple([value for _, value in sorted(found, key=lambda pair: pair[0])])
 
 
-_memoized_values: Callable[..., tuple[Any, ...]] = lru_cache(CACHE_SIZE)(values_in)
+_memoized_values: Callable[..., tuple[Any, ...]] = state_cache(CACHE_SIZE)(values_in)
 
 
 def data_of(values: Iterable[Value]) -> Data:
@@ -86,6 +86,6 @@ def data_of(values: Iterable[Value]) -> Data:
     return data
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _by_key(data: Data) -> dict[Key, Item]:
     return {item.key: item for item in data.items if item.value is not None}

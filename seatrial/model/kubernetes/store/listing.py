@@ -4,7 +4,6 @@ Omitting the rest keeps the state space small.
 """
 
 from collections.abc import Callable
-from functools import lru_cache
 from typing import Any
 
 from seatrial.core.process import replace
@@ -25,6 +24,7 @@ from seatrial.model.kubernetes.api.objects import (
 )
 from seatrial.model.kubernetes.api.requests import Listing
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.support._caches import state_cache
 
 VERSIONED_KINDS = (Lease, Endpoints)
 """Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""
@@ -52,12 +52,12 @@ def listing_for(
     return Listing(items, session, is_cached, revision)
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _visible_items(role: Role, node: NodeName | None, data: Data) -> frozenset[Item]:
     return frozenset([visible for item in data.items if (visible := _visible_item(role, node, item))])
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _visible_item(role: Role, node: NodeName | None, item: Item) -> Item | None:
     value = _project(role, node, item.value)
     if value is None:

@@ -1,7 +1,7 @@
 """The Raft servers of a whole cluster, which have etcd's rules with PreVote, CheckQuorum and membership."""
 
 from collections.abc import Collection, Sequence
-from functools import cached_property, lru_cache
+from functools import cached_property
 
 from attrs import frozen
 
@@ -21,6 +21,7 @@ from seatrial.model.raft.state import (
     adopted_configuration,
     term_at,
 )
+from seatrial.support._caches import state_cache
 
 FEATURES = frozenset({Feature.ETCD, Feature.PRE_VOTE, Feature.CHECK_QUORUM, Feature.SINGLE_CHANGE})
 
@@ -66,7 +67,7 @@ class Group:
         return [server if server.id in founders else replace(server, volatile=None) for server in servers]
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def status_of(group: Group, server: Server) -> Status:
     """Return the status of a running server."""
     log = server.durable.log
@@ -87,7 +88,7 @@ def status_of(group: Group, server: Server) -> Status:
     )
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _with_status(survey: Survey, status: Status) -> Survey:
     return Survey(survey.question, survey.network, (*survey.statuses, status))
 

@@ -1,7 +1,6 @@
 """The properties of a whole cluster."""
 
 from collections.abc import Callable
-from functools import lru_cache
 
 from attrs import evolve
 
@@ -22,6 +21,7 @@ from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.store import CACHE_SIZE, IGNORED_STATE, objects_in
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
+from seatrial.support._caches import state_cache
 from seatrial.support.text import say
 
 States = tuple[ProcessState, ...]
@@ -42,8 +42,8 @@ def writes_need_a_link(etcd: ReplicatedStore) -> PropertyResult:
     )
 
 
-_member = lru_cache(CACHE_SIZE)(Member)
-_store = lru_cache(CACHE_SIZE)(ReplicatedStore)
+_member = state_cache(CACHE_SIZE)(Member)
+_store = state_cache(CACHE_SIZE)(ReplicatedStore)
 """Few steps change a projection, and a shared object is cheaper to hash and to compare."""
 
 
@@ -103,7 +103,7 @@ def _store_in(states: States) -> ReplicatedStore:
     return next(state for state in states if isinstance(state, ReplicatedStore))
 
 
-@lru_cache(CACHE_SIZE)
+@state_cache(CACHE_SIZE)
 def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
     """Return one member with only the objects of a kind, without revisions."""
     items = frozenset(Item(item.key, item.value, 0) for item in data.items if isinstance(item.value, kind))
