@@ -7,7 +7,7 @@ The *statistics* of a `Fuzz` test are the dictionary that `Coverage.statistics` 
 from collections.abc import Iterable, Iterator, KeysView, Mapping, Sequence
 from math import inf
 from textwrap import wrap
-from typing import Any, TypedDict
+from typing import Any, NotRequired, TypedDict
 from weakref import WeakKeyDictionary
 
 from seatrial.support.text import plural
@@ -31,6 +31,8 @@ class Row(TypedDict):
     """A test's row in the summary table. It is a dictionary, since pytest-xdist sends only built-in types.
 
     Attributes:
+        steps: All steps, including those of recoveries and sampled searches.
+        sequences: The number of distinct failure sequences, and the number of faults.
         situations: The number of witnesses that were reached, and the number of all witnesses.
         gaps: The witnesses, action kinds and goals that no run has covered.
         faults_off: The faults that the test's settings allowed in no run.
@@ -43,6 +45,7 @@ class Row(TypedDict):
     gaps: list[str]
     faults_off: list[str]
     notes: list[str]
+    sequences: NotRequired[list[int]]
 
 
 ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
@@ -51,7 +54,7 @@ ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
 
 def row_of(stats: Statistics) -> Row:
     """Return the row for the statistics of a `Fuzz` test."""
-    series = [stats, *(stats[key] for key in ("wide", "steered") if key in stats)]
+    series = [stats, *(stats[key] for key in ("wide", "steered", "sequences") if key in stats)]
     notes = [
         *_describe_recoveries([stats]),
         *filter(None, [stats.get("mutated rule")]),
@@ -60,18 +63,22 @@ def row_of(stats: Statistics) -> Row:
     if stats.get("inconclusive"):
         notes.append(_count_recoveries([stats]))
     unchecked = () if stats.get("recoveries") else stats.get("not checked", ())
-    return Row(
+    descriptions = stats.get("descriptions", {})
+    row = Row(
         runs=_total(series, "runs"),
-        steps=_total(series, "steps"),
+        steps=stats.get("all steps", _total(series, "steps")),
         situations=[len(stats["reached"]), len(stats["reached"]) + len(stats["not reached"])],
         gaps=[
             *(f"goal {name}" for name in unchecked),
             *stats["not reached"],
-            *(f"action {kind}" for kind in stats["never taken"]),
+            *(descriptions.get(kind) or f"action {kind}" for kind in stats["never taken"]),
         ],
         faults_off=list(stats.get("faults off", ())),
         notes=notes,
     )
+    if "sequences" in stats:
+        row["sequences"] = [stats["sequences"]["distinct"], stats["sequences"]["faults"]]
+    return row
 
 
 def name_of(test: str) -> str:
@@ -81,9 +88,15 @@ def name_of(test: str) -> str:
     return f"{name}{bracket}{parameters}"
 
 
+def without_gaps(row: Row) -> Row:
+    """Return the row of a test that has found a bug. It has stopped early, so its gaps say nothing."""
+    return {**row, "gaps": [], "faults_off": []}
+
+
 def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
     """Yield the lines of the summary table: a heading, and a line for each test's name and row."""
-    cells = [("test", "runs", "steps", "situations", "not covered")]
+    optional = ["failure sequences", "faults"] if any("sequences" in row for _, row in rows) else []
+    cells = [["test", "runs", *optional, "steps", "situations", "not covered"]]
     for name, row in rows:
         reached, total = row["situations"]
         gaps = [*dict.fromkeys([*row["gaps"], *(f"fault {name} (off)" for name in row["faults_off"])])]
@@ -92,9 +105,9 @@ def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
             named = "everything"
         elif len(gaps) > MAX_GAPS:
             named += f" and {len(gaps) - MAX_GAPS} more"
-        cells.append(
-            (name, f"{row['runs']:,}", f"{row['steps']:,}", f"{reached} of {total}" if total else "", named)
-        )
+        counts = [f"{count:,}" for count in row.get("sequences", ())] or [""] * len(optional)
+        situations = f"{reached} of {total}" if total else ""
+        cells.append([name, f"{row['runs']:,}", *counts, f"{row['steps']:,}", situations, named])
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
     for name, *numbers, named in cells:
         aligned = (number.rjust(width) for number, width in zip(numbers, widths[1:], strict=False))
@@ -139,9 +152,7 @@ def summary(fuzzed: Iterable[Statistics]) -> Iterable[str]:
     for stats in fuzzed:
         by_scenario.setdefault(stats["scenario"], []).append(stats)
     for scenario, group in by_scenario.items():
-        runs = _total(group, "runs")
-        steps = _total(group, "steps")
-        parts = [f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"]
+        parts = [*_describe_counts(scenario, group)]
         parts += _describe_sizes(group)
         lists = {
             "own properties": list(_names(group, "own properties")),
@@ -149,6 +160,8 @@ def summary(fuzzed: Iterable[Statistics]) -> Iterable[str]:
             "not reached": sorted(_names(group, "not reached") - _names(group, "reached")),
             "never taken": sorted(_names(group, "never taken") - _names(group, "taken")),
         }
+        if all(stats.get("violated") for stats in group):  # they have stopped early, and so missed much
+            lists |= {label: _abridged(lists[label]) for label in ("not reached", "never taken")}
         parts += [f"{label}: {', '.join(names)}" for label, names in lists.items() if names]
         if _total(group, "recoveries"):
             parts.append(_count_recoveries(group))
@@ -156,6 +169,21 @@ def summary(fuzzed: Iterable[Statistics]) -> Iterable[str]:
             parts.append(f"not checked without recovery_steps: {', '.join(unchecked)}")
         yield "; ".join(parts)
         yield from (f"  {line}" for line in _describe_scope(group))
+
+
+def _abridged(names: list[str]) -> list[str]:
+    return names if len(names) <= MAX_GAPS else [f"{len(names)} before the failure"]
+
+
+def _describe_counts(scenario: str, group: Group) -> Iterator[str]:
+    """Yield the phrase that begins a scenario's line, and those that count its failure sequences."""
+    series = [stats["sequences"] for stats in group if "sequences" in stats]
+    runs = _total(group, "runs") + _total(series, "runs")
+    steps = _total(group, "all steps" if series else "steps")  # otherwise later lines count the rest
+    yield f"{scenario}: {plural(runs, 'run')}, {plural(steps, 'step')}"
+    if series:
+        yield f"failure sequences: {_total(series, 'distinct'):,}"
+        yield f"faults: {_total(series, 'faults'):,}"
 
 
 def _total(group: Group, key: str) -> int:
@@ -207,7 +235,8 @@ def _describe_recoveries(group: Group) -> Iterator[str]:
     for finding in filter(None, (stats.get("sampled", {}).get("finding") for stats in group)):
         yield f"a sampled search found a {finding['kind']}: {finding['property']}"
     if unchecked := _names(goals, "never_owed") - _names(goals, "met") - _names(goals, "triggered") - failed:
-        yield f"recovery goals that were never checked: {', '.join(sorted(unchecked))}"
+        names = _abridged(sorted(unchecked)) if failed else sorted(unchecked)
+        yield f"recovery goals that were never checked: {', '.join(names)}"
     if violated := _names(goals, "violated_beyond_bounds") - failed:
         yield f"violated only in recoveries beyond the bounds: {', '.join(sorted(violated))}"
     if group[0].get("allows outages") and not failed:

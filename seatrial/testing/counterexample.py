@@ -16,10 +16,12 @@ from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.scripting._story import story_of
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
 from seatrial.core.errors import WrongUsage
+from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.render.lines import fitting_failure
 from seatrial.render.text.further import format_bounds, labelled
@@ -28,7 +30,7 @@ from seatrial.render.text.trace import render_trace
 from seatrial.support.atomic import write_file
 from seatrial.support.printable import printable
 from seatrial.support.resources import defer_sigint
-from seatrial.support.shrinking import until_interrupted
+from seatrial.support.shrinking import begin_attempt, until_interrupted
 from seatrial.testing.models import Model, Models
 from seatrial.testing.shrink_size import Failure, shrink_run, shrink_size
 from seatrial.testing.sizes import Size, describe
@@ -43,6 +45,7 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     # With the setting print_blob, Hypothesis's notes have a decorator that is worth keeping.
     blobs = re.findall(r"@reproduce_failure\(.*\)", "\n".join(getattr(failure, "__notes__", ())))
     repetition = "".join(f"To repeat only this example, put this above the class: {blob}\n" for blob in blobs)
+    as_found = failure.violation.actions
     shrink_run(model, failure)
     found = model.size
     model, smallest = shrink_size(models, model, failure, tried)
@@ -58,6 +61,16 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
     with until_interrupted(), defer_sigint(), fitting_failure():
         notes.append(repetition + _describe_run(model, failure, Path(models.fuzz.traces)))
     failure.__notes__ = [*map(printable, notes)]
+    # The shortest run is often a race, whereas the one that was found had time to settle.
+    _begin_with_story(failure, case, [failure.violation.actions, as_found])
+
+
+def _begin_with_story(failure: Failure, case: Case, runs: Sequence[Sequence[Action]]) -> None:
+    """Put the lines for `Cluster` before a failure's other notes, if its scenario has incidents."""
+    with until_interrupted():
+        begin_attempt(len(failure.violation.actions))
+        if story := story_of(case, failure.violation.property, runs):
+            failure.__notes__.insert(0, printable(story))
 
 
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:
@@ -70,6 +83,7 @@ def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None
         run = render_unmet(finding) if trace is None else _attach_trace(case, failure, trace, directory)
     where = f" of {case.name}, which the mutant selected" if case.origin and case.origin.asked else ""
     failure.__notes__ = [f"Found by a sampled search{where}, with {bounds}", printable(run)]
+    _begin_with_story(failure, case, [finding.violation.actions])
 
 
 def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
@@ -79,6 +93,8 @@ def _describe_run(model: Model, failure: Failure, directory: Path) -> str:
     if isinstance(failure, Violated):
         return _attach_trace(case, failure, case.trace_of(violation), directory)
     unmet = failure.unmet
+    if unmet.case and unmet.trace:
+        return _attach_trace(unmet.case, failure, unmet.trace, directory)
     if (
         model.recovery
         and unmet.kind is not FindingKind.LIVENESS

@@ -62,6 +62,7 @@ class Coverage:
         first: The runs with the default bounds.
         wide: The runs with wide bounds.
         steered: The runs that were steered by a reduced search.
+        sequences: The sequences of incidents.
         samples: The results of the sampled searches, which try other sizes.
         sampled_scenarios: The names of the scenarios that those searches ran.
         survivor: The calls of the mutated rule, if all runs passed.
@@ -75,6 +76,7 @@ class Coverage:
         self.first = Series()
         self.wide = Series()
         self.steered = Series()
+        self.sequences = Series()
         self.samples: Samples | None = None
         self.sampled_scenarios: list[str] = []
         self.survivor: RuleCalls | None = None
@@ -86,11 +88,15 @@ class Coverage:
         self._kinds: set[str] = set()
         self._goals: dict[str, set[str]] = {}
         self._violated: set[str] = set()
+        self._distinct: set[int] = set()
+        self._faults = 0
+        self._steps = 0
+        self._descriptions: dict[str, str] = {}
 
     @property
     def sizes(self) -> Counter[Size]:
         """The number of runs in all series, for each combination of drawn parameters."""
-        return self.first.sizes + self.wide.sizes + self.steered.sizes
+        return self.first.sizes + self.wide.sizes + self.steered.sizes + self.sequences.sizes
 
     def progress(self, series: Series, planned: int) -> str:
         """Return a progress text, such as ``run 3 of 16 (wide bounds), 900 steps``.
@@ -101,8 +107,8 @@ class Coverage:
         done = series.sizes.total()
         # Stored examples and those that Hypothesis abandons are extra, so a series can exceed its plan.
         runs = f"run {done:,} of {planned:,}" if done <= planned else plural(self.sizes.total(), "run")
-        stage = "" if series is self.first else " (wide bounds)"
-        return f"{runs}{stage}, {plural(self._taken.total(), 'step')}"
+        stage = " (wide bounds)" if series in (self.wide, self.steered) else ""
+        return f"{runs}{stage}, {plural(self._steps, 'step')}"
 
     def add(self, model: Model, run: Run, series: Series) -> None:
         """Record the coverage of a finished run, and add it to the totals of its series."""
@@ -112,7 +118,12 @@ class Coverage:
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
+            self._descriptions |= {kind.name: str(kind.description) for kind in case.system.kinds}
         series.add(model, run)
+        self._steps += run.taken.total() + run.other_steps
+        self._faults += sum(run.taken[kind.name] for kind in case.system.kinds if kind.fault)
+        if run.incidents:
+            self._distinct.add(hash(run.incidents))
         self._reached |= run.witnesses
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
@@ -198,6 +209,9 @@ class Coverage:
                 f"no run reached {listed(missed)}{when}; fuzz for longer, or raise the scenario's bounds"
             )
 
+    def _sequence_statistics(self) -> dict[str, Json]:
+        return {**self.sequences.statistics(), "distinct": len(self._distinct), "faults": self._faults}
+
     def statistics(self) -> Mapping[str, Json] | None:
         """Return the coverage as JSON values, for ``Fuzz.fuzzed``, or None if no model was built."""
         models = self._models
@@ -221,6 +235,7 @@ class Coverage:
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,
             "steered": self.steered.statistics() if self.steered.sizes else None,
+            "sequences": self._sequence_statistics() if self.sequences.sizes else None,
             "sampled": without_templates(self.samples.as_json()) if self.samples else None,
             "also sampled": [other for other in self.sampled_scenarios if other != case.name],
             "faults off": [
@@ -233,13 +248,17 @@ class Coverage:
             "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
             "notes": without_templates(texts_of(select(self.notes, Output.SUMMARY, CAVEATS))),
         }
+        never_taken = sorted(self._kinds - self._optional - self._taken.keys())
+        sampled_steps = sum(search.steps for search in self.samples.searches) if self.samples else 0
         return {
             "scenario": name,
             **self.first.statistics(),
             "reached": sorted(self._reached),
             "not reached": sorted(self._witnesses - self._reached),
             "taken": sorted(self._taken),
-            "never taken": sorted(self._kinds - self._optional - self._taken.keys()),
+            "never taken": never_taken,
+            "descriptions": {kind: self._descriptions[kind] for kind in never_taken},
+            "all steps": self._steps + sampled_steps,
             "not checked": []
             if models.fuzz.recovery_steps
             else [*dict.fromkeys(prop.name for prop in case.liveness)],

@@ -12,12 +12,15 @@ of examples, each as a Hypothesis state machine of its own. A default test of ``
 3. 20 examples that a search steers to deep states;
 4. 100 examples with the default bounds.
 
+A default test of a whole cluster runs 100 sequences of incidents instead, and then one example like those of
+the last series.
+
 The search for rare states, the check for vacuity and the sampled searches follow. The first failure ends the
 test.
 
 Hypothesis deletes a stored example once it passes, and the same example means another run in another series.
-The default, wide and steered series must therefore each have their own database key. The keys must not change
-between releases, or users would lose their stored failures.
+Each series must therefore have its own database key. The keys must not change between releases, or users
+would lose their stored failures.
 """
 
 import sys
@@ -40,6 +43,7 @@ from hypothesis.strategies import SearchStrategy
 
 from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
+from seatrial.checker.fuzzing._incident_machine import IncidentMachine
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
@@ -62,6 +66,8 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action
+from seatrial.support._caches import clear_state_caches
+from seatrial.support._frames import call_with_roomy_stack
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
@@ -129,6 +135,19 @@ DEFAULT_SECONDS = 60
 
 PRELUDE = 3
 """The number of examples with the default bounds that precede the wide and steered ones."""
+
+SEQUENCES = 100
+"""The number of sequences of incidents, unless the user has chosen ``max_examples``."""
+
+SINGLE_RUN_SHARE = 0.6
+"""The length of the one example that follows those sequences, as a share of ``stateful_step_count``."""
+
+STEPS_PER_INCIDENT = 10
+MAX_INCIDENTS = 1_000
+"""A sequence draws an incident for every ten of ``stateful_step_count``, so five by default."""
+
+SEQUENCES_PER_DRAW = 10
+"""The sequences in an example that draws parameters. Building a model takes as long as that many."""
 
 MIN_RULES = 2
 """Hypothesis counts ``start`` as a rule, so an example with fewer would take no step."""
@@ -214,7 +233,7 @@ class Fuzz(FuzzTest):
         """Check that no generated run violates a property."""
         __tracebackhide__ = True
         with collecting_rarely():
-            _fuzz(self, TIME_BUDGET.get())
+            call_with_roomy_stack(partial(_fuzz, self, TIME_BUDGET.get()))
 
 
 SETTINGS = tuple(Fuzz.__annotations__)
@@ -307,6 +326,7 @@ class _Runner:
             type(self._test).fuzzed = self._coverage.statistics()
             models.release()
             wide.release()
+            clear_state_caches()
         self._coverage.assert_reached()
         self._coverage.conclude(is_strict=is_strict)
 
@@ -330,6 +350,8 @@ class _Runner:
         generates = self._generates(settings)
         steers = can_steer and count >= MIN_STEERED and generates
         is_wide_last = is_timed or not steers  # with a time budget, it takes all the time that is left
+        if generates:
+            self._run_sequences()
         if steers:
             self._run_prelude()
         if not is_wide_last:
@@ -344,8 +366,33 @@ class _Runner:
             self._run_wide_series(wide)
         if can_steer and not generates:  # last, because it would misread the blob of another series
             self._replay_steered_series(wide)
+        if not generates:
+            self._run_sequences()
         if self._no_example and (isinstance(self._no_example, DidNotReproduce) or not self._coverage.sizes):
             raise self._no_example
+
+    def _run_sequences(self) -> None:
+        """Run the sequences of incidents, if the scenario has them."""
+        __tracebackhide__ = True
+        models = self._models
+        model = models.current
+        if not (model.target.sequences if model else models.sizes.scenario.failure_model()):
+            return
+        settings = self._settings
+        count = settings.max_examples if self._has_chosen_length() else SEQUENCES
+        length = min(ceil(settings.stateful_step_count / STEPS_PER_INCIDENT), MAX_INCIDENTS)
+        per_example = 1 if models.sizes.strategy is None else min(count, SEQUENCES_PER_DRAW)
+        settings = Settings(
+            settings, max_examples=ceil(count / per_example), stateful_step_count=length * per_example + 1
+        )
+        self._series = self._coverage.sequences
+        self._planned = count if self._seconds == inf else 0
+        members = {"lengths": st.integers(1, MAX_INCIDENTS)}
+        fixed = {"lengths": st.integers(length, length)}
+        with suppress(Unsatisfiable):  # no drawn size has incidents
+            self._run_machine(
+                models, IncidentMachine, f"{self._name}.sequences", members, settings, fixed=fixed
+            )
 
     def _replay_steered_series(self, wide: Models) -> None:
         """Replay the steered examples that a longer test may have stored."""
@@ -422,15 +469,8 @@ class _Runner:
         """
         __tracebackhide__ = True
         self._planned = settings.max_examples if self._seconds == inf else 0
-        strategy = models.sizes.strategy
-        members: dict[str, object] = {
-            # Hypothesis derives a derandomized seed, and the keys of releases up to 0.7, from this.
-            "__signature__": Signature(return_annotation=None),
-            "sizes": st.none() if strategy is None else strategy,
-            "select": staticmethod(models.draw),
-            "on_run_end": staticmethod(partial(self._on_run_end, models)),
-        }
-        base = Machine if strategy is None and not models.is_wide else DrawingMachine
+        members: dict[str, object] = {}
+        base = Machine if models.sizes.strategy is None and not models.is_wide else DrawingMachine
         name = f"{self._name}.wide" if models.is_wide else self._name
         self._series = self._coverage.wide if models.is_wide else self._coverage.first
         if effort:
@@ -440,12 +480,39 @@ class _Runner:
             self._series = self._coverage.steered
             members["efforts"] = st.integers(1, MAX_STATES)
             members["propose_runs"] = staticmethod(partial(_steered_runs, models, Guide(models.sizes.build)))
-        machine = type(name, (base,), members)
+        fixed = {"skips_simplest": True, "efforts": st.integers(effort, effort)}
+        self._run_machine(models, base, name, members, settings, fixed=fixed)
+
+    def _run_machine(
+        self,
+        models: Models,
+        base: type,
+        name: str,
+        members: Mapping[str, object],
+        settings: Settings,
+        *,
+        fixed: Mapping[str, object],
+    ) -> None:
+        """Run a subclass of a state machine with these `members`, whose examples are stored under `name`.
+
+        The members in `fixed` apply only to new examples. A range of one integer is stored in an example,
+        unlike `just`, so that it keeps its meaning under other settings.
+        """
+        __tracebackhide__ = True
+        strategy = models.sizes.strategy
+        common = {
+            # Hypothesis derives a derandomized seed, and the keys of releases up to 0.7, from this.
+            "__signature__": Signature(return_annotation=None),
+            "sizes": st.none() if strategy is None else strategy,
+            "select": staticmethod(models.draw),
+            "on_run_end": staticmethod(partial(self._on_run_end, models)),
+        }
+        machine = type(name, (base,), {**common, **members})
         settings = with_fixed_keys(settings, [series_key(name)])
         with self._explaining(models):
             try:
                 with suppress(OutOfTime, NoValidSize):
-                    self._run_examples(with_decorators(self._test, machine), settings, effort)
+                    self._run_examples(with_decorators(self._test, machine), settings, fixed)
             except (DidNotReproduce, SkipTest) as error:  # the stored example may be of another series
                 if self._generates(settings):
                     raise
@@ -458,7 +525,7 @@ class _Runner:
                 raise found[0] from None
             models.check_fitted()
 
-    def _run_examples(self, machine: Any, settings: Settings, effort: int) -> None:
+    def _run_examples(self, machine: Any, settings: Settings, fixed: Mapping[str, object]) -> None:
         """Replay the examples in Hypothesis's database, and then generate new ones.
 
         These are separate calls, because only the second may reject Hypothesis's simplest example. That
@@ -469,10 +536,23 @@ class _Runner:
             phases = set(settings.phases)
             with suppress(SkipTest, Unsatisfiable):  # no example is stored, or none is still valid
                 run_state_machine_as_test(machine, settings=Settings(settings, phases=phases & {Phase.reuse}))
-            machine.skips_simplest = True
-            machine.efforts = st.integers(effort, effort)  # unlike `just`, this is stored in an example
-            settings = Settings(settings, phases=phases - {Phase.reuse})
+            for name, value in fixed.items():
+                setattr(machine, name, value)
+            settings = Settings(self._shortened(settings), phases=phases - {Phase.reuse})
         run_state_machine_as_test(machine, settings=settings)
+
+    def _shortened(self, settings: Settings) -> Settings:
+        """Return the settings for new examples. After the default sequences, one short run is enough."""
+        coverage = self._coverage
+        if self._series is not coverage.first or not coverage.sequences.sizes or self._has_chosen_length():
+            return settings
+        self._planned = 1
+        rules = max(ceil(settings.stateful_step_count * SINGLE_RUN_SHARE), MIN_RULES)
+        return Settings(settings, max_examples=1, stateful_step_count=rules)
+
+    def _has_chosen_length(self) -> bool:
+        """Return whether the user has set a time budget or a number of examples."""
+        return self._seconds < inf or is_chosen(self._models.fuzz.settings or Settings())
 
     def _generates(self, settings: Settings) -> bool:
         """Return whether Hypothesis will generate new examples, rather than only replay given ones."""
@@ -497,7 +577,9 @@ class _Runner:
             self._has_wide_values[model.size] = bool(models.sizes.wide_values(model.size, model.case))
         if self._series.sizes.total() >= self._max_runs:
             raise OutOfTime
-        is_last_series = models.is_wide or not self._can_widen()
+        is_last_series = self._series is not self._coverage.sequences and (
+            models.is_wide or not self._can_widen()
+        )
         if clock.now() - self._started >= (self._seconds if is_last_series else self._seconds / 2):
             raise OutOfTime
 

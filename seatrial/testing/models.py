@@ -5,13 +5,16 @@ so only the most recently used models are kept.
 """
 
 from collections import Counter
+from collections.abc import Callable
 from typing import Any
 
 from attrs import frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.fuzzing._incidents import Sequences, settling_recovery
 from seatrial.checker.fuzzing.plan import check_weights, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
+from seatrial.checker.fuzzing.recovery_run import RecoveryRun
 from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
@@ -39,22 +42,29 @@ class Model:
         size: The drawn values.
         case: The scenario with those values, its mutant and its properties.
         target: The table of memoized steps, the weights and the recovery settings for the state machine.
+        sequences: The player of incidents, once an example has asked the target for it.
     """
 
     size: Size
     case: Case
     target: Target
+    sequences: list[Sequences]
 
     @property
     def recovery(self) -> RecoveryCheck | None:
         """The scenario's own recovery check, if it has one."""
         return self.target.recovery
 
+    @property
+    def scripted_runs(self) -> list[RecoveryRun]:
+        """The runs of its recoveries and incidents, each of which has a case and a table of its own."""
+        return [owner.run for owner in (self.recovery, *self.sequences) if owner is not None]
+
     def release(self) -> None:
         """Free the memoized steps."""
         self.target.table.clear()
-        if self.recovery is not None:
-            self.recovery.run.clear()
+        for run in self.scripted_runs:
+            run.clear()
 
 
 class Models:
@@ -131,6 +141,7 @@ class Models:
         recovery = recovery_check(case, steps, fuzz.never, disabled_kinds(fuzz.weights))
         # The length of a fair schedule suits only the default bounds.
         liveness = () if self.is_wide else case.liveness
+        built: list[Sequences] = []
         return Model(
             size,
             case,
@@ -141,8 +152,32 @@ class Models:
                 steps if liveness or recovery else 0,
                 case.start.violation if case.start else None,
                 recovery,
+                self._sequences_of(case, built, has_goals=recovery is not None),
             ),
+            built,
         )
+
+    def _sequences_of(
+        self, case: Case, built: list[Sequences], *, has_goals: bool
+    ) -> Callable[[], Sequences] | None:
+        """Return a function that builds a case's player of incidents once, and keeps it in `built`.
+
+        The result is None if the scenario has none, or if a weight of 0 rules out some work of settling.
+        """
+        recovery = settling_recovery(case)
+        disabled = disabled_kinds(self.fuzz.weights)
+        if recovery is None or not set(disabled).issubset(recovery.procedure.incidents):
+            return None
+
+        def sequences() -> Sequences:
+            if not built:
+                witnesses = [prop for prop in case.checked if prop.is_witness]
+                built.append(
+                    Sequences(case, self.fuzz.never if has_goals else recovery.goals, disabled, witnesses)
+                )
+            return built[0]
+
+        return sequences
 
     def _check_fits(self, case: Case) -> None:
         """Check that the names in ``never`` and ``reaches`` exist in a case. `build` checks the weights.
@@ -172,7 +207,7 @@ class Models:
 
     def _inspect_rule(self, model: Model) -> None:
         """Raise WrongUsage if a model's mutated rule was not pure, and otherwise update `rule_calls`."""
-        for case in (model.case, model.recovery.run.case) if model.recovery else (model.case,):
+        for case in (model.case, *(run.case for run in model.scripted_runs)):
             if case.rule_monitor is not None:
                 case.rule_monitor.check_determinism()
                 self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())

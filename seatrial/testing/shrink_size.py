@@ -39,11 +39,12 @@ Failure = Violated | NotRecovered
 
 
 def shrink_run(model: Model, failure: Failure) -> None:
-    """Remove steps from a failure's run, in place. A lasso is left alone, because it is already shrunk."""
+    """Remove steps from a failure's run, in place. A lasso or a sequence of incidents is shrunk already."""
     if (
         isinstance(failure, NotRecovered)
         and model.recovery
         and failure.unmet.kind is not FindingKind.LIVENESS
+        and not failure.unmet.is_verdict
     ):
         failure.unmet = model.recovery.shrink(failure.unmet)
         failure.args = (failure.unmet,)

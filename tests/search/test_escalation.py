@@ -11,6 +11,7 @@ from seatrial.checker._phases import modes
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing import _escalation
 from seatrial.checker.fuzzing._escalation import escalate
+from seatrial.checker.fuzzing._incidents import Sequences, Trial
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.whole import failure_model
@@ -52,12 +53,15 @@ def test_every_number_of_failures_up_to_the_budget_is_reached(budget):
 
 def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(monkeypatch):
     seen = set()
+    take = Sequences.take
 
-    def record(runs):
-        seen.add(tuple(down(runs._check.run.view)))
+    def record(sequences, step):
+        take(sequences, step)
+        if isinstance(step, Trial):
+            seen.add(tuple(down(sequences.run.view)))
 
-    monkeypatch.setattr(_escalation._Runs, "_check_goals", record)
-    monkeypatch.setattr(_escalation, "MIXTURES", ())
+    monkeypatch.setattr(Sequences, "take", record)
+    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
     assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0) is None
     assert {hosts for size in range(5) for hosts in combinations(HOSTS, size)} == seen
 

@@ -9,7 +9,8 @@ nothing. The layers are, from the bottom:
 4. `state_machine` lets Hypothesis choose the failures and their seeds. `walks` chooses them for ``simulate``.
 
 `_runs` makes random runs of a case and shrinks their violation, and `_sampling` runs a scenario's stories.
-`_escalation` spends every fault budget for the user's code.
+A system that can settle also gets sequences of incidents. `_incidents` plays and shrinks them, and
+`_random_incidents` chooses them for `_incident_machine`. `_escalation` spends every fault budget with them.
 `recovery` checks that a run can recover, and `rare_states` follows the runs of a model without messages.
 
 Every step is an ordinary action of the model, so a failing run is an ordinary trace. Hypothesis could shrink

@@ -39,6 +39,8 @@ class ScriptedExecution(ABC):
 
     explicit: frozenset[str] = frozenset()
     taken_by_hand: frozenset[int] = frozenset()  # indices into `actions`
+    actions_taken = 0
+    """The number of steps so far, including those that were undone or cleared."""
     _locals: tuple[tuple[Node, ...], tuple[Any, ...]] = (), ()
 
     def __init__(self, case: Case) -> None:
@@ -165,6 +167,7 @@ class ScriptedExecution(ABC):
         assert self._execution.history is not None
         self.actions.append(self._execution.history[0].action)
         self._snapshots.append(self._execution.snapshot())
+        self.actions_taken += 1
         self._raise_if_violated()
         return True
 

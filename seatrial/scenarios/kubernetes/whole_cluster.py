@@ -48,7 +48,7 @@ OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "a
 """The action kinds that need a mutant, or a fault at the right moment."""
 
 FUZZ_RUNS = 6
-"""Each run has up to 50 failures and ten recoveries, and takes seconds."""
+"""The long runs that a default test is worth. Each has up to 50 failures and ten recoveries."""
 
 MUTATION_TESTS = (
     evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),

@@ -10,5 +10,6 @@ a cluster whose etcd has no quorum owes no successful write, but owes one once t
 - `races` has the badly timed requests that the check tries on the way.
 - `coincidences` combines several faults in a cluster that has just started.
 - `_failovers` strikes each successor of a leader in turn.
+- `_story` writes the incidents of a failure in the verbs of `Cluster`.
 - `retry` lets a replay decide whether a recorded failure still occurs.
 """

@@ -7,9 +7,10 @@ Test requests and races are undone afterwards, so that they do not affect the re
 
 from collections.abc import Callable, Iterator, Sequence
 
+from seatrial.core._settling import SettlingProcedure
 from seatrial.core.parameter import MAX_SIZE, Values
 from seatrial.core.property import Property
-from seatrial.core.recovery import OutOfStepsError, Procedure, Recovery, Stall
+from seatrial.core.recovery import OutOfStepsError, Recovery, Stall
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.faults import Return
 from seatrial.model.kubernetes.spec import KUBECTL
@@ -20,6 +21,7 @@ from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succe
 from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
 from seatrial.scenarios.kubernetes.whole.recovery._failovers import Failovers
+from seatrial.scenarios.kubernetes.whole.recovery._story import OBSERVATIONS, call_of
 from seatrial.scenarios.kubernetes.whole.recovery.coincidences import FAULT_SCRIPTS, NEW_PODS, Coincidences
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.races import MAX_BURST
@@ -59,7 +61,23 @@ A cluster that never comes to rest reaches the limit on rounds much sooner.
 INTERVAL = 5
 """One random run in this many is followed by a recovery check, which takes as long as several runs."""
 
-OPERATIONS = ("submit", "scale", "delete", "force-delete", "pin", "change", "join", "backup", "restore")
+OPERATIONS = (
+    "submit",
+    "scale",
+    "delete",
+    "force-delete",
+    "pin",
+    "change",
+    "join",
+    "backup",
+    "restore",
+    "intrude",
+)
+
+INCIDENT_WEIGHTS = {"die": 3, "cut": 2}
+"""Lost hosts and partitions have the most targets and consequences, so random sequences prefer them."""
+
+RACES = ("read_from_new_leader", "delay_heartbeats", "delay_leaders", "scale_in_a_burst", "delete_by_force")
 
 
 def recovery_of(values: Values) -> Recovery:
@@ -73,7 +91,7 @@ def recovery_of(values: Values) -> Recovery:
         "pods": min(values["pods"] + 2 * most_replicas, MAX_POD_NAMES),
         "placements": 1,
     }
-    procedure = Procedure(
+    procedure = SettlingProcedure(
         recover=lambda attempt: _Recovery(attempt).recover(),
         parameters=larger,
         settle=lambda attempt: _Recovery(attempt).pause(),
@@ -83,6 +101,12 @@ def recovery_of(values: Values) -> Recovery:
         provoke=lambda attempt, fault_scripts: _Recovery(attempt).provoke(fault_scripts),
         probe=lambda attempt: _Recovery(attempt).probe(),
         failovers=lambda attempt: Failovers(attempt).series(),
+        races=RACES,
+        disturb=lambda attempt, scripts: _Recovery(attempt).disturb(scripts),
+        weights=INCIDENT_WEIGHTS,
+        write_kind="submit",
+        call_of=call_of,
+        observations=OBSERVATIONS,
     )
     goals = [
         goal for goal in GOALS if goal.name not in NEEDED_PARAMETERS or values[NEEDED_PARAMETERS[goal.name]]
@@ -98,7 +122,10 @@ class _Recovery(Coincidences):
         return self._judge(self._goals_of_fault_scripts(fault_scripts))
 
     def probe(self) -> Stall | None:
-        return self._judge(self._goals_after_settling())
+        return self._judge(self._goals_after_settling(tries_requests=not self._recovery.is_brief))
+
+    def disturb(self, scripts: Sequence[str]) -> Stall | None:
+        return self._judge(self._goals_of_disturbance(scripts))
 
     def _judge(self, due_goals: Iterator[Property]) -> Stall | None:
         """Evaluate each selected goal as it is yielded. Return the first failure, or None if all are met.
@@ -141,6 +168,19 @@ class _Recovery(Coincidences):
         self.pause()
         yield from self.coincide(fault_scripts)
         yield from self._goals_after_settling(tries_requests=False)
+
+    def _goals_of_disturbance(self, scripts: Sequence[str]) -> Iterator[Property]:
+        """Run some fault scripts, or else settle and run a race. Their effects stay."""
+        if not set(scripts).intersection(RACES):
+            self._recovery.begin(SETTLES)
+            self._prepare()
+            yield from self.coincide(scripts)
+            return
+        yield from self._goals_after_settling(tries_requests=False)
+        expected = Expectations(self.script.locals)
+        if expected.owes_writes and expected.has_scheduler and expected.has_controllers:
+            [race] = scripts
+            yield from getattr(self, race)(expected) or ()
 
     def _goals_of_races(
         self, race: Callable[[Expectations], Iterator[Property]], expected: Expectations

@@ -1,0 +1,121 @@
+"""The Hypothesis state machine whose examples are short sequences of incidents, such as crashes."""
+
+import sys
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from itertools import cycle, islice
+from random import Random
+from typing import Any, ClassVar
+
+from hypothesis import reject
+from hypothesis import strategies as st
+from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
+
+from seatrial.checker.fuzzing._incidents import SequenceError
+from seatrial.checker.fuzzing._random_incidents import OFFERED, RandomSequence
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.shrink import replayed
+from seatrial.checker.fuzzing.state_machine import SEEDS, Run, Target, failure_of
+from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.start import follow
+
+
+class IncidentMachine(RuleBasedStateMachine):
+    """A machine whose rule draws an incident that is possible now. A subclass sets the class attributes.
+
+    A seed decides the kind of each incident and the pause after it. Hypothesis's own choices repeat too often
+    for that, and would halve the number of distinct sequences.
+    """
+
+    sizes: ClassVar[st.SearchStrategy[Any]]
+    select: ClassVar[Callable[[Any], Target | None]]
+    on_run_end: ClassVar[Callable[[Run], None]]
+    """Called after each sequence."""
+    lengths: ClassVar[st.SearchStrategy[int]]
+    """The rules of one sequence, after which the example begins another. A stored example keeps its own."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.random = Random(0)  # noqa: S311  # not for secrets
+        self.sequence: RandomSequence | None = None
+
+    @initialize(seed=SEEDS, data=st.data())
+    def start(self, seed: bytes, data: st.DataObject) -> None:
+        """Draw the parameters, and let the system settle."""
+        self.target = type(self).select(data.draw(self.sizes, label="parameters")) or reject()
+        self.sequences = (self.target.sequences or reject())()
+        self.length = data.draw(self.lengths, label="length")
+        self.random.seed(seed)
+        self._begin()
+
+    @rule(seed=SEEDS, data=st.data())
+    def incident(self, seed: bytes, data: st.DataObject) -> None:
+        """A failure, a repair or a request occurs, and then some time passes, or none."""
+        if not self.rules_left:
+            self._end()
+            self._begin()
+        assert self.sequence is not None
+        self.rules_left -= 1
+        self.random.seed(seed + self.random.randbytes(8))
+        with self._shrinking():
+            offered = {str(step): step for step in self.sequence.offer()}
+            # If the size of a draw varied, Hypothesis would abandon a third of its examples halfway.
+            names = list(islice(cycle(offered), OFFERED))
+            self.sequence.take(offered[data.draw(st.sampled_from(names), label="incident")])
+
+    def teardown(self) -> None:
+        self._end()
+
+    def _begin(self) -> None:
+        target = self.target
+        self.rules_left: int = self.length
+        self.steps_before = self.sequences.run.actions_taken
+        has_scripts = target.recovery is not None
+        self.sequence = RandomSequence(self.sequences, self.random, target.weights, has_scripts=has_scripts)
+        if target.known is not None:
+            raise Violated(target.known)
+        with self._shrinking():
+            self.sequences.begin()
+
+    def _end(self) -> None:
+        """Finish the current sequence unless it has failed, and report it."""
+        sequence = self.sequence
+        if sequence is None:  # the example had no valid size, or has failed between two sequences
+            return
+        self.sequence = None
+        try:
+            if sys.exception() is None:
+                with self._shrinking():
+                    sequence.finish()
+        finally:
+            type(self).on_run_end(self._result())
+
+    def _result(self) -> Run:
+        sequences = self.sequences
+        self.target.table.inspector.evaluated |= sequences.evaluated
+        if self.target.recovery is not None:
+            self.target.recovery.judged |= sequences.judged
+            self.target.recovery.run.beyond_bounds |= sequences.run.beyond_bounds
+        actions = sequences.actions()
+        taken = Counter(action.kind for action in actions)
+        undone = max(0, sequences.run.actions_taken - self.steps_before - len(actions))
+        kinds = {kind.name for kind in sequences.kinds if kind.fault or kind.repair}
+        incidents = tuple(str(action) for action in actions if action.kind in kinds)
+        return Run(actions, frozenset(sequences.reached), taken, (), undone, incidents)
+
+    @contextmanager
+    def _shrinking(self) -> Iterator[None]:
+        """Turn the failure of a sequence into that of a test, after shrinking it."""
+        try:
+            yield
+        except SequenceError:
+            finding = self.sequences.shrunk_failure()
+            case = self.sequences.case
+            actions = finding.violation.actions
+            # Within the bounds, it is an ordinary violation, from which single actions can be removed too.
+            if finding.is_unsafe and follow(case.system, actions) == actions:
+                violation = replayed(case.system, Inspector(case.checked), actions)
+                if violation is not None:
+                    raise Violated(violation) from None
+            raise failure_of(finding) from None

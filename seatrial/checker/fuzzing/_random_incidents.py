@@ -1,0 +1,147 @@
+"""Choose the incidents and pauses of a random sequence.
+
+Uniform choices would rarely spend a budget, or leave several faults unrepaired. So each sequence first draws
+a style: a few kinds of incident or all, and its own rates of pauses, repairs and scripts (swarm testing). The
+rates were tuned on the known bugs of ``benchmarks/fuzz_sequences.py``. None affects soundness, but a change
+gives stored examples another meaning.
+"""
+
+from collections.abc import Mapping, Sequence
+from itertools import islice
+from random import Random
+
+from seatrial.checker.fuzzing._incidents import SETTLE, Pause, Script, Sequences, Step, Trial
+from seatrial.core.system import Action, ActionKind
+
+ALL_KINDS_RATE = 0.5
+MAX_KINDS = 3
+"""How often a sequence may use every kind of failure and request. Otherwise it has up to this many."""
+
+SETTLE_RATES = (0, 0.2, 0.4, 0.8)
+REPAIR_RATES = (0, 0.25, 0.5)
+RACE_RATES = (0, 0, 0.1)
+"""Each sequence draws one rate from each of these."""
+
+MAX_PAUSE = 60
+"""The most actions in a pause that ends before the system has settled. Their number is log-uniform."""
+
+WRITE_RATE = 0.2
+"""How often a fault strikes while a user's request is on its way."""
+
+SPREE_RATE = 0.05
+MAX_SPREE = 16
+"""How often incidents of one kind follow each other until their budget is spent, or there are this many."""
+
+OPENING_RATE = 0.55
+"""How often a sequence opens with a race or with fault scripts, each half of the time. Both need a healthy
+system, and cost little there, because their steps are memoized."""
+
+FAULT_SCRIPT_RATE = 0.55
+"""The chance that such an opening includes one particular fault script."""
+
+TRIAL_RATE = 0.1
+REPAIR_ALL_RATE = 0.3
+"""How often a sequence ends with a user's requests, and how often with the repair of all faults."""
+
+OFFERED = 2
+"""The number of possible incidents from which the caller chooses. Finding each costs a step of the model."""
+
+
+class RandomSequence:
+    """Extends the current sequence of `sequences`: call `offer` and `take` in turn, and then `finish`.
+
+    Args:
+        sequences: The player, after its `begin`.
+        random: The source of all choices but the caller's.
+        weights: By action kind, a factor for how likely it is.
+        has_scripts: Whether the scenario's races and fault scripts may run, which can exceed the bounds.
+    """
+
+    def __init__(
+        self, sequences: Sequences, random: Random, weights: Mapping[str, float], *, has_scripts: bool
+    ) -> None:
+        self._sequences = sequences
+        self._random = random
+        self._weights = weights
+        self._repairs = [kind for kind in sequences.kinds if kind.repair]
+        self._causes = self._shuffled([kind for kind in sequences.kinds if not kind.repair])
+        if random.random() >= ALL_KINDS_RATE:
+            del self._causes[random.randint(1, MAX_KINDS) :]
+        self._settle_rate = random.choice(SETTLE_RATES)
+        self._repair_rate = random.choice(REPAIR_RATES)
+        self._race_rate = random.choice(RACE_RATES) if has_scripts else 0
+        self._has_opening = has_scripts and random.random() < OPENING_RATE
+
+    def offer(self) -> Sequence[Step]:
+        """Return the incidents that could come next. If the budgets are spent, that is only a pause."""
+        random = self._random
+        procedure = self._sequences.procedure
+        is_opening = self._has_opening
+        self._has_opening = False
+        if is_opening and random.getrandbits(1):
+            names = tuple(name for name in procedure.fault_scripts if random.random() < FAULT_SCRIPT_RATE)
+            return [Script(names, random.getrandbits(32))]
+        if is_opening or random.random() < self._race_rate:
+            return [Script((random.choice(procedure.races),), random.getrandbits(32))]
+        if random.random() < self._repair_rate and (repairs := self._possible(self._repairs)):
+            return repairs
+        if random.random() < WRITE_RATE:
+            self._begin_write()
+        return self._possible(self._causes) or self._possible(self._repairs) or [SETTLE]
+
+    def take(self, step: Step) -> None:
+        """Take one of the steps from `offer`, and let some time pass, or none."""
+        self._take_and_pause(step)
+        if isinstance(step, Action) and self._random.random() < SPREE_RATE:
+            kinds = [kind for kind in self._sequences.kinds if kind.name == step.kind]
+            for _ in range(MAX_SPREE):
+                if not self._take_any(kinds):
+                    break
+
+    def finish(self) -> None:
+        """Check the goals with the remaining faults, and perhaps again after their repair."""
+        self._sequences.take(Trial() if self._random.random() < TRIAL_RATE else SETTLE)
+        if self._random.random() < REPAIR_ALL_RATE:
+            for _ in range(MAX_SPREE):
+                repairs = self._possible(self._repairs, count=1)
+                if not repairs:
+                    break
+                self._sequences.take(repairs[0])
+            self._sequences.take(SETTLE)
+
+    def _take_any(self, kinds: Sequence[ActionKind]) -> bool:
+        incidents = self._possible(kinds, count=1)
+        if incidents:
+            self._take_and_pause(incidents[0])
+        return bool(incidents)
+
+    def _take_and_pause(self, step: Step) -> None:
+        self._sequences.take(step)
+        draw = self._random.random()
+        if draw < self._settle_rate:
+            self._sequences.take(SETTLE)
+        elif draw < (1 + self._settle_rate) / 2:
+            self._sequences.take(Pause(round(MAX_PAUSE ** self._random.random())))
+
+    def _begin_write(self) -> None:
+        name = self._sequences.procedure.write_kind
+        for write in self._possible([kind for kind in self._sequences.kinds if kind.name == name], count=1):
+            self._sequences.take(write)
+            self._sequences.take(Pause(self._random.randint(1, 4)))
+
+    def _possible(self, kinds: Sequence[ActionKind], count: int = OFFERED) -> list[Action]:
+        """Return up to `count` possible incidents of one of some kinds, which is drawn by its weight."""
+        for kind in self._shuffled(kinds):
+            incidents = self._random.sample(kind.static, len(kind.static))
+            if possible := list(islice(self._sequences.possible(incidents), count)):
+                return possible
+        return []
+
+    def _shuffled(self, kinds: Sequence[ActionKind]) -> list[ActionKind]:
+        """Return some kinds in a random order, in which the heavier ones tend to come first."""
+        own = self._sequences.procedure.weights
+
+        def delay(kind: ActionKind) -> float:
+            return self._random.expovariate(own.get(kind.name, 1) * self._weights.get(kind.name, 1))
+
+        return sorted(kinds, key=delay)

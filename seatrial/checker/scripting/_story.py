@@ -1,0 +1,145 @@
+"""Write a failing run as a few lines for `Cluster`, and try whether they reproduce the failure."""
+
+import json
+from collections.abc import Iterator, Sequence
+from typing import Any
+
+from seatrial.checker.case import Case
+from seatrial.checker.fuzzing._incidents import settling_recovery
+from seatrial.checker.fuzzing.chunks import chunks_to_remove
+from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.scripting.cluster import Cluster
+from seatrial.core._settling import Call, SettlingProcedure
+from seatrial.core.errors import WrongUsage
+from seatrial.core.system import Action
+from seatrial.registry.local import PREFIX
+
+SETTLE = Call("settle")
+
+REPRODUCES = "These lines reproduce the failure in a test:"
+NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it. Its incidents are:"
+
+
+def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]]) -> str | None:
+    """Return a sentence and the lines of a failure's story, or None if the scenario cannot tell one.
+
+    Args:
+        case: The user's model.
+        failed: The name of the property or goal.
+        runs: Runs that fail it, from the case's initial state. The first is the one in the trace.
+    """
+    recovery = settling_recovery(case)
+    if recovery is None:
+        return None
+    assert isinstance(recovery.procedure, SettlingProcedure)
+    try:
+        teller = _Teller(case, recovery.procedure, failed)
+    except (WrongUsage, Violated):  # it fails at once, or is an invariant that needs the test's fixtures
+        return None
+    start = case.start.actions if case.start else ()
+    stories = [teller.calls_in([*start, *run]) for run in runs]
+    variants = (variant for story in stories for variant in _variants(story))
+    calls = next(filter(teller.reproduce, variants), None)
+    lines = teller.shortest(calls) if calls else teller.lines_of(stories[0])
+    return "\n    ".join([f"{REPRODUCES if calls else NEEDS_TRACE}\n", *lines])
+
+
+def _variants(calls: list[Call]) -> Iterator[list[Call]]:
+    """Yield a story with its own pauses, with one after each incident, and with none between them."""
+    incidents = [call for call in calls if call != SETTLE]
+    yield [*calls, SETTLE]
+    yield [SETTLE, *(call for incident in incidents for call in (incident, SETTLE))]
+    yield [SETTLE, *incidents, SETTLE]
+
+
+class _Teller:
+    """Tries stories on a new `Cluster` with the user's settings."""
+
+    def __init__(self, case: Case, procedure: SettlingProcedure, failed: str) -> None:
+        self._procedure = procedure
+        self._failed = failed
+        scenario = case.scenario
+        self._goal = next((goal for goal in scenario.settled_goals() if goal.name == failed), None)
+        defaults = scenario.with_defaults(scenario.complete({}))
+        keywords: dict[str, Any] = {
+            (item.label or item.name).replace("-", "_"): case.shown_parameters[item.name]
+            for item in scenario.parameters
+            if item.name in case.parameters and case.values[item.name] != defaults[item.name]
+        }
+        self._correct = Cluster(case.name, **keywords)
+        if case.mutant:
+            keywords["mutant"] = case.mutant
+        if sources := [prop.source for prop in case.checked if prop.name == failed and prop.source]:
+            # A plain name is imported again, as it is in a pasted line.
+            keywords["properties"] = [name if name.startswith(PREFIX) else str(name) for name in sources]
+        self._faulty = Cluster(case.name, **keywords)
+        named = (f"{name}={_literal(value)}" for name, value in keywords.items())
+        self._first_line = f"cluster = Cluster({', '.join([_literal(case.name), *named])})"
+
+    def calls_in(self, actions: Sequence[Action]) -> list[Call]:
+        """Return the verbs for the incidents of a run, with `SETTLE` wherever other actions occur."""
+        calls: list[Call] = []
+        for action in actions:
+            if action.kind in self._procedure.incidents:
+                calls.append(self._procedure.call_of(self._correct.view, action))
+            elif calls[-1:] != [SETTLE]:
+                calls.append(SETTLE)
+        return calls
+
+    def lines_of(self, calls: Sequence[Call]) -> list[str]:
+        lines = (f"cluster.{call.verb}({', '.join(map(_literal, call.arguments))})" for call in calls)
+        return [self._first_line, *lines]
+
+    def shortest(self, calls: list[Call]) -> list[str]:
+        """Return the lines of a story that reproduces the failure, without its needless calls."""
+        length = None
+        while length != len(calls):
+            length = len(calls)
+            for start, size in chunks_to_remove(calls.__len__):
+                if self.reproduce([*calls[:start], *calls[start + size :]]):
+                    del calls[start : start + size]
+        return self.reproduce(calls)
+
+    def reproduce(self, calls: Sequence[Call]) -> list[str]:
+        """Return the lines of a story if it fails in the same way, or else none.
+
+        For a goal, they end with an assertion that holds with the correct rules.
+        """
+        try:
+            faulty = _after(self._faulty, calls)
+            assertion = self._goal and self._assertion(faulty, _after(self._correct, calls))
+        except Violated as error:
+            return self.lines_of(calls) if error.violation.property == self._failed else []
+        except WrongUsage:  # a verb is not possible
+            return []
+        return [*self.lines_of(calls), assertion] if assertion else []
+
+    def _assertion(self, faulty: Cluster, correct: Cluster) -> str | None:
+        """Return a line that tells two clusters apart, if only the correct one meets the goal."""
+        assert self._goal is not None
+        if self._goal(correct._run.locals) or not self._goal(faulty._run.locals):  # noqa: SLF001  # no view has these
+            return None
+        for source in self._procedure.observations.get(self._failed, ()):
+            expected, found = (eval(source, {"cluster": cluster}) for cluster in (correct, faulty))  # noqa: S307  # the scenario's constant
+            if found != expected:
+                return f"assert {source} == {_literal(expected)}"
+        return None
+
+
+def _after(start: Cluster, calls: Sequence[Call]) -> Cluster:
+    cluster = start.copy()
+    for call in calls:
+        getattr(cluster, call.verb)(*call.arguments)
+    return cluster
+
+
+def _literal(value: Any) -> str:
+    """Return the source of a value. A mutant or property that cannot be imported gets its variable's name."""
+    if isinstance(value, list | tuple):
+        items = ", ".join(map(_literal, value))
+        return f"[{items}]" if isinstance(value, list) else f"({items})"
+    if not isinstance(value, str):
+        return repr(value)
+    if value.startswith(PREFIX):
+        return value.removeprefix(PREFIX).replace("-", "_")
+    return json.dumps(value, ensure_ascii=False)

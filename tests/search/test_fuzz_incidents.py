@@ -1,0 +1,355 @@
+"""`Fuzz` of a whole cluster runs sequences of incidents within its settings, and tells their stories."""
+
+import sys
+from inspect import signature
+from textwrap import dedent
+
+import pytest
+from hypothesis import Phase, seed, settings
+from hypothesis import strategies as st
+from hypothesis.database import InMemoryExampleDatabase
+from hypothesis.stateful import invariant, precondition
+
+from seatrial import CheckFailed, Cluster, Fuzz
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._incidents import Sequences, settling_recovery
+from seatrial.checker.scripting._story import NEEDS_TRACE, REPRODUCES
+from seatrial.checker.trace.replay import replay
+from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.support._frames import call_with_roomy_stack
+from seatrial.testing import fuzz as fuzz_module
+from seatrial.testing._default_runs import _Unchosen
+from seatrial.testing._summary import detail_lines, row_of, table_lines
+from seatrial.testing.time_budget import TIME_BUDGET
+
+STACKED = "kubernetes-stacked"
+SMALL = {"worker_nodes": 2, "replicas": 1}
+UNCHOSEN = settings(max_examples=_Unchosen(100), stateful_step_count=50, database=None)
+"""The settings of a user who has chosen none. Our own profiles have chosen a number of examples."""
+
+
+@pytest.fixture
+def only_sequences(monkeypatch):
+    """Leave out the other series and searches, so that the sequences get the credit for any finding."""
+    monkeypatch.setattr(fuzz_module._Runner, "_run_series", lambda *_: None)
+    monkeypatch.setattr(fuzz_module, "run_sampled_searches", lambda *_, **__: None)
+
+
+@pytest.fixture
+def make(tmp_path):
+    def make(examples=10, **members):
+        chosen = settings(max_examples=examples, database=None)
+        members = {"scenario": STACKED, "traces": tmp_path, "settings": chosen, **members}
+        return seed(0)(type("Trial", (Fuzz,), members))
+
+    return make
+
+
+def statistics_of(test):
+    test().test_keeps_its_properties()
+    return test.fuzzed
+
+
+def failure_of(test, match):
+    with pytest.raises(CheckFailed, match=match) as failure:
+        test().test_keeps_its_properties()
+    return failure.value
+
+
+def story_in(failure):
+    heading, _, lines = failure.__notes__[0].partition("\n\n")
+    return heading, dedent(lines)
+
+
+def run(lines):
+    exec(lines, {"Cluster": Cluster})  # noqa: S102  # as a user who pastes them
+
+
+def down(cluster):
+    return sum(not host.is_up for host in cluster.hosts)
+
+
+def fewer_down_than(count):
+    def few_are_down(cluster):
+        return down(cluster) < count
+
+    return few_are_down
+
+
+def a_pod_runs_or_few_are_down(cluster):
+    return bool(cluster.running) or down(cluster) < 2
+
+
+class KeepsLastEndpoint(Kubernetes):
+    def sync_proxy_rules(self, endpoints, backends):
+        return endpoints or backends
+
+
+class NeverEvicts(Kubernetes):
+    def may_evict(self, not_ready, nodes):
+        return False
+
+
+# Settings
+
+
+def test_a_default_test_has_a_hundred_sequences_and_one_run(make):
+    defaults = settings(UNCHOSEN, stateful_step_count=2)
+    statistics = statistics_of(make(settings=defaults, parameters=SMALL, recovery_steps=0))
+    assert 1 == statistics["runs"]
+    assert statistics["sequences"]["runs"] >= 100
+
+
+def test_chosen_examples_are_as_many_long_runs_as_before(make):
+    chosen = settings(max_examples=3, stateful_step_count=4, database=None)
+    statistics = statistics_of(make(settings=chosen, parameters=SMALL))
+    assert (3, 3) == (statistics["runs"], statistics["sequences"]["runs"])
+    assert statistics["all steps"] > statistics["steps"] + statistics["sequences"]["steps"]
+
+
+@pytest.mark.usefixtures("only_sequences")
+@pytest.mark.parametrize("budget", [1, 3, 6])
+def test_the_budget_of_host_failures_is_reached_and_kept(make, budget):
+    members = {"parameters": {"host_failures": budget, "cuts": 0}, "recovery_steps": 0}
+    failure = failure_of(make(200, properties=[fewer_down_than(budget)], **members), "few-are-down")
+    assert budget == len(failure.trace.actions)
+    assert statistics_of(make(15, properties=[fewer_down_than(budget + 1)], **members))
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_optional_faults_are_taken_unless_their_weight_is_zero(make):
+    parameters = {**SMALL, "stops": 2, "operations": 1, "disk_stalls": 1, "intrusions": 1}
+    taken = statistics_of(make(40, parameters=parameters, weights={"die": 0, "cut": 0}))["taken"]
+    assert {"stop", "resume", "scale", "disk-stalls", "intrude"} <= set(taken)
+    assert {"die", "cut"}.isdisjoint(taken)
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_a_heavy_kind_is_taken_more_often(make, monkeypatch):
+    kinds = []
+    take = Sequences.take
+
+    def record(sequences, step):
+        kinds.append(getattr(step, "kind", None))
+        take(sequences, step)
+
+    monkeypatch.setattr(Sequences, "take", record)
+    statistics_of(make(parameters=SMALL, weights={"cut-link": 100}, recovery_steps=0))
+    assert kinds.count("cut-link") > 2 * kinds.count("die")
+
+
+def test_a_test_that_rules_out_routine_work_has_no_sequences(make):
+    chosen = settings(max_examples=1, stateful_step_count=3, database=None)
+    assert "sequences" not in statistics_of(make(settings=chosen, weights={"list": 0}, recovery_steps=0))
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_sequences_continue_the_starting_run_and_its_story(make):
+    start = Cluster(STACKED, cuts=0, worker_nodes=2)
+    start.settle()
+    start.crash("w1")
+    failure = failure_of(make(40, start_from=start, properties=[a_pod_runs_or_few_are_down]), "a-pod-runs")
+    heading, lines = story_in(failure)
+    assert REPRODUCES == heading
+    assert "worker_nodes=2" in lines
+    with pytest.raises(CheckFailed, match="a-pod-runs"):
+        run(lines)
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_witnesses_count_only_within_the_bounds(make):
+    assert statistics_of(make(20, reaches=["leader-replaced"]))
+    failure_of(
+        make(parameters={"host_failures": 0}, reaches=["pod-evicted-after-failover"]), "no run reached"
+    )
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_an_invariant_that_applies_only_beyond_the_bounds_is_vacuous(make):
+    """The scripts create bare pods, which the test's own model cannot."""
+
+    @precondition(lambda self: any(pod.is_bare for pod in self.cluster.pods))
+    @invariant()
+    def bare_pods_have_names(self):
+        assert all(pod.name for pod in self.cluster.pods)
+
+    failure_of(make(15, bare_pods_have_names=bare_pods_have_names), "vacuous: no run evaluated bare-pods")
+
+
+@pytest.mark.usefixtures("only_sequences")
+def test_several_sequences_share_the_parameters_that_an_example_has_drawn(make):
+    statistics = statistics_of(make(20, parameters={"worker_nodes": st.integers(1, 9)}, recovery_steps=0))
+    assert statistics["sequences"]["runs"] >= 20
+    assert len(statistics["sizes"]["worker_nodes"]) <= 3
+
+
+def test_a_time_budget_is_shared_with_the_long_runs(make, monkeypatch):
+    """Each reading of this clock takes a second."""
+    monkeypatch.setattr(fuzz_module.clock, "now", iter(range(10**6)).__next__)
+    token = TIME_BUDGET.set(30)
+    try:
+        statistics = statistics_of(make(settings=settings(stateful_step_count=2, database=None)))
+    finally:
+        TIME_BUDGET.reset(token)
+    assert statistics["sequences"]["runs"] > 1
+    assert statistics["runs"] > 1
+
+
+def test_a_full_table_is_emptied_between_sequences(monkeypatch):
+    sequences = Sequences(make_case(STACKED, {}), ())
+    sequences.begin()
+    table = sequences.run._execution.table
+    monkeypatch.setattr("seatrial.checker.fuzzing.script.MAX_TABLE_SIZE", 10)
+    sequences.begin()
+    assert table is not sequences.run._execution.table
+
+
+# The database
+
+
+def stored_test(database, tmp_path, **options):
+    chosen = settings(settings.get_profile("default"), database=database, derandomize=False, **options)
+    members = {"scenario": STACKED, "traces": tmp_path, "settings": chosen, "__module__": "test_stored"}
+    return type("Stored", (Fuzz,), {**members, "properties": [fewer_down_than(1)]})
+
+
+def test_a_failing_sequence_has_its_own_key_and_is_replayed(tmp_path):
+    database = InMemoryExampleDatabase()
+    failure_of(stored_test(database, tmp_path), "few-are-down")
+    keys = {key for key, examples in database.data.items() if examples and len(key) == 48}
+    assert {fuzz_module.series_key("test_stored.Stored.sequences")} == keys
+    failure_of(stored_test(database, tmp_path, phases=[Phase.reuse]), "few-are-down")
+
+
+def test_stored_long_runs_are_replayed_at_their_full_length(make, monkeypatch):
+    """Release 0.8 stored runs of 50 rules, whereas a default test now generates a shorter one."""
+    calls = []
+    run_machine = fuzz_module.run_state_machine_as_test
+
+    def record(machine, settings):
+        if machine.__name__.endswith(".sequences"):
+            run_machine(machine, settings=settings)
+        else:
+            calls.append(
+                (Phase.reuse in settings.phases, settings.max_examples, settings.stateful_step_count)
+            )
+
+    monkeypatch.setattr(fuzz_module, "run_state_machine_as_test", record)
+    monkeypatch.setattr(fuzz_module, "SEQUENCES", 2)
+    statistics_of(make(settings=UNCHOSEN))
+    assert [(True, 6, 50), (False, 1, 30)] == calls
+
+
+# Stories
+
+
+@pytest.mark.parametrize("mutant", [KeepsLastEndpoint, NeverEvicts])
+def test_the_story_of_a_goal_fails_with_the_mutant_and_passes_without(make, mutant):
+    failure = failure_of(make(100, mutant=mutant), "converge|replicas-restored")
+    heading, lines = story_in(failure)
+    assert REPRODUCES == heading
+    assert len(lines.splitlines()) <= 10
+    with pytest.raises(AssertionError) as pasted:
+        run(lines)
+    assert type(pasted.value) is AssertionError
+    run(lines.replace(f', mutant="{__name__}:{mutant.__name__}"', ""))
+    assert failure.trace.finding == replay(failure.trace).finding
+
+
+class WithInvariant(Fuzz):
+    scenario = STACKED
+    parameters = {"zones": 3, "stops": 2}  # noqa: RUF012
+
+    @invariant()
+    def one_pod_terminates(self):
+        assert sum(pod.phase == "Terminating" for pod in self.cluster.pods) <= 1
+
+
+def test_the_story_of_an_invariant_violates_it(tmp_path, monkeypatch):
+    monkeypatch.setattr(WithInvariant, "traces", tmp_path)
+    monkeypatch.setattr(WithInvariant, "settings", settings(max_examples=100, derandomize=True))
+    heading, lines = story_in(failure_of(WithInvariant, "one-pod-terminates"))
+    assert REPRODUCES == heading
+    with pytest.raises(CheckFailed, match="one-pod-terminates"):
+        run(lines)
+
+
+def test_a_race_is_said_to_need_its_trace(make):
+    heading, _ = story_in(failure_of(make(100, mutant="requests-outlive-host"), "requests-die"))
+    assert NEEDS_TRACE == heading
+
+
+@pytest.mark.parametrize("scenario", [STACKED, "kubernetes-external"])
+def test_every_incident_of_the_model_has_verbs(scenario):
+    faults = [
+        "stops",
+        "operations",
+        "forced-deletions",
+        "member-changes",
+        "learners",
+        "restores",
+        "intrusions",
+    ]
+    faults += ["quota-alarms", "disk-stalls", "expired-certificates", "user-pods"]
+    parameters = {**dict.fromkeys(faults, 1), "zones": 3, "api-endpoint": "balancer", "containers": 2}
+    case = make_case(scenario, parameters)
+    procedure = settling_recovery(case).procedure
+    cluster = Cluster(scenario, zones=3)
+    verbs = set()
+    for kind in case.system.kinds:
+        for action in kind.static if kind.name in procedure.incidents else ():
+            call = procedure.call_of(cluster.view, action)
+            signature(getattr(cluster, call.verb)).bind(*call.arguments)
+            verbs.add(call.verb)
+    assert {
+        "crash",
+        "crash_zone",
+        "restart",
+        "isolate",
+        "cut",
+        "heal",
+        "stop",
+        "scale",
+        "write",
+        "take",
+    } <= verbs
+
+
+def test_each_observation_reads_a_cluster_and_belongs_to_a_goal():
+    cluster = Cluster(STACKED)
+    cluster.write()
+    cluster.settle()
+    recovery = settling_recovery(make_case(STACKED, {"restores": 1, "forced-deletions": 1}))
+    assert set(recovery.procedure.observations) <= set(recovery.goals)
+    for sources in recovery.procedure.observations.values():
+        assert all(eval(source, {"cluster": cluster}) for source in sources)  # noqa: S307
+
+
+# The summary
+
+
+def test_the_summary_counts_sequences_faults_and_all_steps(make):
+    statistics = statistics_of(make(settings=settings(max_examples=2, stateful_step_count=11, database=None)))
+    heading, row = table_lines([("Trial", row_of(statistics))])
+    assert heading.startswith("test   runs  failure sequences  faults")
+    counts = [statistics["sequences"]["distinct"], statistics["sequences"]["faults"], statistics["all steps"]]
+    assert [f"{count:,}" for count in counts] == row.split()[2:5]
+    assert all(counts)
+    assert not any(gap.startswith("action ") for gap in row_of(statistics)["gaps"])
+
+
+def test_the_missing_coverage_of_a_failed_test_is_only_counted(make):
+    test = make(properties=[fewer_down_than(1)])
+    failure_of(test, "few-are-down")
+    [line] = [line for line in detail_lines([test.fuzzed]) if "never taken:" in line]
+    assert f"never taken: {len(test.fuzzed['never taken'])} before the failure" == line.strip()
+
+
+def test_a_roomy_stack_passes_on_exceptions_and_keeps_the_recursion_limit():
+    def recurse():
+        recurse()
+
+    limit = sys.getrecursionlimit()
+    with pytest.raises(RecursionError):
+        call_with_roomy_stack(recurse)
+    assert limit == sys.getrecursionlimit()
