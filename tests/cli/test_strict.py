@@ -223,9 +223,13 @@ def no_bare_pods(cluster):
     return not any(pod.is_bare for pod in cluster.pods)
 
 
-def test_a_violation_in_a_recovery_beyond_the_bounds_fails_a_strict_check(monkeypatch):
+@pytest.fixture
+def few_runs(monkeypatch):
     monkeypatch.setattr(modes, "RUNS", 5)
     monkeypatch.setattr("seatrial.checker.fuzzing._escalation.escalate", lambda *_: None)
+
+
+def test_a_violation_in_a_recovery_beyond_the_bounds_fails_a_strict_check(few_runs):
     with pytest.raises(CheckFailed, match="A recovery beyond the bounds violates no-bare-pods") as failure:
         check("kubernetes-stacked", properties=[no_bare_pods], never=["replicas-restored"], strict=True)
     assert 12 == failure.value.report.exit_code
@@ -238,3 +242,14 @@ def test_the_work_of_a_check_does_not_depend_on_its_processes(monkeypatch):
     before = work_of(report)
     monkeypatch.setattr(type(report.case.system), "interned", ())
     assert before == work_of(report)
+
+
+def always_true(cluster):
+    return True
+
+
+def test_a_limit_on_the_interleavings_of_a_cluster_fails_a_strict_check(capsys, few_runs):
+    arguments = ["check", "kubernetes-stacked", "--add-property", f"{__name__}:always_true"]
+    result = run_in_process(capsys, *arguments, "--toleration", "60", "--max-states", "500", "--strict")
+    assert 20 == result.code
+    assert "the interleavings that a limit has left out" in result.out

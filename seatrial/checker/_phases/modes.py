@@ -34,7 +34,7 @@ from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._exposure import RUNS
-from seatrial.core._note import Note
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
@@ -207,11 +207,15 @@ def finish_level(question: Question, known: Known) -> Known:
         _step_settings(question).given, evolve(question.limits, depth=explored.depth), is_first=True
     )
     found = Searches(question, known.searches.listener).run_once(run.at_most(LEVEL_STATES))
-    if found.result.violated:
+    result = found.result
+    if result.violated:
         return known.with_report(found)
-    if found.result.interrupted:
+    if result.interrupted:
         raise KeyboardInterrupt
-    return known.with_report(evolve(report, explored=found.result))
+    known = known.with_report(evolve(report, explored=result))
+    if question.limits.requested(result.stop) or question.limits.reached(result.states, result.depth):
+        return known.with_notes(Note(NoteKind.UNFINISHED, say("the interleavings that a limit has left out")))
+    return known
 
 
 def require_enough_events(question: Question, known: Known) -> Known:
