@@ -3,7 +3,7 @@
 from collections import Counter
 from collections.abc import Mapping
 
-from seatrial.checker._finding import Samples
+from seatrial.checker._finding import Samples, recovery_notes
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -189,10 +189,7 @@ class Coverage:
     def conclude(self, *, is_strict: bool) -> None:
         """Warn of the notes of a test whose runs have passed. If it is strict, fail for those that count."""
         __tracebackhide__ = True
-        notes = list(self.notes)
-        if names := sorted(self._goals.get("violated_beyond_bounds", ())):
-            text = f"A recovery beyond the bounds violates {listed(names)}; raise the bounds to see the run."
-            notes.append(Note(NoteKind.VIOLATION, text))
+        notes = [*self.notes, *recovery_notes(self._goals.get("violated_beyond_bounds", ()))]
         if self.samples and self.samples.stop:
             notes.append(Note(NoteKind.UNFINISHED, f"{self.samples.stopped_by} ended the sampled runs"))
         if is_strict and (failures := [note for note in notes if note.kind in STRICT_CODES]):

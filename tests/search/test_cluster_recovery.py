@@ -7,7 +7,7 @@ import pytest
 from console import run_in_process
 from hypothesis import seed, settings
 
-from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
+from seatrial import CheckFailed, Cluster, Fuzz, ModelWarning, WrongUsage, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
@@ -189,7 +189,8 @@ def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
 
 
 def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_path):
-    text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
+    with pytest.warns(ModelWarning, match="A recovery beyond the bounds violates no-bare-pods"):
+        text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
     assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
     conditions = "quota-alarms, disk-stalls, expired-certificates"
     budgets = "stops, operations, forced-deletions, member-changes, restores"
