@@ -3,7 +3,18 @@
 import pytest
 from console import run_in_process
 
-from seatrial import CheckFailed, Cluster, ModelWarning, Process, System, check, may, require, scenario
+from seatrial import (
+    CheckFailed,
+    Cluster,
+    ModelWarning,
+    Process,
+    System,
+    WrongUsage,
+    check,
+    may,
+    require,
+    scenario,
+)
 
 
 class Till(Process):
@@ -137,3 +148,79 @@ def test_deepening_after_a_starting_run_is_not_ignored_silently():
     with pytest.warns(ModelWarning, match="deepen=True has no effect") as caught:
         check(crashing, start_from=Cluster(crashing), deepen=True)
     assert [__file__] == [warning.filename for warning in caught]
+
+
+class Issuer(Process):
+    last = 0
+
+    def issue(self, holder):
+        self.last += 1
+        holder.take(self.last)
+
+
+class Holder(Process):
+    issuer: Issuer
+    tickets = ()
+    asked = 0
+
+    @may
+    def ask(self):
+        require(self.asked < 2)
+        self.asked += 1
+        self.issuer.issue(self)
+
+    def take(self, ticket):
+        self.tickets += (ticket,)
+
+
+@scenario
+def fragile(crashes=0, losses=0):
+    """A crash makes the correct issuer repeat a ticket, but a lost message does not."""
+    return System(issuer=Issuer(), holder=Holder(), crashes=crashes, losses=losses)
+
+
+@fragile.always
+def tickets_differ(holder):
+    return len(set(holder.tickets)) == len(holder.tickets)
+
+
+@scenario
+def repeating(crashes=0, duplicates=0):
+    limits = {"holder.tickets": 3}
+    return System(issuer=Issuer(), holder=Holder(), crashes=crashes, duplicates=duplicates, limits=limits)
+
+
+@repeating.each_step
+def tickets_are_small(before: Issuer, after: Issuer):
+    return before.last <= after.last <= 10
+
+
+class ByTwo(Issuer):
+    def issue(self, holder):
+        self.last += 2
+        holder.take(self.last)
+
+
+class ByFive(Issuer):
+    def issue(self, holder):
+        self.last += 5
+        holder.take(self.last)
+
+
+def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tolerate(capsys):
+    check(fragile, crashes=1, violates=tickets_differ)
+    assert "even without the mutant" in " ".join(str(check(fragile, mutant=ByTwo)).split())
+    with pytest.raises(CheckFailed, match="is not violated"):
+        check(fragile, mutant=ByTwo, violates=tickets_differ)
+    assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
+
+
+def test_other_faults_still_grow_beside_one_that_the_model_does_not_tolerate():
+    check(repeating, crashes=1, violates=tickets_are_small)
+    report = check(repeating, mutant=ByFive, violates=tickets_are_small)
+    assert {"crashes": 0, "duplicates": 1} == report.case.parameters
+
+
+def test_the_name_of_the_option_for_a_time_limit_leads_to_the_keyword():
+    with pytest.raises(WrongUsage, match="pass seconds instead"):
+        check(crashing, time_limit=10)

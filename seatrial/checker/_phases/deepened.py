@@ -38,6 +38,9 @@ REFINING_STATES = 400_000
 REFINING_RUNS = 100
 """After a violation, default deepening makes one look-ahead with this many runs, and one search."""
 
+CONTROL_STATES = 20_000
+"""The least budget of the search that asks whether the correct model has a violation too."""
+
 LOOKAHEAD_RUNS = 500
 LOOKAHEAD_STEPS = 100
 """One batch of random look-ahead runs."""
@@ -166,12 +169,12 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
             if report.result.verdict is Verdict.INCOMPLETE:
                 break
             if not is_requested and _is_assumed(report):
-                text = say(
-                    "The bounds stopped growing, because larger ones violate {} even without the mutant.",
-                    [*map(Identifier, report.result.violated)],
-                )
-                notes += (Note(NoteKind.REMARK, text),)
+                notes += (_not_the_mutant(report),)
                 break
+            if not is_requested and frontier.is_python_model and _fails_without_mutant(searches, run, report):
+                notes = tuple(dict.fromkeys((*notes, _not_the_mutant(report))))
+                frontier.exclude(increments)
+                continue
             if report.result.verdict not in EXHAUSTED:
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
@@ -203,6 +206,27 @@ def _is_assumed(report: Report) -> bool:
 
     correct = case.rebuilt({}, mutant=None)
     return replayed(correct.system, Inspector(correct.checked), violation.actions) is not None
+
+
+def _fails_without_mutant(searches: Searches, run: SearchRun, report: Report) -> bool:
+    """Return whether the correct model has the report's violation too, as when it tolerates no crash.
+
+    A replay cannot tell, because the correct model may send other messages on its way there.
+    """
+    result = report.result
+    if result.verdict in EXHAUSTED:
+        return False
+    control = evolve(run, is_first=False, omits_mutant=True)
+    correct = searches.run_once(control.at_most(max(CONTROL_STATES, 2 * result.states))).result
+    return correct.verdict is result.verdict and set(result.violated) <= set(correct.violated)
+
+
+def _not_the_mutant(report: Report) -> Note:
+    text = say(
+        "The bounds stopped growing, because larger ones violate {} even without the mutant.",
+        [*map(Identifier, report.result.violated)],
+    )
+    return Note(NoteKind.REMARK, text)
 
 
 def _within(run: SearchRun, states: float) -> SearchRun:

@@ -50,11 +50,13 @@ class Frontier:
             for parameter in self.scenario.parameters
             if self._bounds_of.get(parameter.name) and (value := self.start.get(parameter.name)) is not None
         }
+        self.is_python_model = any(isinstance(parameter, Argument) for parameter in self.bounds)
         # Otherwise a random run does not show which values of the parameters it needs.
         self.can_look_ahead = not tries_parameters or all(item.name in names for item in self.bounds)
         self.sizes: dict[Increments, int] = {}
         self._growth = [ASSUMED_GROWTH if value else ASSUMED_GROWTH / 2 for value in self.bounds.values()]
         self._violation_free: list[Increments] = []
+        self._excluded: list[Increments] = []
         self._queue: dict[Increments, None] = {}
         self.add((0,) * len(self.bounds), first)
 
@@ -82,6 +84,11 @@ class Frontier:
             if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 
+    def exclude(self, increments: Increments) -> None:
+        """Give up a space and all larger ones, and with them the random runs, which would enter them."""
+        self._excluded.append(increments)
+        self.can_look_ahead = False
+
     def smallest(self) -> Increments | None:
         """Return the cheapest queued space, or None if no bound can be raised."""
         return min(filter(self._is_valid, self._queue), key=self._cost, default=None)
@@ -98,8 +105,7 @@ class Frontier:
             for bound, value in self.bounds.items()
         )
         wider = self.values(increments)
-        is_python_model = any(isinstance(parameter, Argument) for parameter in self.bounds)
-        if is_python_model and same_size_system(self._case, wider) is None:
+        if self.is_python_model and same_size_system(self._case, wider) is None:
             return self.start
         return wider if self._is_valid(increments) else self.start
 
@@ -131,6 +137,8 @@ class Frontier:
         return max(estimates) * COST_PENALTY ** max(0, added_faults - 1)
 
     def _is_valid(self, increments: Increments) -> bool:
+        if any(all(map(le, space, increments)) for space in self._excluded):
+            return False
         return is_valid(self.scenario, self.values(increments))
 
 

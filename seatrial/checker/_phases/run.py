@@ -20,6 +20,7 @@ class SearchRun:
         reduction: The scenario's own way to search, instead of the engine.
         is_first: Whether it gets the user's ``--never``, checkpoint and ``--cluster``, as the first does.
         omits_added: Whether the user's properties are left out.
+        omits_mutant: Whether the correct model is searched in place of the mutant.
     """
 
     given: Mapping[str, object]
@@ -27,6 +28,7 @@ class SearchRun:
     reduction: Reduction | None = field(default=None, eq=lambda item: item and item.description)
     is_first: bool = False
     omits_added: bool = False
+    omits_mutant: bool = False
 
     def at_most(self, states: int) -> "SearchRun":
         """Return the same search with a limit on states, unless it has a lower one."""

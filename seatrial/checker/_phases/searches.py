@@ -82,6 +82,8 @@ def _search(
     settings = evolve(question.settings, given=run.given)
     if run.omits_added:
         settings = evolve(settings, properties=())
+    if run.omits_mutant:
+        settings = evolve(settings, mutant=None)
     options = SearchOptions(
         limits=run.limits,
         engine=question.engine if run.is_first else evolve(question.engine, cluster=None),
