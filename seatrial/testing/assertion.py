@@ -202,7 +202,7 @@ def _is_violated(report: Report, target: str) -> bool:
 
 
 def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
-    """Raise WrongUsage for ``parameters=``, or if a parameter is named like an argument of `check`."""
+    """Raise WrongUsage for a mistaken keyword, or if a parameter is named like an argument of `check`."""
     __tracebackhide__ = True
     names = [parameter.name for parameter in resolved.parameters]
     for name in names:
@@ -210,6 +210,8 @@ def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
             raise WrongUsage(f"{name} is a parameter of {resolved.name} and an argument of check; rename it")
     if "parameters" in parameters and "parameters" not in names:
         raise WrongUsage("check has no argument 'parameters'; pass each as a keyword, such as leases=2")
+    if "time_limit" in parameters and "time_limit" not in (name.replace("-", "_") for name in names):
+        raise WrongUsage("check has no argument 'time_limit'; pass seconds instead")
 
 
 def _resolve(scenario: Any, seconds: float) -> Scenario:
