@@ -2,7 +2,8 @@
 
 Scenarios, searches and phases make notes, and the `Answer` of a report lists them all. Each output selects
 from that list by the kind of a note. To add a caveat, yield it from `Scenario.report_notes`, or pass it to
-`Known.with_notes` in a phase.
+`Known.with_notes` in a phase. It then appears in every report and in pytest's summary, and as a Python
+warning if its kind is among `WARNINGS`.
 """
 
 from collections.abc import Iterable, Mapping
