@@ -117,8 +117,6 @@ class NeverRepairs(PreVote):
 @pytest.mark.parametrize(
     ("command", "options", "remark"),
     [
-        # After the stall in plain Raft, the other scenarios are searched but not sampled.
-        ("check", ("--terms", 1), "It also survived a search of {}."),
         ("simulate", ("--runs", 2, "--recovery-steps", 0), "It also survived in {} (random runs: 2)."),
     ],
 )
@@ -126,6 +124,12 @@ def test_each_further_scenario_that_a_mutant_survived_is_named(capsys, command, 
     report = report_of(capsys, command, "raft", "--mutant", f"{__name__}:NeverRepairs", *options)
     expected = [remark.format(name) for name in (f"raft+{LEASES}", f"raft+{LEASES}+{LEARNERS}")]
     assert expected == report["remarks"][-2:]
+
+
+def test_after_a_stall_nothing_says_that_the_mutant_survived(capsys):
+    report = report_of(capsys, "check", "raft", "--mutant", f"{__name__}:NeverRepairs", "--no-deepen")
+    assert "can stop making progress" in report["remarks"][0]
+    assert "survived" not in " ".join(report["answer"]["findings"])
 
 
 @pytest.mark.slow
@@ -196,7 +200,7 @@ def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():
 
 def remarks_if_it_survives(scenario, mutant):
     question = Question(settings=follow_mutant(CaseSettings(scenario, {}, mutant)))
-    return " ".join(advice.why_it_survived(question, make_case(scenario, {}, mutant)))
+    return " ".join(texts_of(advice.why_it_survived(question, make_case(scenario, {}, mutant))))
 
 
 def test_a_named_combination_says_which_feature_is_off():

@@ -164,13 +164,14 @@ def test_correct_rules_raise_no_alarm(scenario, mutant):
     ("given", "is_verdict"),
     [
         ({}, True),
-        ({"servers": 4}, True),
+        ({"servers": 5}, True),
         ({"terms": 9}, True),
         ({"duplicates": 0}, True),
-        ({"terms": 1}, False),
+        ({"terms": 1}, True),
+        ({"entries": 0}, False),
     ],
 )
-def test_a_size_bound_keeps_the_verdict(given, is_verdict):
+def test_a_violation_is_the_verdict_if_it_keeps_the_bounds(given, is_verdict):
     assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_verdict == is_verdict
 
 

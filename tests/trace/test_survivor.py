@@ -26,6 +26,12 @@ Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 
 
+@pytest.fixture(autouse=True)
+def without_samples(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Leave out the sampled runs. They would find these bugs, and a report would then give no advice."""
+    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.STEPS", 1)
+
+
 def output_of(result: CliResult) -> str:
     """Return a command's stdout with whitespace collapsed."""
     return " ".join(result.out.split())
@@ -48,7 +54,7 @@ def test_rule_that_never_deviated(run: Run, write_mutant: WriteMutant) -> None:
     assert run(*arguments, "--in-flight", 3).code == 12, "a larger bound does kill the mutant"
 
 
-def test_a_parameter_that_has_turned_off_deepening_gets_a_remedy(run, write_mutant):
+def test_deepening_is_advised_if_it_is_off(run, write_mutant):
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
     arguments = ("check", "raft", "--mutant", name, "--requests", 0, "--no-deepen")
     assert "until a violation appears, add --deepen" in output_of(run(*arguments))
@@ -103,7 +109,7 @@ def test_deepening_is_not_advised_if_it_was_given_or_may_not_finish(run, write_m
 @pytest.mark.parametrize(
     "command",
     [
-        "check kubernetes-stacked --max-states 30",
+        "check kubernetes-stacked --max-states 30 --no-deepen",
         "check kubernetes --max-states 30",
         "simulate kubernetes-stacked --runs 1 --steps 5 --recovery-steps 0",
     ],
@@ -161,7 +167,7 @@ def test_a_resumed_search_is_told_to_raise_its_limit(run, tmp_path):
 
 def test_rule_that_was_never_called(run: Run, write_mutant: WriteMutant) -> None:
     name = write_mutant("def persisted_state(self, durable): return Durable()")
-    result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1)
+    result = run("check", "raft", "--mutant", name, "--requests", 0, "--terms", 1, "--crashes", 0)
     message = (
         "the mutated rule persisted_state was never called in the visited states, "
         "so the mutation had no effect"

@@ -4,7 +4,7 @@ from attrs import evolve
 
 from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker._phases import further
-from seatrial.checker._phases.known import FIRST_PURPOSE, Known
+from seatrial.checker._phases.known import FIRST_PURPOSE, Known, has_passed
 from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.report import SearchSummary
@@ -21,7 +21,7 @@ def search(question: Question, known: Known) -> Known:
     if first.method is not None:
         run = SearchRun(question.given, question.later_limits)
         cited = known.searches.run(run.at_most(further.CITED_STATES), NOTICE)
-        if further.leaves_room(cited):
+        if has_passed(cited) and further.leaves_room(cited):
             cited = further.run_jobs(evolve(question, may_reduce=False), known, cited)
         return known.with_report(cited) if cited.trace else known
     if known.is_postponed and found.result.engine != RANDOM_RUNS:
