@@ -139,7 +139,7 @@ PRELUDE = 3
 SEQUENCES = 100
 """The number of sequences of incidents, unless the user has chosen ``max_examples``."""
 
-SINGLE_RUN_SHARE = 0.6
+SINGLE_RUN_SHARE = 0.5
 """The length of the one example that follows those sequences, as a share of ``stateful_step_count``."""
 
 STEPS_PER_INCIDENT = 10

@@ -237,7 +237,7 @@ def test_stored_long_runs_are_replayed_at_their_full_length(make, monkeypatch):
     monkeypatch.setattr(fuzz_module, "run_state_machine_as_test", record)
     monkeypatch.setattr(fuzz_module, "SEQUENCES", 2)
     statistics_of(make(settings=UNCHOSEN))
-    assert [(True, 6, 50), (False, 1, 30)] == calls
+    assert [(True, 6, 50), (False, 1, 25)] == calls
 
 
 # Stories

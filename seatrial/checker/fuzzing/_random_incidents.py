@@ -17,18 +17,18 @@ ALL_KINDS_RATE = 0.5
 MAX_KINDS = 3
 """How often a sequence may use every kind of failure and request. Otherwise it has up to this many."""
 
-SETTLE_RATES = (0, 0.2, 0.4, 0.8)
+SETTLE_RATES = (0, 0.1, 0.3, 0.7)
 REPAIR_RATES = (0, 0.25, 0.5)
 RACE_RATES = (0, 0, 0.1)
 """Each sequence draws one rate from each of these."""
 
-MAX_PAUSE = 60
+MAX_PAUSE = 40
 """The most actions in a pause that ends before the system has settled. Their number is log-uniform."""
 
 WRITE_RATE = 0.2
 """How often a fault strikes while a user's request is on its way."""
 
-SPREE_RATE = 0.05
+SPREE_RATE = 0.04
 MAX_SPREE = 16
 """How often incidents of one kind follow each other until their budget is spent, or there are this many."""
 
@@ -40,7 +40,7 @@ FAULT_SCRIPT_RATE = 0.55
 """The chance that such an opening includes one particular fault script."""
 
 TRIAL_RATE = 0.1
-REPAIR_ALL_RATE = 0.3
+REPAIR_ALL_RATE = 0.2
 """How often a sequence ends with a user's requests, and how often with the repair of all faults."""
 
 OFFERED = 2
