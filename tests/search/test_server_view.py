@@ -79,6 +79,7 @@ def test_the_view_hides_compacted_entries_and_the_data_of_a_snapshot():
     views.clear()
     cluster.settle()
     assert {Discarded} == {type(view.log[0]) for view in views if view.id == "n1"}
+    assert {1} == {view.snapshot_index for view in views if view.id == "n1"}
     assert {()} == {view.message.data for view in views if isinstance(view.message, InstallSnapshot)}
 
 

@@ -5,33 +5,25 @@ from typing import Any, TypeVar
 from seatrial.core.process import Event, Receive, replace
 from seatrial.model.raft._server_view import ServerView
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.snapshots.state import InstallSnapshot, Snapshot, SnapshotServer
-from seatrial.model.raft.snapshots.storage import visible
 from seatrial.model.raft.state import Server, ServerId, Volatile
 from seatrial.model.raft.variants.sees_server import SeesServer
 
 Rules = TypeVar("Rules", bound=Raft)
 
 
-def observing(rules: Rules, server: Server, event: Event) -> Rules:
+def observing(rules: Rules, server: Server, event: Event, snapshot_index: int = 0) -> Rules:
     """Return the rules for one step of a server. If the handlers of features nest, the outermost decides."""
     if not isinstance(rules, SeesServer) or rules.view_ is not None:
         return rules
-    return replace(rules, view_=_view_of(server, event))
+    return replace(rules, view_=_view_of(server, event, snapshot_index))
 
 
-def _view_of(server: Server, event: Event) -> ServerView:
-    snapshot = Snapshot()
-    if isinstance(server, SnapshotServer):
-        snapshot = server.snapshot
-        server = visible(server)
+def _view_of(server: Server, event: Event, snapshot_index: int) -> ServerView:
     message: Any = None
     sender = None
     if isinstance(event, Receive):
         message = event.message.payload
         sender = ServerId(event.message.source)
-    if isinstance(message, InstallSnapshot):
-        message = replace(message, data=())
     durable = server.durable
     volatile = server.volatile or Volatile(commit_index=durable.commit_index_)
     return ServerView(
@@ -39,7 +31,7 @@ def _view_of(server: Server, event: Event) -> ServerView:
         current_term=durable.current_term,
         voted_for=durable.voted_for,
         log=durable.log,
-        snapshot=snapshot,
+        snapshot_index=snapshot_index,
         role=volatile.role if server.volatile else None,
         commit_index=volatile.commit_index,
         leader=volatile.leader or volatile.silent_leader_,

@@ -4,7 +4,6 @@ from typing import Any
 
 from attrs import frozen
 
-from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Log, Progress, Role, ServerId
 
 
@@ -14,7 +13,7 @@ class ServerView:
 
     Attributes:
         log: The log, with `Discarded` placeholders for compacted entries.
-        snapshot: The metadata of the latest snapshot. Its index is 0 if there is none.
+        snapshot_index: The last index that its snapshot covers, or 0.
         role: The role, or None in the step in which the server restarts.
         leader: The leader that it follows, in the variants that record one.
         votes: The servers that have granted a candidate their vote or pre-vote.
@@ -27,7 +26,7 @@ class ServerView:
     current_term: int
     voted_for: ServerId | None
     log: Log
-    snapshot: Snapshot
+    snapshot_index: int
     role: Role | None
     commit_index: int
     leader: ServerId | None

@@ -14,7 +14,6 @@ from seatrial.core.faults import ENVIRONMENT, Ask
 from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft import handlers
-from seatrial.model.raft._observing import observing
 from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
 from seatrial.model.raft.group import MembershipBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
@@ -77,7 +76,7 @@ def combined_group(bounds: CombinedBounds, features: Features, protocol: type[Ra
 
 
 def _react(dispatch: handlers.Handler, rules: Raft, server: CombinedServer, event: Event) -> Outcome | None:
-    rules = observing(rules, server, event)
+    rules = snapshots.observing_visible(rules, server, event)
     outcome = transfer.after_step(dispatch(rules, server, event))
     if outcome is None or not isinstance(rules, Sessions):
         return outcome

@@ -4,7 +4,7 @@ from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
-from seatrial.model.raft._observing import observing
+from seatrial.model.raft._observing import Rules, observing
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import Restart, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntries, Payload
@@ -19,24 +19,37 @@ from seatrial.model.raft.snapshots.state import (
 )
 from seatrial.model.raft.snapshots.storage import data_of, restored, visible, with_snapshot
 from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.variants.sees_server import SeesServer
 
 
 def react(
     rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler = handlers.react
 ) -> Outcome | None:
     """Handle an event without access to compacted entries. Return None if the event is disabled."""
-    rules = observing(rules, server, event)
+    rules = observing_visible(rules, server, event)
     received = None
     if isinstance(event, Receive) and isinstance(request := event.message.payload, InstallSnapshot):
         received = request.data
-        event = Receive(replace(event.message, payload=replace(request, data=())))
-    outcome = _dispatch(rules, visible(server), event, inner)
+    outcome = _dispatch(rules, visible(server), _without_data(event), inner)
     if outcome is None:
         return None
     snapshot = outcome.local.snapshot
     data = received if received and snapshot != server.snapshot else server.durable.log[: snapshot.index]
     after = restored(outcome.local, data, server.history.committed)
     return replace(outcome, local=after, sends=tuple(_with_data(message, after) for message in outcome.sends))
+
+
+def observing_visible(rules: Rules, server: SnapshotServer, event: Event) -> Rules:
+    """Like `observing`, but the view has no compacted entries and no data of a snapshot."""
+    if not isinstance(rules, SeesServer):
+        return rules
+    return observing(rules, visible(server), _without_data(event), server.snapshot.index)
+
+
+def _without_data(event: Event) -> Event:
+    if isinstance(event, Receive) and isinstance(request := event.message.payload, InstallSnapshot):
+        return Receive(replace(event.message, payload=replace(request, data=())))
+    return event
 
 
 def _with_data(message: Message, sender: SnapshotServer) -> Message:
