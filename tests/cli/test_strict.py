@@ -147,7 +147,7 @@ def test_an_ignored_declaration_fails_a_strict_check(tmp_path):
 
 def test_a_parameter_named_strict_keeps_its_meaning(capsys):
     assert {"strict": 1} == check(own_switch, strict=True).case.parameters
-    result = run_in_process(capsys, "check", f"{__name__}:own_switch", "--strict", "--format", "json")
+    result = run_in_process(capsys, "check", f"{__name__}:own_switch", "--strict", "1", "--format", "json")
     assert {"strict": 1} == json.loads(result.out)["parameters"]
 
 

@@ -215,6 +215,20 @@ def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tol
     assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
 
 
+def test_a_strict_check_does_not_pass_over_bounds_that_were_skipped():
+    with pytest.raises(CheckFailed, match="INCOMPLETE") as failure:
+        check(fragile, mutant=ByTwo, strict=True)
+    assert 20 == failure.value.report.exit_code
+
+
+def test_a_strict_check_does_not_pass_if_a_limit_has_ended_deepening(capsys):
+    arguments = ["check", f"{__name__}:repeating", "--mutant", f"{__name__}:ByFive"]
+    limit = ["--max-states", str(check(repeating).result.states + 1)]
+    assert 12 == run_in_process(capsys, *arguments).code
+    assert 0 == run_in_process(capsys, *arguments, *limit).code
+    assert 20 == run_in_process(capsys, *arguments, *limit, "--strict").code
+
+
 def test_other_faults_still_grow_beside_one_that_the_model_does_not_tolerate():
     check(repeating, crashes=1, violates=tickets_are_small)
     report = check(repeating, mutant=ByFive, violates=tickets_are_small)

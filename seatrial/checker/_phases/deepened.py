@@ -21,12 +21,12 @@ from seatrial.checker._phases.work import BUDGET, STEP, work_of
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import CTRL_C
+from seatrial.checker.search._stop import CTRL_C, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.runs import states_of, usage
-from seatrial.checker.search.verdict import Limits, Verdict, Violation
+from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import Identifier, say
@@ -134,7 +134,8 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
     """Raise the bounds of an exhausted search, and report the first violation.
 
     If there is none when the work of the check reaches `budget`, at a time limit or at Ctrl-C, return the
-    most informative report. If deepening was requested, the report says if no bound can grow.
+    most informative report. It has a note if a check without a limit would have gone further. If deepening
+    was requested, it also says if no bound can grow.
     """
     limits = question.limits
     work = searches.work
@@ -143,6 +144,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
     best = first
     notes = first.case.notes
     runs = 0
+    is_cut_short = False
     frontier = Frontier(first, tries_parameters=is_requested, kept=() if is_requested else question.given)
     if frontier.smallest() is None:
         return evolve(first, case=first.case.with_notes(*NOTHING_GROWS)) if is_requested else first
@@ -167,6 +169,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:
                 report = _attach_violation(report, found[1], best.case)
             if report.result.verdict is Verdict.INCOMPLETE:
+                is_cut_short = not _is_out_of_work(report.result, limits)
                 break
             if not is_requested and _is_assumed(report):
                 notes += (_not_the_mutant(report),)
@@ -179,7 +182,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
             best = max(best, report, key=_informativeness)  # ties keep the earlier report
-    if not is_requested and work.spent < BUDGET and not clock.seconds_left:
+    if increments is not None and work.spent < BUDGET and (is_cut_short or not clock.seconds_left):
         notes += (Note(NoteKind.UNFINISHED, say("the larger bounds that a check without a limit tries")),)
     return evolve(
         best,
@@ -188,6 +191,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
         rule_calls=most_deviating(best.rule_calls, first.rule_calls),
         samples=first.samples,
         other_searches=first.other_searches,
+        skipped_searches=first.skipped_searches,
         cut_short_by=first.cut_short_by,
         can_deepen=first.can_deepen,
     )
@@ -222,11 +226,14 @@ def _fails_without_mutant(searches: Searches, run: SearchRun, report: Report) ->
 
 
 def _not_the_mutant(report: Report) -> Note:
-    text = say(
-        "The bounds stopped growing, because larger ones violate {} even without the mutant.",
-        [*map(Identifier, report.result.violated)],
-    )
-    return Note(NoteKind.REMARK, text)
+    names = [*map(Identifier, report.result.violated)]
+    return Note(NoteKind.UNFINISHED, say("larger bounds, which violate {} even without the mutant", names))
+
+
+def _is_out_of_work(result: Result, limits: Limits) -> bool:
+    """Return whether a search has stopped at the budget of deepening, rather than at the user's `limits`."""
+    is_capped = result.stop is not None and result.stop.reason is StopReason.STATES
+    return is_capped and not limits.reached(result.states, result.depth)
 
 
 def _within(run: SearchRun, states: float) -> SearchRun:
