@@ -2,11 +2,15 @@
 
 import json
 from collections.abc import Callable, Iterable
+from functools import cache
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import fromstring
 
+from attrs import evolve
+
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.reproduction import command_and_files
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import WrongUsage
@@ -45,14 +49,25 @@ def render_in_format(
         from seatrial.render.html.page import trace_html  # noqa: PLC0415
 
         tag = language and HTML_LANGUAGES.get(language, language)
-        return trace_html(with_nonconformance(narrate(replayed), replayed), claim=claim, language=tag)
+        return trace_html(with_nonconformance(_handout(replayed), replayed), claim=claim, language=tag)
     if format_name == "svg":
         from seatrial.render.svg.trace import trace_svg  # noqa: PLC0415  # it imports Jinja
 
         return trace_svg(narrate(replayed), steps, language or ENGLISH)
     if format_name == "markdown":
-        return trace_markdown(narrate(replayed), replayed, language or ENGLISH)
+        return trace_markdown(_handout(replayed), replayed, language or ENGLISH)
     return _RENDERERS[format_name](narrate(replayed), replayed)
+
+
+def _handout(replayed: Replay) -> Narrative:
+    """Narrate a trace for readers who do not have its file. Its command is that of a citation."""
+    from seatrial.checker.sequences._command import event_command  # noqa: PLC0415  # as above
+
+    def find_command() -> str:
+        command, _ = command_and_files(replayed, None, event_command)
+        return command
+
+    return evolve(narrate(replayed), find_command=cache(find_command))
 
 
 def render_summary(

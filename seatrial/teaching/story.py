@@ -6,7 +6,7 @@ a comma: ``crash:w1+settle/partition:cp1,w1,``.
 """
 
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, Self
 from urllib.parse import quote, unquote
@@ -19,9 +19,9 @@ from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.scripting.run import Run
 from seatrial.checker.start import follow
-from seatrial.checker.trace.file import Trace
-from seatrial.checker.trace.replay import NotPossible
-from seatrial.core.console import Call, Console, Refusal
+from seatrial.checker.trace.file import SCRIPTED, Trace
+from seatrial.checker.trace.replay import NotPossible, replay_in
+from seatrial.core.console import SETTLE, Call, Console, Refusal
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 
@@ -170,9 +170,13 @@ def _decode_argument(text: str) -> str | tuple[str, ...]:
 
 
 def trace_from_story_link(link: str, case: Case) -> Trace:
-    """Run the moves of a link, and return their trace. Raises WrongUsage if one is not possible."""
+    """Run the moves of a link, and return their trace. Raises WrongUsage if one is not possible.
+
+    If the run ends with a settled cluster that fails a goal, the trace violates that goal.
+    """
     verbs = {"take", *require_console(case).verbs}
     story = Story.begin(case)
+    calls: list[Call] = []
     _, _, moves = link.partition(LINK_PREFIX)
     for move in filter(None, moves.split("/")):
         calls = [_decode_call(text) for text in move.split("+")]
@@ -183,4 +187,27 @@ def trace_from_story_link(link: str, case: Case) -> Trace:
             story, _ = story.attempt(calls)
         except TypeError as error:  # the wrong number of arguments
             raise invalid from error
-    return story.trace
+    trace = story.trace
+    if trace.property == SCRIPTED and calls and calls[-1] == SETTLE:
+        return next(_failed_goals(story, trace), trace)
+    return trace
+
+
+def _failed_goals(story: Story, trace: Trace) -> Iterator[Trace]:
+    """Yield a story's trace as a violation of each goal that it fails. It gets no step, and so keeps its id.
+
+    A replay confirms each failure, by making the request that the goal is about.
+    """
+    case, _, _ = story.run.recorded()
+    scenario = case.scenario
+    model = scenario.failure_model()
+    if model is None:
+        return
+    for name in model.goals:
+        forms = [goal for goal in scenario.settled_goals() if goal.name == name]
+        for goal in reversed(forms):  # later forms are more specific
+            if finding := goal(story.run.locals):
+                failed = evolve(trace, property=name, finding=finding, settled=True)
+                with_goal = evolve(scenario, properties=(*scenario.properties, goal))
+                if replay_in(with_goal, case.system, failed).finding is not None:
+                    yield failed

@@ -1,12 +1,20 @@
 """``gallery --homework`` leaves the solutions out, and a teacher can grade the links of students."""
 
+import json
+import re
+
 import pytest
 from console import assert_usage_error, run_in_process
 from narratives import TRACES
 from test_browser import Tab
 from test_browser import browser as browser  # noqa: PLC0414  # a fixture
-from test_course import copy_lessons
+from test_course import LESSONS, copy_lessons
+from test_exercise_goals import FAILURES
 
+from seatrial import replay
+from seatrial.checker.case import make_case
+from seatrial.checker.trace.file import serialize
+from seatrial.cli.play import trace_from_link
 from seatrial.teaching._exercises.html import exercise_pages
 
 
@@ -46,6 +54,50 @@ def test_only_homework_lacks_the_answer_the_hints_and_other_traces(build, option
 def test_rule_editor_has_no_rule_of_raft_in_homework(is_homework):
     page = dict(exercise_pages("page.html", {}, is_homework=is_homework))["page.html"].decode()
     assert (0 if is_homework else 5) == page.count('<pre lang="en">')
+
+
+@pytest.mark.parametrize("options", [(), ("--homework",)])
+def test_only_homework_does_not_say_how_many_failures_are_needed(build, options):
+    exercise = (build("three-members", *options) / "lesson-three-members-play.html").read_text(
+        encoding="utf-8"
+    )
+    assert (not options) == ("allows 2 of them" in exercise)
+
+
+@pytest.mark.parametrize(
+    ("moves", "violated"),
+    [
+        ("crash:cp1+settle/crash:cp2+settle", "writes-succeed"),
+        ("crash:w1+settle/crash:w2+settle", "new-pod-runs"),
+        ("crash:cp1+settle", "scripted-run"),
+        ("crash:cp1+settle/crash:cp2+settle/restart:cp1+settle", "scripted-run"),
+        ("crash:cp1/crash:cp2", "scripted-run"),  # no time has passed
+    ],
+)
+def test_the_trace_of_a_cluster_s_link_violates_the_goal_that_it_fails(moves, violated):
+    case = make_case("kubernetes-stacked", {"workers": 2, "replicas": 1})
+    replayed = replay(json.loads(serialize(trace_from_link(f"#story/{moves}", case))))
+    assert violated == replayed.trace.property
+    assert replayed.finding is not None
+
+
+@pytest.mark.parametrize("program", ["apiserver", "etcd", "scheduler", "controller-manager", "kube-proxy"])
+def test_a_link_fails_a_goal_exactly_if_the_exercise_accepts_it(program):
+    task = LESSONS["components"].task
+    trace = trace_from_link(f"#story/stop:cp1:{program}+settle", make_case(task.scenario, task.parameters))
+    assert ((f"stop:cp1:{program}",) in FAILURES["components"]) == (trace.property != "scripted-run")
+    assert trace.finding == replay(trace).finding
+
+
+@pytest.mark.parametrize("suffix", ["md", "html"])
+def test_a_handout_of_an_outage_has_the_command_of_its_citation(suffix, tmp_path, capsys):
+    trace = tmp_path / "outage.json"
+    run_in_process(
+        capsys, "check", "kubernetes-stacked", "--control-planes", "2", "--events", "1", "-o", trace
+    )
+    run_in_process(capsys, "show", trace, "-o", tmp_path / f"handout.{suffix}")
+    command = re.search(r"seatrial check .*", run_in_process(capsys, "cite", trace).out)[0]
+    assert command in (tmp_path / f"handout.{suffix}").read_text(encoding="utf-8")
 
 
 def test_homework_is_refused_with_play_pages_or_without_lessons(tmp_path, capsys):

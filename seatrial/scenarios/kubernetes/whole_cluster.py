@@ -32,7 +32,7 @@ from seatrial.scenarios.kubernetes.whole import _exposures
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
-from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_restored
+from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_restored, untried_pod_runs
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
@@ -178,6 +178,7 @@ class WholeClusterScenario(ClusterScenario):
         return (
             *super().settled_goals(),
             *GOALS,
+            untried_pod_runs,
             controllers_run,
             routes_restored,
             ClusterFailures.interim_goal,

@@ -64,6 +64,16 @@ controllers_run = evolve(new_pod_runs, check=_lacks_controllers)
 """A second check of ``new-pod-runs``: a controller manager works. A pod that a user creates needs none."""
 
 
+def _pod_is_untried(states: Locals) -> PropertyResult:
+    if view_of(states).outage or last_created(states, KUBECTL.id) is not None:
+        return new_pod_runs(states)
+    return say("a new pod would not run")
+
+
+untried_pod_runs = evolve(new_pod_runs, check=_pod_is_untried)
+"""``new-pod-runs`` for a run that ends before the pod is created. The replay creates it, and so decides."""
+
+
 @always(Shape.ALL, object, cites="")
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
