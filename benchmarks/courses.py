@@ -2,10 +2,12 @@
 
 python benchmarks/courses.py                 each course
 python benchmarks/courses.py --all           also the whole gallery, and each course's share of its time
+python benchmarks/courses.py --edit          the lectures again after one edit; at most a fifth of the first
 python benchmarks/courses.py --site OTHER    the --live site against another checkout, and the lecture
 """
 
 import os
+import shutil
 import subprocess
 import sys
 from argparse import ArgumentParser, RawDescriptionHelpFormatter
@@ -17,10 +19,15 @@ ROOT = Path(__file__).parents[1]
 
 def build_time(*options: str, checkout: Path = ROOT) -> float:
     """Return the CPU seconds of one ``seatrial gallery`` command, with the package in a checkout."""
-    before = os.times()
     with TemporaryDirectory() as directory:
-        command = [sys.executable, "-m", "seatrial", "gallery", directory, *options]
-        subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=checkout)
+        return gallery_time(directory, *options, checkout=checkout)
+
+
+def gallery_time(*arguments: str, checkout: Path = ROOT) -> float:
+    """Return the CPU seconds of ``seatrial gallery`` with these arguments."""
+    before = os.times()
+    command = [sys.executable, "-m", "seatrial", "gallery", *arguments]
+    subprocess.run(command, check=True, stdout=subprocess.DEVNULL, cwd=checkout)
     after = os.times()
     return after.children_user + after.children_system - before.children_user - before.children_system
 
@@ -35,13 +42,35 @@ def compare_sites(other: Path) -> None:
     print(f"the lecture alone: {lecture:.0f} s, {lecture / after:.0%} of the whole site")
 
 
+def compare_edit(*options: str) -> bool:
+    """Build the lectures, change one sentence, and build them again. Return whether the target is met."""
+    with TemporaryDirectory() as directory:
+        traces = shutil.copytree(ROOT / "seatrial" / "traces", Path(directory, "traces"))
+        site = Path(directory, "site")
+        arguments = (str(site), "--traces", str(traces), "--course", "lecture", *options)
+        first = gallery_time(*arguments)
+        course = traces / "lecture.course.toml"
+        edited = course.read_text(encoding="utf-8").replace("A node is a machine", "A node is a computer")
+        course.write_text(edited, encoding="utf-8")
+        second = gallery_time(*arguments)
+        page = (site / "lecture-high-availability.html").read_text(encoding="utf-8")
+    if "A node is a computer" not in page:
+        sys.exit("the second build does not have the edited sentence")
+    print(f"{' '.join(options) or 'still'}: {first:.1f} s, then {second:.1f} s, or {second / first:.0%}")
+    return second <= first / 5
+
+
 def main() -> None:
     """Print the time of each build."""
     parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
     modes = parser.add_mutually_exclusive_group()
     modes.add_argument("--all", action="store_true")
+    modes.add_argument("--edit", action="store_true")
     modes.add_argument("--site", type=Path, metavar="OTHER", help="the root of the other checkout")
     args = parser.parse_args()
+    if args.edit:
+        results = [compare_edit(), compare_edit("--live")]
+        sys.exit(0 if all(results) else "a second build takes more than a fifth of the first")
     if args.site is not None:
         if not (args.site / "seatrial" / "__main__.py").is_file():
             parser.error(f"{args.site} is not a checkout of seatrial")

@@ -26,6 +26,7 @@ _COMPONENTS.update(
         "implementations": "seatrial.real.catalogue",
         "article": "seatrial.article.catalogue",
         "logs": "seatrial.teaching.logs.answers:cluster_from_logs",
+        "slides": "seatrial.teaching._raft_slides:RaftSlides",
         "recordings": "seatrial.teaching.running.html:lesson_recording",
         "audit": "seatrial.audit.catalogue",
         "examples": "seatrial.examples",

@@ -37,6 +37,7 @@ REVIEWED = {
         "named by a trace's id, in the cache; only traces are deleted",
         "unlink write_atomically",
     ),
+    "teaching/_rebuild.py": ("named by a hash, in the cache", "write_atomically"),
     "teaching/live/bytecode.py": (TEMPORARY, "unlink write_bytes write_bytes"),
     "teaching/live/site.py": (COPIED, "write_file"),
     "teaching/live/pyodide.py": ("named by its version, in the cache", "write_atomically"),
@@ -50,7 +51,7 @@ REVIEWED = {
     "cli/article/claims.py": (f"{NAMED}; captions are merged", "write_text write_text"),
     "cli/article/election.py": (NAMED, "write_text"),
     "cli/article/sizing.py": (NAMED, "write_text"),
-    "cli/gallery.py": (NAMED, "write_text write_text write_text"),
+    "cli/gallery.py": (NAMED, "write_text write_text write_text write_text"),
     "cli/new.py": ("only if nothing has the name", "write_text"),
     "cli/output.py": (
         f"{NAMED}; a bibliography is copied only if a value in it is replaced",

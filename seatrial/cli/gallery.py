@@ -17,7 +17,9 @@ from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
-from seatrial.teaching.course import find_course, load_courses
+from seatrial.teaching._lecture import Slide, lecture_html
+from seatrial.teaching._rebuild import Build, lectures_of
+from seatrial.teaching.course import Lecture, find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
     NOT_LIVE,
@@ -93,6 +95,11 @@ def gallery(
     if homework:  # the lecture and the other traces would give away more solutions
         courses = tuple(evolve(item, lecture=()) for item in courses)
     paths = course_trace_files(traces, *courses) if course or homework else trace_files(traces)
+    build = Build.of(directory, traces, paths, courses, python, drivers=drivers, play=play)
+    if slides := build.reusable_slides():
+        _write_lectures(directory, lectures_of(courses), slides)
+        return _report(directory, len(paths), is_live=live)
+    written = []
     pages_per_trace = 2 if play else 1
     with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
         pages, play_urls = build_play_pages(
@@ -110,15 +117,29 @@ def gallery(
             live=urls,
             replays=replays,
             is_homework=homework,
+            on_slides=slides.__setitem__,
         )
         for name, text in chain(pages.items(), files):
             directory.mkdir(exist_ok=True)
             write_text(directory / name, f"{text}\n")
+            written.append(name)
         for lesson in lessons:
             write_text(directory / lesson.exercise_page, f"{exercise_html(lesson, is_homework=homework)}\n")
+            written.append(lesson.exercise_page)
             on_page()
-    print_result(f"{plural(len(paths), 'trace')}: {directory / INDEX}")
-    if live:
+    build.remember(written, slides)
+    return _report(directory, len(paths), is_live=live)
+
+
+def _write_lectures(directory: Path, lectures: list[Lecture], slides: dict[str, list[Slide]]) -> None:
+    for lecture in lectures:
+        write_text(directory / lecture.page, f"{lecture_html(lecture, slides[lecture.name], INDEX)}\n")
+
+
+def _report(directory: Path, traces: int, *, is_live: bool) -> int:
+    """Print where the site is, and return the exit code."""
+    print_result(f"{plural(traces, 'trace')}: {directory / INDEX}")
+    if is_live:
         command = f"python -m http.server --bind 127.0.0.1 --directory {quote(str(directory))}"
         print_result(f"The live pages need a web server. To try them, run: {command}")
     return 0

@@ -22,6 +22,7 @@ Role = Literal[
     "recordings",
     "retry",
     "short link",
+    "slides",
 ]
 
 COMPONENTS: dict[Role, str] = {}

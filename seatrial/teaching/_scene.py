@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial.core.picture import Host, Part, Picture, Route, skip_missing_stops
 from seatrial.render.bilingual import text_pair
-from seatrial.render.pictures.detail import essentials
+from seatrial.render.pictures.detail import essentials, hosts_of
 
 
 def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> dict[str, Any]:
@@ -31,6 +31,14 @@ def encode_scene(picture: Picture, requests: Sequence[Sequence[Route]] = ()) -> 
         "client": picture.client,
         "star": text_pair(picture.star),
         "requests": [_request(hops, drawn) for hops in requests],
+    }
+
+
+def encode_omitted(picture: Picture) -> dict[str, list[tuple[int, dict[str, Any]]]]:
+    """Return the parts that a scene may leave out, with their positions, by host. A lecture can show them."""
+    return {
+        host.name: [(index, _part(part)) for index, part in enumerate(host.parts) if part not in kept.parts]
+        for host, kept in zip(hosts_of(picture), hosts_of(essentials(picture)), strict=True)
     }
 
 

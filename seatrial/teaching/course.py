@@ -158,8 +158,9 @@ class Screen:
     """One sentence of a lecture, shown above one state of a `trace`.
 
     `when` and `phase` select the state as in `Picture`, searching from the start of the trace. `focus` names
-    the parts of the picture to emphasize. With `predict`, the sentence is a question for the class. The
-    proof of a `lemma`, or with `cite` the trace's citation, is shown in place of the picture.
+    the parts of the picture to emphasize. With `predict`, the sentence is a question for the class. In place
+    of the picture, a screen can show the proof of a `lemma`, with `cite` the trace's citation, the quorums
+    for some numbers of `members`, or an `exercise` of the rule editor.
     """
 
     name: str
@@ -171,6 +172,8 @@ class Screen:
     predict: _Flag = False
     lemma: str | None = None
     cite: _Flag = False
+    members: tuple[int, ...] = ()
+    exercise: str | None = None
 
 
 @frozen
@@ -274,11 +277,14 @@ def _check_lecture(lecture: Lecture, file: Path) -> None:
         raise WrongUsage(f"{file}: the lecture {lecture.name} has no screen; add a [[lecture.screen]]")
     _check_names(lecture.screen, "screen", file)
     for screen in lecture.screen:
-        if sum(map(bool, (screen.focus, screen.lemma, screen.cite))) > 1:
+        contents = (screen.focus, screen.lemma, screen.cite, screen.members, screen.exercise)
+        if sum(map(bool, contents)) > 1:
             raise WrongUsage(
-                f"{file}: the screen {screen.name} can have only one of focus, lemma and cite; "
-                "remove the others"
+                f"{file}: the screen {screen.name} can have only one of focus, lemma and cite, or else "
+                "members or exercise; remove the others"
             )
+        if any(size < 1 for size in screen.members):
+            raise WrongUsage(f"{file}: the screen {screen.name} has members below 1; use 1 or more")
 
 
 def _check_task(task: Task, source: str) -> None:

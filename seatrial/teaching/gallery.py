@@ -29,7 +29,7 @@ from seatrial.render.html.page import render, trace_html
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_text
 from seatrial.teaching._gallery_entry import SOURCES, GalleryEntry
-from seatrial.teaching._lecture import lecture_html
+from seatrial.teaching._lecture import Slide, draw_slides, lecture_html
 from seatrial.teaching.course import Course, Lecture, Lesson, load_courses, quiz_answer
 from seatrial.teaching.lesson import draw_walkthrough, lemma_of, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.teaching.play import Goal, encode_run, play_html
@@ -85,16 +85,19 @@ def gallery_files(
     live: Live = NOT_LIVE,
     replays: Mapping[Path, Replay] = {},
     is_homework: bool = False,
+    on_slides: Callable[[str, list[Slide]], None] = lambda _name, _slides: None,
 ) -> Iterator[tuple[str, str]]:
     """Yield each file's name and text as soon as it is ready: lessons, then other traces, then the index.
 
     `play_urls` maps trace ids to play page URLs. `replays` has the results of `replay` for any paths that the
-    caller has replayed already. Calls `on_page` after the page of each trace and lesson.
+    caller has replayed already. Calls `on_page` after the page of each trace and lesson, and `on_slides`
+    with the name and the slides of each lecture.
     """
     _check_page_names(traces, paths)
     captions = load_captions(traces)
     files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
+    replays = dict(replays)
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
         for name in names:
@@ -111,8 +114,12 @@ def gallery_files(
     for course in courses:
         for lecture in course.lecture:
             _require_traces(lecture, files)
+            unknown = [files[name] for name in dict.fromkeys(lecture.traces) if files[name] not in replays]
+            replays |= {path: replay(path, driver=drivers) for path in unknown}
             yield from trace_pages(lecture.traces)
-            yield lecture.page, lecture_html(lecture, entries, files, INDEX)
+            slides = draw_slides(lecture, entries, files, replays)
+            on_slides(lecture.name, slides)
+            yield lecture.page, lecture_html(lecture, slides, INDEX)
         for lesson in course.lesson:
             _require_traces(lesson, files)
             yield from trace_pages(lesson.traces)

@@ -27,7 +27,7 @@ from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._answers import replay_linked
 from seatrial.teaching._origin import Origin, with_shape
-from seatrial.teaching._scene import encode_scene
+from seatrial.teaching._scene import encode_omitted, encode_scene
 from seatrial.teaching.picture_table import draw_bilingual
 from seatrial.teaching.story import (
     Story,
@@ -132,6 +132,7 @@ class LiveStory:
                 state = _encode_place(place, is_start=not moves and not earlier)
                 if not moves:
                     state |= origin.encode_step(step, is_single=is_single)
+                    state["scene"]["omitted"] = encode_omitted(console_in(story).picture())
                 return {**state, "about": origin.encode(), "step": step}
             case unknown:
                 raise LookupError(unknown)

@@ -51,6 +51,19 @@ const createCluster = (stage, { gettext, isChinese }) => {
     named(clickable(labelled(element, host.name[0]), host.target), host.ids, localize(host.name));
     return box("slot", {}, renderWire(host, "above"), element, renderWire(host, "below"));
   };
+  // A screen of a lecture can name a program that the scene omits, as in "w2/container runtime".
+  const withNamedParts = (scene) => {
+    const focus = window.frameElement?.focusNames ?? []; // set by lecture.js
+    const complete = (host) => {
+      const parts = [...host.parts];
+      for (const [index, part] of scene.omitted?.[host.name[0]] ?? []) {
+        const isDrawn = parts.some(({ name }) => name[0] === part.name[0]);
+        if (!isDrawn && focus.includes(`${host.name[0]}/${part.name[0]}`)) parts.splice(index, 0, part);
+      }
+      return { ...host, parts };
+    };
+    return { ...scene, rows: scene.rows.map((row) => row.map(complete)) };
+  };
   const place = (element, gridRow, gridColumn) => {
     Object.assign(element.style, { gridRow, gridColumn });
     return element;
@@ -139,11 +152,11 @@ const createCluster = (stage, { gettext, isChinese }) => {
   return (scene, request, buttons) => {
     const previous = looks;
     [stops, wires, controls, looks] = [new Map(), [], buttons, new Set()];
-    const grid = renderHosts(scene, previous);
+    const grid = renderHosts(withNamedParts(scene), previous);
     const hosts = scene.rows.flat();
     const logs = hosts.some(({ log }) => log.length) ? renderLogGrid(hosts.map(({ name, log }) => ({ name: localize(name), boxes: log })), gettext("log index")) : null;
     const facts = scene.facts.map(({ text, isAlarming, name }) => labelled(createElement("li", { className: isAlarming ? "alarming" : "" }, localize(text)), name));
-    if (hosts.some(({ parts }) => parts.some(({ standsOut }) => standsOut))) facts.push(createElement("li", { className: "quiet" }, `★ ${localize(scene.star)}`));
+    if (hosts.some(({ parts }) => parts.some(({ standsOut }) => standsOut))) facts.push(createElement("li", { className: "quiet star" }, `★ ${localize(scene.star)}`));
     stage.replaceChildren(...[grid, logs, createElement("ul", { className: "status" }, ...facts)].filter(Boolean));
     // The text is as large as the window allows. It does not grow again during a run, which would move the hosts.
     const isPresented = document.documentElement.matches(".presented");

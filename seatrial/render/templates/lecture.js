@@ -26,6 +26,12 @@
       element.classList.toggle("lit", focus.includes(name) || focus.includes(`${host}/${name}`));
     }
     page.documentElement.classList.toggle("presented", !isTakenOver);
+    // Votes and clients are drawn once, in the still picture.
+    const marks = current.querySelector(".marks");
+    const copy = page.querySelector(".marks");
+    if (copy?.isEqualNode(marks)) return;
+    copy?.remove();
+    if (marks) page.querySelector("#cluster")?.append(page.importNode(marks, true));
   };
   const copySettings = (page) => {
     if (page.documentElement.dataset.lang !== root.dataset.lang) page.querySelector(`[data-speak="${root.dataset.lang}"]`)?.click();
@@ -59,18 +65,21 @@
       created.classList.add("loaded");
       created.contentWindow.dispatchEvent(new Event("resize")); // the picture can now fill the frame
     });
+    created.inert = true;
     query("#players").append(created);
+    frames.set(url.split("#")[0], created);
     return created;
   };
+  const addressOf = ({ dataset }) => new URL(dataset.player + dataset.step, location.href).href;
+  const frameOf = (screen) => frames.get(addressOf(screen).split("#")[0]) ?? createFrame(addressOf(screen));
 
   // Opens the current screen in its player. If it continues the `previous` screen, Raft's player shows the messages travel.
   const openPlayer = (previous) => {
     const { player, step } = current.dataset;
-    const [page] = player.split("#");
     const isContinued = previous?.nextElementSibling === current && previous.dataset.player === player && Number(previous.dataset.step) < Number(step);
-    const url = new URL(player + step, location.href).href;
-    frame = frames.get(page) ?? createFrame(url);
-    frames.set(page, frame);
+    const url = addressOf(current);
+    frame = frameOf(current);
+    frame.focusNames = JSON.parse(current.dataset.focus); // read by cluster.js and running-view.js
     const isPlayed = isContinued && !reducedMotion.matches;
     frame.playFrom = isPlayed ? Math.max(previous.dataset.step, step - MAX_PLAYED_STEPS) : undefined; // read by running.js
     if (frame.contentWindow.location.href === "about:blank") {
@@ -142,4 +151,5 @@
   addEventListener("hashchange", followLink);
   new MutationObserver(() => frames.forEach((other) => copySettings(other.contentDocument))).observe(root, { attributeFilter: ["data-lang", "data-theme"] });
   followLink();
+  screens.filter(playerOf).forEach(frameOf); // so that every player loads Python before the teacher needs it
 })();

@@ -186,13 +186,21 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
     },
     // With reduced motion, rings change only with the frame, and messages stand still.
     drawMotion: (frame, time, isReduced) => {
+      const elapsed = isReduced ? 0 : time - frame.time;
+      const shareLeft = (name) => {
+        if (frame.step === null) return name in frame.timers ? (frame.timers[name] - frame.time - elapsed) / longestTimeout : 0;
+        return Math.max(0, (script.rings[frame.step][name] ?? 0) - elapsed / script.stepTime) / script.fullRing;
+      };
       nodes.forEach(({ name, timer }) => {
-        const left = name in frame.timers ? frame.timers[name] - (isReduced ? frame.time : time) : 0;
-        timer.setAttribute("stroke-dasharray", `${left / longestTimeout} 1`);
+        timer.setAttribute("stroke-dasharray", `${shareLeft(name)} 1`);
       });
       packets.forEach(({ shape, ends, start, due }) => {
         const isBlocked = isCut(frame, ends) || has(frame.oneWay, ends);
-        const progress = Math.min(isReduced && frame.step === null ? 0.7 : ((isReduced ? frame.time : time) - start) / (due - start), isBlocked ? 0.4 : 1);
+        // In a lecture, a message waits beside its sender until the step that delivers it.
+        const isWaiting = frame.step !== null && window.frameElement?.focusNames;
+        const departure = isWaiting ? due - script.stepTime : start;
+        const travelled = Math.max(0, (isReduced ? frame.time : time) - departure) / (due - departure);
+        const progress = Math.min(isReduced && frame.step === null ? 0.7 : travelled, isBlocked ? 0.4 : 1);
         shape.setAttribute("transform", `translate(${along(ends, progress)})`);
         shape.classList.toggle("undelivered", frame.step !== null && due > script.steps * script.stepTime); // the script never needs it
       });

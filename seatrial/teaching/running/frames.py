@@ -1,5 +1,7 @@
 """Encode a timed run as JSON for ``running.js``: its constant data, and the frames of a time interval."""
 
+from collections.abc import Iterator
+from itertools import pairwise
 from typing import Any
 
 from seatrial._compat.hooks import hook
@@ -28,6 +30,9 @@ from seatrial.teaching.running.timers import ELECTION_TIMEOUT, Timer
 from seatrial.teaching.timing.clock import SECOND
 
 RECORDED_TIME = 2 * SECOND
+
+FULL_RING = 8
+"""The number of a trace's steps in which a full ring runs out."""
 
 
 def record(setup: Setup) -> dict[str, Any]:
@@ -77,7 +82,40 @@ def encode_run(timeline: Timeline) -> dict[str, Any]:
     title = text_pair(trace.title or as_typed(trace.id))
     details = {"title": title, "steps": steps, "stepTime": STEP, "captions": captions, "ending": ending}
     bug_steps = {moment.bug.step for moment in timeline.moments if moment.bug and moment.bug.step}
-    return {**run, "script": {**details, "bugSteps": sorted(bug_steps)}}
+    rings = {"rings": _rings(timeline), "fullRing": FULL_RING}
+    return {**run, "script": {**details, **rings, "bugSteps": sorted(bug_steps)}}
+
+
+def _rings(timeline: Timeline) -> list[dict[str, int]]:
+    """Return, after each step of a trace, the number of steps that are left on each election timer.
+
+    A trace has no clock, so the lengths are chosen to agree with it. A timer restarts where Raft restarts it,
+    and runs out exactly where the trace has its timeout.
+    """
+    moments = [moment for moment in timeline.moments if moment.step is not None]
+    rings: list[dict[str, int]] = [{} for _ in moments]
+    for index, server in enumerate(moments[0].servers):
+        timeouts = timeline.timers.owned(server.id, "time-out")
+        for start, end in pairwise([0, *_timer_restarts(timeline, moments, index), len(moments)]):
+            runs_out = end < len(moments) and moments[end].action in timeouts
+            due = end if runs_out else max(end + 2, start + FULL_RING - index % 3)
+            if _has_timer(moments[start].servers[index]):
+                for step in range(start, end):
+                    rings[step][server.id] = due - step
+    return rings
+
+
+def _timer_restarts(timeline: Timeline, moments: list[Moment], index: int) -> Iterator[int]:
+    """Yield the steps that start, restart or stop the election timer of the server with this index."""
+    for step, (before, after) in enumerate(pairwise(moments), start=1):
+        server = after.servers[index]
+        resets = timeline.timers.resets(before.state, after.action, after.state) if after.action else {}
+        if Timer("election", server.id) in resets or _has_timer(server) != _has_timer(before.servers[index]):
+            yield step
+
+
+def _has_timer(server: Server) -> bool:
+    return server.volatile is not None and not server.leads()
 
 
 def _captions(timeline: Timeline, script: Replay) -> list[tuple[int, str]]:

@@ -32,6 +32,7 @@ ASSETS = (
     "running.js",
     "running.css",
     "presented.css",
+    "marks.css",
 )
 
 

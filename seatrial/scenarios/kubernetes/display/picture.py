@@ -308,12 +308,14 @@ class ClusterPicture:
         for user in self.users:
             client = Identifier(user.id if host_of(user.id) or user.who in INTRUDERS else "kubectl")
             if user.waits is not None:
-                yield Fact(say("{}: {}", client, say("{}: {}", user.waits, say("no answer yet"))))
+                yield Fact(
+                    say("{}: {}", client, say("{}: {}", user.waits, say("no answer yet"))), name="request"
+                )
             elif user.outcomes:
                 request, result = user.outcomes[-1]
                 outcome = say("timed out") if result is Result.UNKNOWN else result
                 text = say("{}: {}", client, say("{}: {}", request, outcome))
-                yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED)
+                yield Fact(text, is_alarming=result is not Result.ACKNOWLEDGED, name="request")
             if missed := sorted({name for name, _ in user.missed}):
                 yield Fact(say("kubectl: a later read omits {}", missed), is_alarming=True)
 

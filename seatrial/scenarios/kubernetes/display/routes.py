@@ -6,6 +6,7 @@ from seatrial.core.picture import Route
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.api.objects import Lease
 from seatrial.model.kubernetes.api.requests import Ask, Heartbeat, Result
+from seatrial.model.kubernetes.control_plane.balancer import Balancer
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import BALANCER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
@@ -13,7 +14,7 @@ from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.network import is_local
 from seatrial.model.raft.messages import AppendEntries
-from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in
+from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in, view_of
 from seatrial.support.text import say
 
 CLIENT = "kubectl"
@@ -62,6 +63,7 @@ def _path(before: Locals, after: Locals, action: Action) -> Route | None:
         is_remote = host_of(message.source) and not is_local(message.source, host_of(actor))
         via = BALANCER if is_remote and isinstance(new, ReplicatedStore) else message.source
         stops = [message.payload.client, via, actor, *_members(action, actor, old, new)]
+        stops += _dead_backend(after, actor)
     elif message is not None:
         has_entries = isinstance(message.payload, AppendEntries) and message.payload.entries
         stops = [message.source, actor] if has_entries else [actor]
@@ -79,6 +81,19 @@ def _path(before: Locals, after: Locals, action: Action) -> Route | None:
         return None
     path = dict.fromkeys(names.get(stop, stop) for stop in stops if stop != ETCD)
     return Route(path, names.get(actor, actor), is_routine and CLIENT not in path) if path else None
+
+
+def _dead_backend(after: Locals, actor: str) -> list[str]:
+    """Return the API server to which a load balancer has forwarded a request, if it cannot receive it.
+
+    No later step would show that hop, and the load balancer would seem to have failed.
+    """
+    return [
+        local.last
+        for local in after
+        if isinstance(local, Balancer) and local.id == actor and local.last in local.pool
+        if not view_of(after)[host_of(local.last)].runs("apiserver")
+    ]
 
 
 def _members(action: Action, apiserver: str, old: Store, new: Store) -> list[str]:
