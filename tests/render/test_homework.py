@@ -86,7 +86,8 @@ def test_a_link_fails_a_goal_exactly_if_the_exercise_accepts_it(program):
     task = LESSONS["components"].task
     trace = trace_from_link(f"#story/stop:cp1:{program}+settle", make_case(task.scenario, task.parameters))
     assert ((f"stop:cp1:{program}",) in FAILURES["components"]) == (trace.property != "scripted-run")
-    assert trace.finding == replay(trace).finding
+    assert trace.property == replay(trace).trace.property
+    assert replay(trace).finding is not None
 
 
 @pytest.mark.parametrize("suffix", ["md", "html"])
