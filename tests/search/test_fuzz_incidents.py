@@ -159,9 +159,7 @@ def test_sequences_continue_the_starting_run_and_its_story(make):
 @pytest.mark.usefixtures("only_sequences")
 def test_witnesses_count_only_within_the_bounds(make):
     assert statistics_of(make(20, reaches=["leader-replaced"]))
-    failure_of(
-        make(parameters={"host_failures": 0}, reaches=["pod-evicted-after-failover"]), "no run reached"
-    )
+    failure_of(make(parameters={"batches": 0}, reaches=["write-acknowledged"]), "no run reached")
 
 
 @pytest.mark.usefixtures("only_sequences")

@@ -43,6 +43,9 @@ TRIAL_RATE = 0.1
 REPAIR_ALL_RATE = 0.2
 """How often a sequence ends with a user's requests, and how often with the repair of all faults."""
 
+LAST_RACE_RATE = 0.3
+"""How often a race follows if the faults stay. Some bugs show only in a race beside an earlier fault."""
+
 OFFERED = 2
 """The number of possible incidents from which the caller chooses. Finding each costs a step of the model."""
 
@@ -63,6 +66,7 @@ class RandomSequence:
         self._sequences = sequences
         self._random = random
         self._weights = weights
+        self._has_scripts = has_scripts
         self._repairs = [kind for kind in sequences.kinds if kind.repair]
         self._causes = self._shuffled([kind for kind in sequences.kinds if not kind.repair])
         if random.random() >= ALL_KINDS_RATE:
@@ -82,7 +86,7 @@ class RandomSequence:
             names = tuple(name for name in procedure.fault_scripts if random.random() < FAULT_SCRIPT_RATE)
             return [Script(names, random.getrandbits(32))]
         if is_opening or random.random() < self._race_rate:
-            return [Script((random.choice(procedure.races),), random.getrandbits(32))]
+            return [self._race()]
         if random.random() < self._repair_rate and (repairs := self._possible(self._repairs)):
             return repairs
         if random.random() < WRITE_RATE:
@@ -99,7 +103,7 @@ class RandomSequence:
                     break
 
     def finish(self) -> None:
-        """Check the goals with the remaining faults, and perhaps again after their repair."""
+        """Check the goals with the remaining faults, and perhaps again after their repair or in a race."""
         self._sequences.take(Trial() if self._random.random() < TRIAL_RATE else SETTLE)
         if self._random.random() < REPAIR_ALL_RATE:
             for _ in range(MAX_SPREE):
@@ -108,6 +112,11 @@ class RandomSequence:
                     break
                 self._sequences.take(repairs[0])
             self._sequences.take(SETTLE)
+        elif self._has_scripts and self._random.random() < LAST_RACE_RATE:
+            self._sequences.take(self._race())
+
+    def _race(self) -> Script:
+        return Script((self._random.choice(self._sequences.procedure.races),), self._random.getrandbits(32))
 
     def _take_any(self, kinds: Sequence[ActionKind]) -> bool:
         incidents = self._possible(kinds, count=1)
