@@ -288,7 +288,7 @@ def omissions_of(values: Values) -> Iterator[str]:
     yield from (FAULTS_AT_LENGTH.get(fault.kind, fault.omission) for fault in RANDOM_FAULTS)
     yield say("maintenance, such as scaling, deleting pods and replacing etcd members")
     yield say("requests from users who lack the permission")
-    optional = {"stops": say("one component stopping while its host stays up")}
+    optional: dict[str, str] = {"stops": say("one component stopping while its host stays up")}
     optional |= {name: FAULTS_AT_LENGTH.get(name, kind.omission) for name, kind in KINDS.items()}
     for name, fault in optional.items():
         if not values[name]:
