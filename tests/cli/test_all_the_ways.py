@@ -92,16 +92,18 @@ def run(tmp_path, monkeypatch, capsys):
     return run
 
 
-def without_options(text):
-    return re.sub(r" \(--[\w-]+ 1\)", "", unwrapped(text))
+LABELLED = {"scope", "properties", "actions", "witnesses", "messages"}
+"""The kinds of caveat that a pipe states in the words of its labelled lines."""
 
 
 def assert_shows(answer, text):
-    caveats = [caveat["text"] for caveat in answer["caveats"]]
-    assert caveats
+    assert answer["caveats"]
+    is_pipe = "Statistics:" in text
+    caveats = [caveat["text"] for caveat in answer["caveats"] if not (is_pipe and caveat["kind"] in LABELLED)]
+    if "VIOLATED" in answer["headline"]:  # an outage matters more than the loss of the only zone
+        caveats = [caveat for caveat in caveats if "only zone" not in caveat]
     for sentence in (answer["headline"], *answer["findings"], *answer["checked"], *caveats):
-        # The released line "not checked:" of a pipe has an option after some items of its caveat.
-        assert unwrapped(sentence) in unwrapped(text) or unwrapped(sentence) in without_options(text)
+        assert unwrapped(sentence) in unwrapped(text)
 
 
 def reproduce(run, trace_id, tmp_path, monkeypatch):

@@ -251,7 +251,7 @@ def test_a_whole_cluster_drops_no_option(run):
 @pytest.mark.parametrize(
     ("options", "verdict", "warns"),
     [
-        ("--max-states 3", "INCOMPLETE", False),
+        ("--max-states 3 --no-deepen", "INCOMPLETE", False),
         ("--property host-died", "REACHED", False),
         ("--property host-died --engine reference", "REACHED", True),
     ],

@@ -215,7 +215,7 @@ def test_a_limit_shows_the_answer_of_a_plain_cluster_check(capsys):
 def test_the_loss_of_the_only_zone_is_a_caveat():
     report = check("kubernetes-stacked")
     assert any("only zone" in caveat["text"] for caveat in report.as_json()["answer"]["caveats"])
-    assert 1 == str(report).lower().count("not checked:")
+    assert 1 == str(report).count("only zone")
 
 
 def no_bare_pods(cluster):

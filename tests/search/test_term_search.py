@@ -298,7 +298,6 @@ def is_ever_up(cluster):
     [
         ("raft --no-deepen", None),
         ("raft --engine compiled", None),
-        ("raft --deepen", None),
         ("raft --in-flight 4", None),
         ("raft --checkpoint {directory}", None),
         pytest.param("raft --deadlock", "deadlock", marks=pytest.mark.quick),

@@ -34,8 +34,8 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
     remarks = list(model.remarks(values, causes)) if outage is None else []
     caveats = list(model.caveats(values, is_new=is_new))
     if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
-        remarks.append(say("Failures in other categories ({}) are left out; see --categories.", skipped))
         text = say("failures in other categories ({})", skipped)
+        remarks.append(say("NOT CHECKED: {}; see {}", text, Identifier("--categories")))
         caveats.append(Note(NoteKind.SCOPE, text, outputs=Output.JSON))
     table = table_of(graph) if covered else ()
     return Survival(

@@ -60,7 +60,7 @@ SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 COUNTED_FAILURES = ("deaths", "cuts", "stops")
 """The budgets with which a user can ask for several failures in a row."""
 
-ONLY_ZONE = say("Losing the only zone stops everything, and is not checked; see --zones.")
+ONLY_ZONE = say("losing the only zone, which stops everything")
 
 OMISSIONS = (
     say("failures during a recovery"),
@@ -252,7 +252,7 @@ class ClusterFailures(StagedVerbs):
             selection = suggest_options(f"--property {keeps_serving.name}", Promise.VIOLATION)
             remarks.append(say("To count that as an outage, use {}.", selection))
         if not layout_of(values).zones:
-            remarks.append(ONLY_ZONE)
+            remarks.append(say("NOT CHECKED: {}; see {}", ONLY_ZONE, Identifier("--zones")))
         return remarks
 
     @staticmethod
