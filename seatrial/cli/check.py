@@ -190,7 +190,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         fair=not no_fairness,
         open_checkpoint=open_checkpoint,
         processes=workers if is_given("workers") else cpu_count(),
-        limit_is_effort=not given,
+        is_command=True,
         is_strict=strict,
     )
     if not question.may_search_events:

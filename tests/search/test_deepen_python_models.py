@@ -215,6 +215,13 @@ def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tol
     assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
 
 
+def test_a_plain_command_fails_for_any_violation_within_named_bounds(capsys, monkeypatch):
+    """Release 0.8 failed it too, although the correct rules also let a server crash."""
+    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 20_000_000)
+    arguments = ["--mutant", "phase_models:AlwaysTheSame", "--add-property", "phase_models:nobody_is_down"]
+    assert 12 == run_in_process(capsys, "check", "phase_models:unsampled", *arguments).code
+
+
 def test_a_strict_check_does_not_pass_over_bounds_that_were_skipped():
     with pytest.raises(CheckFailed, match="INCOMPLETE") as failure:
         check(fragile, mutant=ByTwo, strict=True)

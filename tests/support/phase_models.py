@@ -43,6 +43,17 @@ ELECTION = find_scenario("raft-election")
 unsampled = evolve(ELECTION, name="unsampled", build=lambda values, rules: ELECTION.build(values, rules))  # noqa: PLW0108
 
 
+class AlwaysTheSame(Raft):
+    """The correct rule in other words."""
+
+    def vote_quorum(self):
+        return len(self.servers) // 2 + 1
+
+
+def nobody_is_down(cluster):
+    return all(server.is_up for server in cluster.servers)
+
+
 class NeverPreVotes(PreVote):
     """Nobody hears a pre-candidate, which is safe."""
 

@@ -171,10 +171,11 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
             if report.result.verdict is Verdict.INCOMPLETE:
                 is_cut_short = not _is_out_of_work(report.result, limits)
                 break
-            if not is_requested and _is_assumed(report):
+            is_decisive = is_requested or (question.is_plain_command and frontier.is_named(increments))
+            if not is_decisive and _is_assumed(report):
                 notes += (_not_the_mutant(report),)
                 break
-            if not is_requested and frontier.is_python_model and _fails_without_mutant(searches, run, report):
+            if not is_decisive and frontier.is_python_model and _fails_without_mutant(searches, run, report):
                 notes = tuple(dict.fromkeys((*notes, _not_the_mutant(report))))
                 frontier.exclude(increments)
                 continue

@@ -84,6 +84,11 @@ class Frontier:
             if may_add_states and bound.can_grow(value, values) and wider not in self.sizes:
                 self._queue[wider] = None
 
+    def is_named(self, increments: Increments) -> bool:
+        """Return whether a space raises only parameters that are named after a bound of the first search."""
+        raised = zip(self.bounds, increments, strict=True)
+        return all(bound.name in self._named for bound, increment in raised if increment)
+
     def exclude(self, increments: Increments) -> None:
         """Give up a space and all larger ones, and with them the random runs, which would enter them."""
         self._excluded.append(increments)

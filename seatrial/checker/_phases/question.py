@@ -38,7 +38,8 @@ class Question:
         first_limits: The limits of the first search, which may have a default.
         events: The length of the sequences of failures to search, instead of all states.
         categories: With `events`, the categories of those failures, or None for the usual ones.
-        fills_time_limit: Whether deepening goes on until the user's time limit, beyond its usual work.
+        is_plain_command: Whether this is a command without parameters. Releases have deepened its mutant
+            until the time limit, and failed for any violation, so it must not find less.
         chooses_mode: Whether the check itself chooses between states, events and random runs; see `modes`.
         asks_for_all_states: Whether a search of all states follows that choice, because there is a limit.
         may_reduce: Whether further searches may use the scenario's reductions.
@@ -56,7 +57,7 @@ class Question:
     categories: Collection[str] | None = None
     fair: bool = True
     open_checkpoint: CheckpointOpener | None = None
-    fills_time_limit: bool = False
+    is_plain_command: bool = False
     chooses_mode: bool = False
     asks_for_all_states: bool = False
     may_reduce: bool = True
@@ -68,6 +69,13 @@ class Question:
     def given(self) -> Mapping[str, object]:
         """The parameters that the user has set."""
         return self.settings.given
+
+    @property
+    def fills_time_limit(self) -> bool:
+        """Whether deepening goes on until the user's time limit, beyond its usual work."""
+        return bool(self.limits.seconds) and (
+            self.is_plain_command or self.extent is Extent.REQUESTED_DEEPENING
+        )
 
     @property
     def may_search_events(self) -> bool:

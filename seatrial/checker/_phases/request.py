@@ -29,7 +29,7 @@ def question_of(
     open_checkpoint: CheckpointOpener | None = None,
     processes: int = 1,
     default_seconds: float | None = None,
-    limit_is_effort: bool = False,
+    is_command: bool = False,
     is_strict: bool = False,
 ) -> Question:
     """Decide from the user's options which searches a check may run.
@@ -48,8 +48,7 @@ def question_of(
         open_checkpoint: Opens the checkpoint directory of the first search.
         processes: How many searches with a reduction may run at once.
         default_seconds: The time after which the first search gives up, if the user has set no limit.
-        limit_is_effort: Whether a time limit also prolongs the default deepening, as releases have it for a
-            command without parameters. Elsewhere, a generous limit must not make a pass take that long.
+        is_command: Whether the request comes from the command line; see `Question.is_plain_command`.
         is_strict: Whether a finding outside the question, or anything cut short, fails the check.
     """
     scenario = resolve_scenario(settings.scenario)
@@ -81,7 +80,7 @@ def question_of(
         categories=categories,
         fair=fair,
         open_checkpoint=open_checkpoint,
-        fills_time_limit=bool(limits.seconds and (deepen or limit_is_effort)),
+        is_plain_command=is_command and not settings.given,
         chooses_mode=not has_mode and can_choose(scenario, settings.given),
         asks_for_all_states=has_limit and not asks_for_events,
         may_reduce=not needs_engine or mutant is not None,
