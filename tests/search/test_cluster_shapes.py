@@ -11,6 +11,7 @@ from seatrial import CheckFailed, Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
+from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements
 from seatrial.scenarios.kubernetes.whole.goals import replicas_restored
@@ -151,6 +152,24 @@ def test_each_workload_starts_as_if_it_were_alone(web, db, spreads):
     together = list(placements(web, db))
     assert distinct(placements(web, 0)) == distinct(nodes[:web] for nodes in together)
     assert distinct(placements(0, db)) == distinct(nodes[web:] for nodes in together)
+
+
+@pytest.mark.parametrize(("workers", "web", "db"), [(2, 3, 0), (2, 2, 3), (3, 4, 1)])
+def test_named_pods_start_in_every_even_placement(workers, web, db):
+    """A property that reads names must see p1 and p2 on one node, if the counts allow that."""
+    case = make_case(STACKED, {"workers": workers, "replicas": web, "stateful-replicas": db})
+    layout = layout_of(case.values)
+    pods = [value for value in layout.spec.stored if isinstance(value, Pod)]
+    others = other_placements(layout, case.values, by_host=True, by_name=set(map(type, pods)))
+    found = {tuple(FIRST_NODES.display_value(value, case.values).split(",")) for value in others}
+    found.add(tuple(pod.node for pod in pods))
+    hosts = [f"w{index + 1}" for index in range(workers)]
+
+    def is_even(nodes):
+        return max(map(nodes.count, hosts)) - min(map(nodes.count, hosts)) <= 1
+
+    placements = product(hosts, repeat=web + db)
+    assert {nodes for nodes in placements if all(map(is_even, (nodes, nodes[:web], nodes[web:])))} == found
 
 
 def designs_that_lose_replicas():

@@ -146,16 +146,26 @@ def _even_choices(
     `nodes` has the host of each initial pod, or None for a pod that is not placed yet.
     """
     hosts = list(map(NodeName, _pod_hosts(values)))
-    placed = [(other, node) for other, node in zip(_initial_pods(layout), nodes, strict=True) if node]
+    slots = list(zip(_initial_pods(layout), nodes, strict=True))
+    placed = [(other, node) for other, node in slots if node]
     candidates = next_nodes(values, hosts, layout.zones, placed, pod)
-    siblings = [node for other, node in placed if type(other) is type(pod)]
+    siblings = [node for other, node in slots if type(other) is type(pod)]
     if not values["spread-zones"]:
-        fewest, fuller_hosts = divmod(len(nodes), len(hosts))
-        may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
-        apart = _emptiest_in_each_zone(candidates, siblings, {})
-        return [host for host in apart if nodes.count(host) < fewest + may_exceed]
+        allowed = _below_their_share(hosts, nodes) & _below_their_share(hosts, siblings)
+        return [host for host in candidates if host in allowed]
     apart = _emptiest_in_each_zone(candidates, siblings, layout.zones)
     return [host for host in _emptiest_in_each_zone(candidates, nodes, layout.zones) if host in apart]
+
+
+def _below_their_share(hosts: Sequence[NodeName], nodes: Sequence[NodeName | None]) -> set[NodeName]:
+    """Return the hosts that can take one more of some pods, so that those can still end up even.
+
+    `nodes` has the host of each of the pods, or None. Only the final counts matter, because the pods may be
+    bound in any order: of three pods on two hosts, the first two may share one.
+    """
+    fewest, fuller_hosts = divmod(len(nodes), len(hosts))
+    may_exceed = sum(nodes.count(host) > fewest for host in hosts) < fuller_hosts
+    return {host for host in hosts if nodes.count(host) < fewest + may_exceed}
 
 
 def _emptiest_in_each_zone(
