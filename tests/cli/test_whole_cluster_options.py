@@ -67,3 +67,15 @@ def test_the_verdict_counts_the_actions_that_never_occurred(capsys):
     verdict, rest = " ".join(result.out.split()).split(" kinds of step.")
     assert "host-died" in verdict
     assert ("restart-container" in verdict, "restart-container" in rest) == (False, True)
+
+
+def test_the_picture_of_a_review_has_the_placement_of_its_outage(capsys):
+    """By default, p2 starts on w2 in zone b, where the loss of zone a would spare it."""
+
+    def picture(*options):
+        design = ("--control-plane-zones", "a,b,c", "--worker-zones", "a,b,a", "--categories", "zone")
+        words = ("check", "kubernetes-stacked", *design, "--cuts", 0, "--property", "keeps-serving")
+        page = run_in_process(capsys, *words, *options, "--format", "html").out
+        return page[page.index('<div class="hosts"') : page.rindex("</svg>")]
+
+    assert picture("--first-nodes", "w1,w3") == picture() != picture("--first-nodes", "w1,w2")

@@ -3,6 +3,7 @@
 from attrs import evolve
 from markupsafe import Markup
 
+from seatrial.checker.case import recorded_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.report import Report
 from seatrial.checker.scripting.run import Run
@@ -30,7 +31,10 @@ def review_html(review: _review.Review, report: Report, language: str | None) ->
 
 def _figures(report: Report) -> list[Markup]:
     """Draw the cluster before its first failure, in each language."""
-    case = evolve(report.case, checked=())  # the report has any violation already
+    case = report.case
+    if report.trace is not None and case.start is None:  # the outage may need another placement of the pods
+        case = recorded_case(report.trace)
+    case = evolve(case, checked=())  # the report has any violation already
     run = Run(case)
     if report.survival:  # otherwise the bounds may be too small to elect a leader
         failure_model_of(case)(run, set()).settle()
