@@ -16,6 +16,7 @@ from threading import Thread
 from typing import Any
 
 import pytest
+from console import run_in_process
 from narratives import zoo_trace
 from pages import long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
@@ -1028,3 +1029,12 @@ def test_offline_page_says_whether_fewer_failures_suffice(tab):
     page.get_by_text("You choose what fails.").wait_for()
     make_moves(page, "crash cp1")
     assert "You did it." in page.inner_text("#said")
+
+
+@pytest.mark.parametrize("width", [390, 1280])
+def test_a_review_has_room_for_the_name_of_each_failure(browser, directory, capsys, width):
+    path = directory / f"review-{width}.html"
+    run_in_process(capsys, "check", "kubernetes-stacked", "--categories=host", "--format=html", "-o", path)
+    page = Tab(browser, directory, viewport={"width": width, "height": 844}).open(path.stem)
+    assert width >= page.evaluate("document.documentElement.scrollWidth")
+    assert page.locator("tbody th").first.bounding_box()["width"] > 150
