@@ -153,6 +153,10 @@ class Survival:
         yield self.explanation or say("Then {}.", self.cause)
         if self.remedy:
             yield self.remedy
+        # The outage that is found first may be a lost replica, which must not hide the loss of the whole API.
+        stopping = [row for row in self.table if any(effect.is_total for effect in row.effects.values())]
+        if stopping and len(self.outage) == 1 and not any(row in stopping for row in rows):
+            yield say("Another failure stops this cluster: {}.", stopping[0].failure)
 
     def _has_goals(self) -> bool:
         """Return whether any goal was judged. `tolerated` is also empty if no failure is counted."""

@@ -93,3 +93,12 @@ def test_the_suffix_of_a_file_does_not_select_the_document(capsys, tmp_path):
     shown = run_in_process(capsys, "show", tmp_path / "review.md", "--format", "markdown").out
     assert "## Steps" in shown
     assert "API writes" not in shown
+
+
+@pytest.mark.parametrize(("zones", "stops"), [("x,x,y", True), ("x,y,z", False)])
+def test_a_lesser_outage_does_not_hide_a_failure_that_stops_the_cluster(capsys, zones, stops):
+    options = ["--control-plane-zones", zones, "--stateful-replicas", "1", "--replicas", "1"]
+    document = run_in_process(capsys, "check", "kubernetes-stacked", *options, "--format=markdown").out
+    assert "One failure causes an outage: w" in document
+    assert stops == ("Another failure stops this cluster: the zone x is lost." in document)
+    assert stops == ("Another failure" in document) == ("FAIL until repair" in document)
