@@ -108,7 +108,9 @@ CLAIMS = {
     "kube-proxy": lambda c: all(len(host.routes) == 2 for host in c.workers),
     "predict-master": lambda c: len(c.control_planes) == 1 and not down(c) and c.running == ("p1", "p2"),
     "master-dies": lambda c: down(c) == ["cp1"] and settled(c).running == ("p1", "p2") and not writes(c),
-    "no-replacement": lambda c: "w1" in down(c) and settled(c).running == ("p2",),
+    "no-replacement": lambda c: (
+        "w1" in down(c) and settled(c).running == ("p2",) and len(c["w2"].routes) == 2
+    ),
     "three-masters": lambda c: c.balancer == ("cp1", "cp2", "cp3") and not down(c),
     "star": lambda c: {"etcd", "scheduler"} <= {part.name for part in c["cp1"].components if part.is_leader},
     "dead-backend": lambda c: down(c) == ["cp1"] and "cp1" in c.balancer and "gives up" in last_step(c),
@@ -168,11 +170,13 @@ RAFT_CLAIMS = {
     "next-entry": lambda c: leaders(c) == {"n5": 4} and logs(c)[4] == ["v1", "v3", "v4"] and c.in_flight,
     "mismatch": lambda c: replies(c, "success") == {"n1": False} and logs(c)[0] == ["v1", "v2"],
     "repair": lambda c: logs(c) == [["v1", "v3", "v4"]] * 5,
-    "predict-no-match": lambda c: leaders(c)["n1"] == 3 and logs(c) == [["v1", "v3"], ["v2"], []],
+    "predict-no-match": lambda c: leaders(c) == {"n1": 3, "n2": 2} and logs(c) == [["v1", "v3"], ["v2"], []],
     "figure-8-a": lambda c: leaders(c) == {"n1": 2} and holders(c, "v2") == ["n1", "n2"],
     "figure-8-b": lambda c: not c["n1"].is_up and leaders(c) == {"n5": 3} and logs(c)[4] == ["v1", "v3"],
     "predict-figure-8": lambda c: leaders(c) == {"n1": 4} and len(holders(c, "v2")) == 3,
-    "figure-8-d": lambda c: leaders(c) == {"n5": 5} and holders(c, "v2") == ["n1"] and not c["n1"].is_up,
+    "figure-8-d": lambda c: (
+        leaders(c) == {"n5": 5} and holders(c, "v2") == holders(c, "v4") == ["n1"] and not c["n1"].is_up
+    ),
     "own-term": lambda c: len(holders(c, "v4")) == 3 and committed(c, "v2") == committed(c, "v4") == ["n1"],
     "figure-8-e": lambda c: replies(c, "vote_granted") == {"n2": False, "n3": False, "n4": True},
     "predict-old-term": lambda c: leaders(c) == {"n1": 3} and c["n1"].log[0].term == 1 and committed(c, "v1"),
