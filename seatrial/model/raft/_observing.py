@@ -1,4 +1,4 @@
-"""Fill the view of a mutant that derives from `SeesServer`."""
+"""Fill the view of a protocol that derives from `SeesServer`."""
 
 from typing import Any, TypeVar
 

@@ -96,7 +96,7 @@ def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:
     if server.volatile is not None:
         return None
     durable, volatile = server.durable, rules.after_restart()
-    if volatile.commit_index:  # a mutant applies these entries, which a leader might overwrite unnoticed
+    if volatile.commit_index:  # a changed rule may commit these, which a leader might overwrite unnoticed
         server = record_committed(replace(server, volatile=volatile))
     if durable.commit_index_:
         volatile = replace(volatile, commit_index=durable.commit_index_)

@@ -127,7 +127,7 @@ class Volatile:
     """State lost in a crash. Only candidates use the votes, and only leaders use `progress`.
 
     In variants that track the current leader, `leader` holds it while its lease lasts. If the variant still
-    remembers the leader after the lease expires, it moves to `silent_leader_`. Only a mutant of
+    remembers the leader after the lease expires, it moves to `silent_leader_`. Only an override of
     `Membership.configuration_after_restart` has a `misconfiguration_`.
     """
 
