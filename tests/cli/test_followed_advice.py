@@ -204,7 +204,7 @@ REPEAT_THE_START = "use check --events 1 with your --start-from"
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "command", ["check --max-states 5", "simulate --runs 1 --steps 5 --recovery-steps 0"]
+    "command", ["check --max-states 5 --no-deepen", "simulate --runs 1 --steps 5 --recovery-steps 0"]
 )
 def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_path, command):
     cluster = Cluster("kubernetes-stacked")

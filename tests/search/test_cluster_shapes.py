@@ -154,6 +154,16 @@ def test_each_workload_starts_as_if_it_were_alone(web, db, spreads):
     assert distinct(placements(0, db)) == distinct(nodes[web:] for nodes in together)
 
 
+def test_with_spread_zones_the_first_two_pods_of_a_zone_may_share_a_node():
+    given = {"workers": 2, "replicas": 3, "stateful-replicas": 1, "zones": 2, "spread-zones": 1}
+    case = make_case(STACKED, {**given, "worker-zones": "a,a"})
+    layout = layout_of(case.values)
+    others = other_placements(layout, case.values, by_host=True, by_name={Pod})
+    placements = [FIRST_NODES.display_value(value, case.values).split(",") for value in others]
+    assert any(first == second for first, second, *_ in placements)
+    assert not any(first == second == third for first, second, third, _ in placements)
+
+
 @pytest.mark.parametrize(("workers", "web", "db"), [(2, 3, 0), (2, 2, 3), (3, 4, 1)])
 def test_named_pods_start_in_every_even_placement(workers, web, db):
     """A property that reads names must see p1 and p2 on one node, if the counts allow that."""

@@ -2,6 +2,8 @@
 
 import pytest
 from console import run_in_process
+from phase_models import nobody_is_down, unsampled
+from raft_mutants import LosesVote
 
 from seatrial import (
     CheckFailed,
@@ -213,6 +215,15 @@ def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tol
     with pytest.raises(CheckFailed, match="is not violated"):
         check(fragile, mutant=ByTwo, violates=tickets_differ)
     assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
+
+
+def test_a_property_that_assumes_no_crash_does_not_hide_a_bug_that_needs_one(monkeypatch):
+    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 20_000_000)
+    monkeypatch.setattr("seatrial.checker._phases.progress.RUNS", 0)
+    with pytest.raises(CheckFailed) as failure:
+        check(unsampled, mutant=LosesVote, properties=[nobody_is_down], losses=0, duplicates=0, cuts=0)
+    assert "nobody-is-down" not in failure.value.report.result.violated
+    assert failure.value.report.deepened
 
 
 def test_a_plain_command_fails_for_any_violation_within_named_bounds(capsys, monkeypatch):

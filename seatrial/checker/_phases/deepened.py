@@ -130,7 +130,7 @@ def _refine(searches: Searches, found: Report, first: Report, limits: Limits) ->
     return found
 
 
-def deepen(question: Question, searches: Searches, first: Report, budget: float) -> Report:  # noqa: C901  # one loop
+def deepen(question: Question, searches: Searches, first: Report, budget: float) -> Report:  # noqa: C901, PLR0912  # one loop
     """Raise the bounds of an exhausted search, and report the first violation.
 
     If there is none when the work of the check reaches `budget`, at a time limit or at Ctrl-C, return the
@@ -145,6 +145,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
     notes = first.case.notes
     runs = 0
     is_cut_short = False
+    omits_added = False
     frontier = Frontier(first, tries_parameters=is_requested, kept=() if is_requested else question.given)
     if frontier.smallest() is None:
         return evolve(first, case=first.case.with_notes(*NOTHING_GROWS)) if is_requested else first
@@ -161,7 +162,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
                 work.spent += LOOKAHEAD_RUNS * LOOKAHEAD_STEPS * STEP / 4  # most end early
             if shrinking.is_interrupted:  # only build the report
                 limits = evolve(limits, states=1)
-            run = SearchRun(frontier.values(increments), limits, is_first=True)
+            run = SearchRun(frontier.values(increments), limits, is_first=True, omits_added=omits_added)
             report = searches.run_once(_within(run, (budget - work.spent) / work_per_state))
             work_per_state = _work_per_state(report)
             if shrinking.is_interrupted:
@@ -172,17 +173,22 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
                 is_cut_short = not _is_out_of_work(report.result, limits)
                 break
             is_decisive = is_requested or (question.is_plain_command and frontier.is_named(increments))
-            if not is_decisive and _is_assumed(report):
-                notes += (_not_the_mutant(report),)
-                break
-            if not is_decisive and frontier.is_python_model and _fails_without_mutant(searches, run, report):
+            if not is_decisive and _is_innocent(searches, run, report, frontier):
                 notes = tuple(dict.fromkeys((*notes, _not_the_mutant(report))))
-                frontier.exclude(increments)
+                # The other properties must still meet these bounds, or adding one could hide a bug.
+                if question.settings.property is None and set(report.result.violated) & set(
+                    report.case.added
+                ):
+                    omits_added = True
+                    frontier.can_look_ahead = False
+                else:
+                    frontier.exclude(increments)
                 continue
             if report.result.verdict not in EXHAUSTED:
                 return evolve(report, deepened=frontier.summary(None, runs))
             frontier.add(increments, report)
-            best = max(best, report, key=_informativeness)  # ties keep the earlier report
+            if not omits_added:
+                best = max(best, report, key=_informativeness)  # ties keep the earlier report
     if increments is not None and work.spent < BUDGET and (is_cut_short or not clock.seconds_left):
         notes += (Note(NoteKind.UNFINISHED, say("the larger bounds that a check without a limit tries")),)
     return evolve(
@@ -196,6 +202,11 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
         cut_short_by=first.cut_short_by,
         can_deepen=first.can_deepen,
     )
+
+
+def _is_innocent(searches: Searches, run: SearchRun, report: Report, frontier: Frontier) -> bool:
+    """Return whether a search has found a violation that the mutant has not caused."""
+    return _is_assumed(report) or (frontier.is_python_model and _fails_without_mutant(searches, run, report))
 
 
 def _is_assumed(report: Report) -> bool:

@@ -4,6 +4,7 @@ Whether a workload survives a failure depends on where its pods are, so `other_p
 alternatives to the default placement for a search to try.
 """
 
+from collections import Counter
 from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 
 from attrs import frozen
@@ -115,12 +116,12 @@ def other_placements(
 
     seen = {key([pod.node for pod in pods])}
 
-    def extend(nodes: list[NodeName | None]) -> Iterator[int]:
+    def extend(nodes: list[NodeName | None]) -> Iterator[list[NodeName | None]]:
         if key(nodes) in seen:
             return
         seen.add(key(nodes))
         if None not in nodes:
-            yield _encode(nodes, hosts)
+            yield nodes
             return
         # Either workload may get its next pod first. That matters only if the workloads have constraints.
         waiting: dict[type | None, int] = {}
@@ -134,7 +135,11 @@ def other_placements(
                 yield from extend(longer)
 
     has_constraints = values["spread-zones"] or values["stateful-quorum"]
-    return extend([None] * len(pods))
+    return (
+        _encode(nodes, hosts)
+        for nodes in extend([None] * len(pods))
+        if not values["spread-zones"] or _is_even_in_each_zone(layout, values, nodes)
+    )
 
 
 def _even_choices(
@@ -153,8 +158,17 @@ def _even_choices(
     if not values["spread-zones"]:
         allowed = _below_their_share(hosts, nodes) & _below_their_share(hosts, siblings)
         return [host for host in candidates if host in allowed]
-    apart = _emptiest_in_each_zone(candidates, siblings, layout.zones)
-    return [host for host in _emptiest_in_each_zone(candidates, nodes, layout.zones) if host in apart]
+    return _emptiest_in_each_zone(candidates, nodes, layout.zones)
+
+
+def _is_even_in_each_zone(layout: Layout, values: Values, nodes: Sequence[NodeName | None]) -> bool:
+    """Return whether a complete placement spreads each workload evenly over the live hosts of each zone."""
+    placed = Counter(zip(map(type, _initial_pods(layout)), nodes, strict=True))
+    counts: dict[tuple[type, str | None], list[int]] = {}
+    for workload in {workload for workload, _ in placed}:
+        for host in map(NodeName, set(_pod_hosts(values)) - layout.spec.dead):
+            counts.setdefault((workload, layout.zones.get(host)), []).append(placed[workload, host])
+    return all(max(group) - min(group) <= 1 for group in counts.values())
 
 
 def _below_their_share(hosts: Sequence[NodeName], nodes: Sequence[NodeName | None]) -> set[NodeName]:
