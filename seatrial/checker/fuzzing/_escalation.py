@@ -5,7 +5,7 @@ may miss it. The runs here are sequences of incidents, as `_incidents` plays the
 
 1. Every combination of faults of one kind, smallest first, such as each set of up to four dead hosts.
 2. The scenario's series of failovers.
-3. Each kind of incident again and again, such as elections up to the highest term.
+3. Each kind of incident again and again, until a bound stops it.
 4. Random sequences, as in `Fuzz`, but longer.
 
 No incident exceeds a bound of the case. The effort is a number of steps, so that every machine agrees.
@@ -27,7 +27,7 @@ COMBINATION_STEPS = 16_000
 """The steps for the combinations of one kind of fault without a pause. They cover any 4 of 17 hosts."""
 
 SETTLED_COMBINATION_STEPS = 35_000
-"""The same with a pause after each combination. They cover any 4 of the 9 hosts of an external etcd."""
+"""The same with a pause after each combination. They cover any 4 of 9 hosts."""
 
 RANDOM_STEPS = 78_000
 """The steps of all random sequences together."""

@@ -21,9 +21,9 @@ def table_of(graph: Graph) -> tuple[Row, ...]:
 
 
 def worst_in_row(graph: Graph, outage: Settled, goal: str) -> Settled:
-    """Return the state that lacks the most replicas for `goal` in the row of a single failure's `outage`.
+    """Return the state that falls furthest short of `goal` in the row of a single failure's `outage`.
 
-    The row shows the worst placement of the pods, and the report of the outage must agree with it. Of equally
+    The row shows the worst initial placement, and the report of the outage must agree with it. Of equally
     bad states, `outage` is preferred.
     """
 
@@ -32,7 +32,7 @@ def worst_in_row(graph: Graph, outage: Settled, goal: str) -> Settled:
         return unmet is not None and unmet.property == goal
 
     def missing(edge: Edge) -> list[int]:
-        # The goal's message is about the first workload by name that lacks a replica.
+        # The goal's message is about the first workload by name that falls short.
         return [effect.missing.get(goal, 0) for _, effect in sorted(_effects(graph, [edge]).items())]
 
     for edges in _edges_by_row(graph):

@@ -1,9 +1,14 @@
 """Dispatch a Raft server's events and messages to their handlers, and handle crashes and restarts."""
 
 from collections.abc import Callable
-from typing import Any, cast
+from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
+from seatrial.model.raft._misconfiguration import (
+    as_misconfigured,
+    begin_misconfiguration,
+    end_misconfiguration,
+)
 from seatrial.model.raft._observing import Rules, observing
 from seatrial.model.raft.elections import (
     adopt_newer_term,
@@ -50,38 +55,20 @@ from seatrial.model.raft.replication import (
     record_committed,
 )
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Misconfiguration, Server, ServerId
-from seatrial.model.raft.variants.membership import Membership
+from seatrial.model.raft.state import Server, ServerId
 
 
 def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
     """Handle an event under the server's current configuration. Return None if the event is disabled."""
     rules = observing(rules, server, event)
     outcome = HANDLERS[type(event)](active_rules(rules, server), server, event)
-    return outcome and _end_misconfiguration(rules, outcome)
+    return outcome and end_misconfiguration(rules, outcome)
 
 
 def active_rules(rules: Rules, server: Server) -> Rules:
     """Return the rules under a server's current configuration."""
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
-    rules = rules.with_active_configuration(server.durable.log, commit_index)
-    wrong = server.volatile and server.volatile.misconfiguration_
-    if wrong and isinstance(rules, Membership) and rules.current == wrong.logged:
-        servers = tuple(sorted(wrong.used.voters | wrong.used.outgoing))
-        return replace(rules, current=wrong.used, servers=servers, previous=None)
-    return rules
-
-
-def _end_misconfiguration(rules: Raft, outcome: Outcome) -> Outcome:
-    """Forget a configuration from the restart once the log has given the server another."""
-    server = outcome.local
-    volatile = server.volatile
-    if volatile is None or volatile.misconfiguration_ is None:
-        return outcome
-    logged = cast("Membership", rules).configuration(server.durable.log, volatile.commit_index)
-    if logged == volatile.misconfiguration_.logged:
-        return outcome
-    return replace(outcome, local=replace(server, volatile=replace(volatile, misconfiguration_=None)))
+    return as_misconfigured(rules.with_active_configuration(server.durable.log, commit_index), server)
 
 
 def on_crash(rules: Raft, server: Server, event: Crash) -> Outcome | None:
@@ -101,11 +88,7 @@ def on_restart(rules: Raft, server: Server, event: Restart) -> Outcome | None:
     if durable.commit_index_:
         volatile = replace(volatile, commit_index=durable.commit_index_)
         durable = replace(durable, commit_index_=0)
-    if isinstance(rules, Membership):
-        logged = rules.configuration(durable.log, volatile.commit_index)
-        used = rules.configuration_after_restart(logged)
-        if used != logged:
-            volatile = replace(volatile, misconfiguration_=Misconfiguration(used, logged))
+    volatile = begin_misconfiguration(rules, durable.log, volatile)
     return Outcome(replace(server, durable=durable, volatile=volatile))
 
 
