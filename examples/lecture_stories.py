@@ -1,4 +1,4 @@
-"""The scripted runs of the two lectures. tests/render/test_lecture.py checks what each screen says of them.
+"""The scripted runs of the two lectures. tests/teaching/test_lecture.py checks what each screen says of them.
 
 Run this file to write their traces to ``seatrial/traces/course``. See docs/guides/teaching.md.
 """

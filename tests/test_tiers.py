@@ -1,23 +1,16 @@
 """Each test is in one tier, and the command line selects the tiers that a developer expects."""
 
+import json
 import os
 import subprocess
 import sys
 from collections import Counter
 from pathlib import Path
-from unittest.mock import Mock
+from unittest.mock import ANY, Mock
 
 import pytest
-from costs import Costs, seconds_by_case
-from tiers import (
-    CHEAP_SECONDS,
-    QUICK_SECONDS,
-    ROTATION,
-    SAMPLE_PERIOD,
-    SLOW_STATES,
-    marks_for,
-    outside_sample,
-)
+from costs import CHEAP_SECONDS, FILE, QUICK_SECONDS, Costs, seconds_by_case
+from tiers import ROTATION, SAMPLE_PERIOD, SLOW_STATES, marks_for, outside_sample
 
 ROOT = Path(__file__).parents[1]
 
@@ -140,6 +133,16 @@ def test_only_changed_files_are_measured_and_only_passing_ones_recorded(tmp_path
     assert "1 failed, 4 passed" in run_suite(tmp_path, files, "--record-costs").stdout
     changed = filter(Costs(tmp_path).has_changed, ["tests/test_it.py", *files])
     assert ["tests/test_bad.py"] == list(changed)
+
+
+def test_the_record_names_slow_tests_but_neither_cases_nor_seconds(tmp_path):
+    write_priced_suite(tmp_path, "tests/test_it.py")
+    costs = Costs(tmp_path)
+    seconds = {"test_fast[a]": 0.03, "test_fast[b]": 0, "test_uneven[a]": 1, "test_uneven[b]": 0}
+    costs.record("tests/test_it.py", seconds)
+    costs.save()
+    record = json.loads((tmp_path / FILE).read_bytes())["tests/test_it.py"]
+    assert {"digest": ANY, "cheap": [], "expensive": ["test_uneven"]} == record
 
 
 def test_part_of_a_file_is_not_recorded(tmp_path):

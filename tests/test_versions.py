@@ -24,8 +24,8 @@ TESTS = (
     *(
         "search/test_backends.py",
         "search/test_kernel_cache.py",
-        "search/test_smt.py",
-        "search/test_stateful.py",
+        "proof/test_smt.py",
+        "fuzzing/test_stateful.py",
     ),
     *("properties/test_lemmas.py", "properties/test_raft_proof.py", "render/test_text.py"),
     *("real/test_driver.py", "test_platforms.py"),

@@ -551,7 +551,9 @@ needs_full_disk = pytest.mark.skipif(not Path("/dev/full").exists(), reason="req
     [
         ("check dining:scenario --engine reference", 2, "dining:scenario: HOLDS."),
         ("check raft --mutant quorum-half --engine reference", 12, "raft with the mutant quorum-half: VIOL"),
-        (f"replay {ROOT}/seatrial/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced"),
+        pytest.param(
+            f"replay {ROOT}/seatrial/traces/zoo/vote-twice.json", 12, "ST-2PAWDJDPDQ: reproduced", id="replay"
+        ),
         ("prove majorities-intersect", 2, "majorities-intersect"),
         ("list raft", 2, "Scenarios"),
         pytest.param(

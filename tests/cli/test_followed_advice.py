@@ -223,7 +223,7 @@ def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_pa
 @pytest.mark.slow
 def test_a_start_is_not_advised_for_a_check_that_would_refuse_it(capsys):
     """After a run of the first model of a whole cluster, the report suggests another scenario."""
-    trace = Path(__file__).parents[1] / "compatibility" / "traces" / "c1399734-host-died.json"
+    trace = Path(__file__).parents[1] / "compatibility" / "traces" / "0.3.0-host-died.json"
     words = [
         "check",
         "kubernetes-stacked",

@@ -180,7 +180,7 @@ def part_of(case):
 
 def observe(release, *, until, recording):
     """Return the results by command, or by import."""
-    cli = resolve_name("checker.cli" if release.name == "f8a2c34" else "seatrial.cli.main")
+    cli = resolve_name("checker.cli" if release.name == "0.1.0-first" else "seatrial.cli.main")
     results = {"options": describe_command(cli.seatrial)}
     recorded = set() if recording else None
     for name in read_lines(release / "imports.txt"):

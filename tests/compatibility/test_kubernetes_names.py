@@ -135,7 +135,7 @@ def test_an_old_module_can_be_the_first_import(module):
     subprocess.run([sys.executable, "-c", f"import {module}"], check=True)
 
 
-@pytest.mark.parametrize("rest", [(True, True), (None, True, True)], ids=["f8a2c34", "later"])
+@pytest.mark.parametrize("rest", [(True, True), (None, True, True)], ids=["0.1.0-first", "later"])
 def test_spec_takes_the_positional_arguments_of_each_release(rest):
     expected = Spec(stacked(1), user_reaches_store=True, balancer=True)
     common = [getattr(expected, field.name) for field in fields(Spec)[:14]]

@@ -31,7 +31,7 @@ def python(*arguments, cwd=ROOT, codes=(0,)):
 def test_each_name_of_a_moved_scenario_gives_the_released_id(scenario):
     cluster = Cluster(scenario)
     cluster.elect("n1")
-    assert ("ST-NMUZYNJC3J", FIGURE_7) == (cluster.trace.id, cluster.trace.scenario)  # from 5a2424da
+    assert ("ST-NMUZYNJC3J", FIGURE_7) == (cluster.trace.id, cluster.trace.scenario)  # from 0.5.0
 
 
 def test_a_moved_property_is_recorded_under_its_released_name():

@@ -27,8 +27,8 @@ from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory
 
 HERE = Path(__file__).parent
-CITED = json.loads((HERE / "5df99881" / "links.json").read_text(encoding="utf-8"))
-PLAYED = json.loads((HERE / "5df99881" / "played-links.json").read_text(encoding="utf-8"))
+CITED = json.loads((HERE / "0.7.0" / "links.json").read_text(encoding="utf-8"))
+PLAYED = json.loads((HERE / "0.7.0" / "played-links.json").read_text(encoding="utf-8"))
 
 ONLY_SETTLE_DIFFERS = "ST-4BM6YQSGV3"
 PODS_SHARE_A_NODE = "ST-Y4I5EC6RYS"

@@ -48,7 +48,7 @@ def released_classes():
     """Yield today's class, and its members in a release, for each class that a release recorded."""
     for path in Path(__file__).parent.glob("*/expected.json"):
         for key, recorded in json.loads(path.read_text()).items():
-            if not key.startswith("import seatrial"):  # f8a2c34 needs the package of its import names
+            if not key.startswith("import seatrial"):  # 0.1.0-first needs the package of its import names
                 continue
             name = key.removeprefix("import ")
             target = resolve_name(name)

@@ -28,15 +28,7 @@ COMMANDS = {
 FORMAT_1_ONLY = {"mutant", "finished", "cluster"}
 """Later releases have no such checkpoint, or one that needs a cluster to continue."""
 
-FORMAT_2_VERSIONS = {
-    "2a64200": "0.2.0",
-    "c1399734": "0.3.0",
-    "9f2ad9a3": "0.4.0",
-    "5a2424da": "0.5.0",
-    "89badc2a": "0.6.0",
-    "5df99881": "0.7.0",
-    "05c3acca": "0.8.0",
-}
+FORMAT_2_VERSIONS = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]
 
 FRESH_RESULTS = {}
 
@@ -102,7 +94,7 @@ def test_format_1_resumes(name, tmp_path, run):
 def test_format_2_resumes(name, release, tmp_path, run, fresh):
     """The report is that of an uninterrupted run, and no result is set aside."""
     path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
-    assert FORMAT_2_VERSIONS[release] == run("status", path).json["run"]["version of seatrial"]
+    assert release == run("status", path).json["run"]["version of seatrial"]
     assert outcome(fresh(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
     assert not list(path.glob("superseded-*"))
 
@@ -110,34 +102,34 @@ def test_format_2_resumes(name, release, tmp_path, run, fresh):
 @pytest.mark.parametrize(
     ("name", "command"),
     [
-        ("c1399734/raft", "check raft"),
-        ("c1399734/membership", "check raft-joint --no-deepen"),
-        ("c1399734/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("9f2ad9a3/membership", "check raft-joint --no-deepen"),
-        ("9f2ad9a3/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("9f2ad9a3/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("9f2ad9a3/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("9f2ad9a3/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("5a2424da/membership", "check raft-joint --no-deepen"),
-        ("5a2424da/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("5a2424da/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("5a2424da/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("5a2424da/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("89badc2a/membership", "check raft-joint --no-deepen"),
-        ("89badc2a/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("89badc2a/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("89badc2a/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("89badc2a/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("5df99881/membership", "check raft-joint --no-deepen"),
-        ("5df99881/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("5df99881/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("5df99881/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("5df99881/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("05c3acca/membership", "check raft-joint --no-deepen"),
-        ("05c3acca/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("05c3acca/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("05c3acca/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("05c3acca/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("0.3.0/raft", "check raft"),
+        ("0.3.0/membership", "check raft-joint --no-deepen"),
+        ("0.3.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.4.0/membership", "check raft-joint --no-deepen"),
+        ("0.4.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("0.4.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.4.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("0.4.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("0.5.0/membership", "check raft-joint --no-deepen"),
+        ("0.5.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("0.5.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.5.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("0.5.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("0.6.0/membership", "check raft-joint --no-deepen"),
+        ("0.6.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("0.6.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.6.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("0.6.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("0.7.0/membership", "check raft-joint --no-deepen"),
+        ("0.7.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("0.7.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.7.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("0.7.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("0.8.0/membership", "check raft-joint --no-deepen"),
+        ("0.8.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("0.8.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("0.8.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("0.8.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
@@ -147,7 +139,7 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh(command).json.get(key) == resumed.json.get(key)
 
 
-@pytest.mark.parametrize("release", ["5a2424da", "89badc2a", "5df99881", "05c3acca"])
+@pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.7.0", "0.8.0"])
 def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)

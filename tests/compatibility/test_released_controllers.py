@@ -1,6 +1,6 @@
 """Traces from before the Kubernetes controllers were corrected open on the earlier ones.
 
-``traces/34ba862-controllers.jsonl`` holds random runs of that release which the current controllers cannot
+``traces/0.1.0-controllers.jsonl`` holds random runs of that release which the current controllers cannot
 produce. Never regenerate it.
 """
 
@@ -13,7 +13,7 @@ from seatrial import replay
 from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.replay import steps_as_released
 
-WALKS = (Path(__file__).with_name("traces") / "34ba862-controllers.jsonl").read_text(encoding="utf-8")
+WALKS = (Path(__file__).with_name("traces") / "0.1.0-controllers.jsonl").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize("trace", list(map(json.loads, WALKS.splitlines())), ids=lambda trace: trace["id"])

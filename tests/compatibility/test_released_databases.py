@@ -20,12 +20,12 @@ SINCE_0_3 = {"TestMutant": "one-vote-per-term", "TestDrawnSize": "one-vote-per-t
 SINCE_0_4 = {"TestWide": "terms-stay-within-the-default-bound", **SINCE_0_3}
 SINCE_0_6 = {"TestSteered": "terms-do-not-alternate", **SINCE_0_4}
 FAILURES = {
-    "c1399734": SINCE_0_3,
-    "9f2ad9a3": SINCE_0_4,
-    "5a2424da": SINCE_0_4,
-    "89badc2a": SINCE_0_6,
-    "5df99881": SINCE_0_6,
-    "05c3acca": SINCE_0_6,
+    "0.3.0": SINCE_0_3,
+    "0.4.0": SINCE_0_4,
+    "0.5.0": SINCE_0_4,
+    "0.6.0": SINCE_0_6,
+    "0.7.0": SINCE_0_6,
+    "0.8.0": SINCE_0_6,
 }
 
 
@@ -69,4 +69,4 @@ def test_no_key_depends_on_our_source(tmp_path, monkeypatch):
         assert old in source
         (package / name).write_text(source.replace(old, new), encoding="utf-8")
     monkeypatch.setenv("PYTHONPATH", str(package.parent), prepend=os.pathsep)
-    assert_replayed(FAILURES["5a2424da"], replayed_failures(tmp_path / "user", "5a2424da"))
+    assert_replayed(FAILURES["0.5.0"], replayed_failures(tmp_path / "user", "0.5.0"))

@@ -18,7 +18,7 @@ CITED = {
     for file in sorted(Path(__file__).parent.glob("*/links.json"))
     for identifier, link in json.loads(file.read_text(encoding="utf-8")).items()
 }
-RELEASE_0_8 = Path(__file__).with_name("05c3acca")
+RELEASE_0_8 = Path(__file__).with_name("0.8.0")
 PLAYED = json.loads((RELEASE_0_8 / "played-links.json").read_text(encoding="utf-8"))
 RUNNING = json.loads((RELEASE_0_8 / "running-links.json").read_text(encoding="utf-8"))
 

@@ -1,4 +1,4 @@
-"""Release 34ba862 numbered the messages of ordered links. Its traces keep those numbers.
+"""Release 0.1.0 numbered the messages of ordered links. Its traces keep those numbers.
 
 The trace id is the one that the release gave for `ordered_words.py`.
 """
@@ -14,7 +14,7 @@ from seatrial._compat.migrations import released_model
 from seatrial.checker.trace.replay import steps_on
 
 HERE = Path(__file__).parent
-TRACE = HERE / "traces" / "34ba862-ordered-words.json"
+TRACE = HERE / "traces" / "0.1.0-ordered-words.json"
 
 
 @pytest.fixture

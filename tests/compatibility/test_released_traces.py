@@ -1,7 +1,7 @@
 """Traces written by earlier releases open, replay and can be cited under the same id.
 
 ``traces/RELEASE.jsonl`` holds the traces that a release shipped. ``traces/RELEASE-walks.jsonl`` holds random
-runs that it recorded of its scenarios, which cover more kinds of action. From 2a64200 on, the first file
+runs that it recorded of its scenarios, which cover more kinds of action. From 0.2.0 on, the first file
 has only the new traces. ``-programs`` and ``-stories`` have those of the release's programs. In the runs of
 ``-removed-leaders``, a leader goes on leading after its removal is committed. Never regenerate these files.
 """
@@ -17,11 +17,11 @@ from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
-PROGRAMS = Path(__file__).with_name("2a64200") / "programs"
-SINCE_0_3 = ["c1399734", "9f2ad9a3", "5a2424da", "89badc2a", "5df99881", "05c3acca"]
+PROGRAMS = Path(__file__).with_name("0.2.0") / "programs"
+SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]
 
 
-def stored(suffix, releases=("f8a2c34", "34ba862")):
+def stored(suffix, releases=("0.1.0-first", "0.1.0")):
     for release in releases:
         file = Path(__file__).with_name("traces") / f"{release}{suffix}.jsonl"
         for trace in map(json.loads, file.read_text(encoding="utf-8").splitlines()):
@@ -30,7 +30,7 @@ def stored(suffix, releases=("f8a2c34", "34ba862")):
 
 @pytest.mark.parametrize(
     "trace",
-    list(stored("", ["f8a2c34", "34ba862", "2a64200", *SINCE_0_3])),
+    list(stored("", ["0.1.0-first", "0.1.0", "0.2.0", *SINCE_0_3])),
 )
 def test_a_shipped_trace_can_be_cited(trace):
     """Citing replays the trace and compares every step with the file."""
@@ -38,13 +38,13 @@ def test_a_shipped_trace_can_be_cited(trace):
     assert find_trace(trace["id"])["actions"] == trace["actions"]
 
 
-@pytest.mark.parametrize("trace", list(stored("-walks", ["f8a2c34", "34ba862", *SINCE_0_3])))
+@pytest.mark.parametrize("trace", list(stored("-walks", ["0.1.0-first", "0.1.0", *SINCE_0_3])))
 def test_a_recorded_run_replays(trace):
     result = replay(trace)
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
 
 
-@pytest.mark.parametrize("trace", list(stored("-programs", ["2a64200"])))
+@pytest.mark.parametrize("trace", list(stored("-programs", ["0.2.0"])))
 def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     module = trace["scenario"].partition(":")[0]
     monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
@@ -59,7 +59,7 @@ def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
     "trace",
     [
         *stored("-stories", SINCE_0_3),
-        *stored("-removed-leaders", ["c1399734"]),
+        *stored("-removed-leaders", ["0.3.0"]),
     ],
 )
 def test_a_story_replays_and_can_be_cited(trace):
@@ -70,7 +70,7 @@ def test_a_story_replays_and_can_be_cited(trace):
     assert make_citation(story, Path("trace")).id == trace["id"]
 
 
-@pytest.mark.parametrize("release", ["2a64200", *SINCE_0_3])
+@pytest.mark.parametrize("release", ["0.2.0", *SINCE_0_3])
 def test_an_audit_report_opens(release):
     file = Path(__file__).with_name(release) / "audit-report.json"
     report = json.loads(file.read_text(encoding="utf-8"))
@@ -81,11 +81,11 @@ def test_an_audit_report_opens(release):
 def test_a_trace_with_numbered_messages_replays_without_merging():
     here = Path(__file__).parent
     load_module(str(here / "ordered_pings.py"), "ordered_pings")
-    result = replay(here / "traces" / "34ba862-ordered-pings.json")
+    result = replay(here / "traces" / "0.1.0-ordered-pings.json")
     assert (result.finding, result.seen_after) == ("server.pings is 2", 3)
 
 
-@pytest.mark.parametrize("trace", list(stored("-payloads", ["34ba862"])))
+@pytest.mark.parametrize("trace", list(stored("-payloads", ["0.1.0"])))
 def test_a_trace_with_earlier_snapshots_replays_and_can_be_cited(trace):
     load_module(str(Path(__file__).with_name("payloads.py")), "payloads")
     result = replay(trace)

@@ -17,7 +17,7 @@ from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.rules import Kubernetes
 
 HERE = Path(__file__).parent
-REPORT = HERE / "traces" / "c1399734-host-died.json"
+REPORT = HERE / "traces" / "0.3.0-host-died.json"
 TRACE_ID = "ST-SRR375BRPJ"
 RESUMED = {
     "stacked": "check kubernetes-stacked --max-states 60",
@@ -48,7 +48,7 @@ def test_the_cited_command_finds_the_same_trace(capsys):
 
 @pytest.mark.parametrize("name", RESUMED)
 def test_a_checkpoint_resumes_on_the_older_model(name, capsys, tmp_path):
-    path = shutil.copytree(HERE / "checkpoints" / "c1399734" / name, tmp_path / name)
+    path = shutil.copytree(HERE / "checkpoints" / "0.3.0" / name, tmp_path / name)
     command = [*RESUMED[name].split(), "--resume", path]
     assert "was started with an older model" in run_in_process(capsys, *command, "--revision", 2).err
     assert "older model" in run_in_process(capsys, *command).out

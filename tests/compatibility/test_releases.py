@@ -23,7 +23,7 @@ EXPECTED = {
     path.parent.name: json.loads(path.read_text(encoding="utf-8"))
     for path in sorted(HERE.glob("*/expected.json"))
 }
-FIRST_RELEASE = "f8a2c34"
+FIRST_RELEASE = "0.1.0-first"
 SUPERSEDED = tomllib.loads((HERE / "superseded.toml").read_text(encoding="utf-8"))
 
 CHANGED_ARGUMENTS = re.compile(r"import (?P<module>seatrial[\w.]*)(?::|: /)(?P<name>\w+)(?:: )?/\(\)")
@@ -203,7 +203,7 @@ def test_users_module_wins(aliases, tmp_path):
 
 def test_old_reader_imports_nothing_for_a_data_file(aliases, tmp_path):
     """Only a generated test, whose source contains the trace, has the trace's modules imported."""
-    shutil.copy(HERE / "f8a2c34" / "programs" / "test_generated_lasso.py", tmp_path)
+    shutil.copy(HERE / "0.1.0-first" / "programs" / "test_generated_lasso.py", tmp_path)
     (tmp_path / "lock.py").write_text("print('imported')", encoding="utf-8")
     program = "from test_generated_lasso import *; replay(read(TRACE, 'received.json'))"
     done = python("-c", program, aliases=aliases, cwd=tmp_path)

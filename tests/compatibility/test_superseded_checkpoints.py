@@ -13,12 +13,12 @@ from seatrial.checker.search.distributed import coordinator
 
 CORRECTED = [
     ("gap-finished", "check gap:gap", 12),
-    ("2a64200/gap", "check gap:gap", 12),
-    ("2a64200/registers", "check registers:registers", 12),
-    ("2a64200/registers-simulation", "simulate registers:registers --runs 5", 12),
+    ("0.2.0/gap", "check gap:gap", 12),
+    ("0.2.0/registers", "check registers:registers", 12),
+    ("0.2.0/registers-simulation", "simulate registers:registers --runs 5", 12),
     ("ordered", "check ordered_words:words", 0),
     ("all-silent", "check kubernetes-all-silent", 0),
-    ("2a64200/all-silent", "check kubernetes-all-silent", 0),
+    ("0.2.0/all-silent", "check kubernetes-all-silent", 0),
     ("surplus", "check kubernetes-surplus", 0),
 ]
 
@@ -70,7 +70,7 @@ def test_corrected_result_is_not_carried_over(name, command, code, tmp_path, run
     assert ("violated" if code else "holds") == run("status", path).json["verdict"]
 
 
-@pytest.mark.parametrize("name", ["gap", "2a64200/gap-rebuilding"])
+@pytest.mark.parametrize("name", ["gap", "0.2.0/gap-rebuilding"])
 def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, run):
     """The stored part is the same in both releases, and the violation lies beyond it."""
     resumed = run("check gap:gap --resume", copy_released_checkpoint(name, tmp_path))
@@ -85,9 +85,9 @@ def test_unfinished_search_continues_with_the_current_semantics(name, tmp_path, 
         "finished",
         "cluster",
         "simulation",
-        "2a64200/process",
-        "2a64200/cluster",
-        "2a64200/simulation",
+        "0.2.0/process",
+        "0.2.0/cluster",
+        "0.2.0/simulation",
     ],
 )
 @pytest.mark.parametrize("edits", [STEP, PROPERTY, WITNESS], ids=["step", "property", "witness"])
@@ -111,7 +111,7 @@ def test_finished_search_of_this_release(edits, tmp_path, run, monkeypatch):
         assert_usage_error(run(CHECK, "--resume", tmp_path / "run"), "behaviour has changed")
 
 
-@pytest.mark.parametrize("name", ["cluster", "2a64200/cluster"])
+@pytest.mark.parametrize("name", ["cluster", "0.2.0/cluster"])
 @pytest.mark.parametrize("edits", [{}, STEP, PROPERTY, WITNESS], ids=["same", "step", "property", "witness"])
 def test_distributed_search(name, edits, tmp_path, run, monkeypatch):
     """The nodes run in this process."""
@@ -126,7 +126,7 @@ def test_distributed_search(name, edits, tmp_path, run, monkeypatch):
 
 
 def test_zoo_starts_again(tmp_path, run):
-    path = copy_released_checkpoint("2a64200/zoo", tmp_path)
+    path = copy_released_checkpoint("0.2.0/zoo", tmp_path)
     edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
     assert 0 == assert_starts_again(run, "zoo --scenario kubernetes-topology --all", path)
 

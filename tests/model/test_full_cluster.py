@@ -1,4 +1,4 @@
-"""The whole-cluster model, whose etcd runs on Raft. tests/search/test_fuzz.py checks its properties."""
+"""The whole-cluster model, whose etcd runs on Raft. tests/fuzzing/test_fuzz.py checks its properties."""
 
 from random import Random
 

@@ -116,7 +116,10 @@ def test_a_loop_that_only_computes_takes_one_order(calls, increment):
 
 def test_paxos_runs_its_code_less_often_than_it_has_states(calls):
     """TLC counts the same states. Without splitting, the type invariant alone takes 3,500 runs."""
-    assert check(str(Path(__file__).parents[2] / "benchmarks/ports/multi_paxos.py")).result.states == 20_139
+    assert (
+        check(str(Path(__file__).parents[2] / "benchmarks/search/ports/multi_paxos.py")).result.states
+        == 20_139
+    )
     assert calls.total() < 8000
     assert calls["type_ok"] < 2000
 

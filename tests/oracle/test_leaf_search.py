@@ -184,7 +184,7 @@ def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatc
     assert correct == outcome(seed, min_local_states=0)
 
 
-OPERATOR = str(Path(__file__).parents[2] / "benchmarks" / "ports" / "operator_model.py")
+OPERATOR = str(Path(__file__).parents[2] / "benchmarks" / "search" / "ports" / "operator_model.py")
 
 
 def test_a_first_draft_of_an_operator_is_searched_by_leaves_and_has_the_states_that_tlc_counts(finished):

@@ -188,7 +188,7 @@ def test_a_trace_replays_with_or_without_the_match_index_of_the_model(load, serv
     [(ONE_TERM, "ST-C7DBOGOLO2"), ({**ONE_TERM, "servers": 3, "in-flight": 4}, "ST-T5D3YYUC5E")],
 )
 def test_responses_without_an_index_keep_their_released_trace(load, serve, parameters, released):
-    """Release 5a2424da gave these ids, once the view also had lead, votes and next."""
+    """Release 0.5.0 gave these ids, once the view also had lead, votes and next."""
     serve(load("rpc"))
     trace = check(SCENARIO, parameters, property="entry-committed").trace
     assert released == trace.id

@@ -4,43 +4,34 @@ These tests need Playwright (`make browser`) and a system Chromium (`apt-get ins
 set ``SEATRIAL_BROWSER``). They are skipped if either is missing.
 """
 
-import os
 import re
-import runpy
-import shutil
 from collections.abc import Iterator
-from contextlib import contextmanager, nullcontext
+from contextlib import nullcontext
 from itertools import pairwise
 from pathlib import Path
 from threading import Thread
 from typing import Any
 
 import pytest
+from browser_tabs import Tab, make_moves, run_saved_test, saved, served
+from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import run_in_process
 from narratives import zoo_trace
 from pages import long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
-from prerequisites import missing, required_module
 
 from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.link import decode_link
 from seatrial.checker.trace.replay import replay
-from seatrial.cli.play import make_server, trace_from_link
+from seatrial.cli.play import trace_from_link
 from seatrial.render.bilingual import Bilingual
 from seatrial.render.html.page import trace_html
 from seatrial.teaching.play import Goal, LivePage, encode_run, play_html
 from seatrial.teaching.server import PageServer
-from seatrial.teaching.story_page import LiveStory, story_html
+from seatrial.teaching.story_page import story_html
 
 pytestmark = pytest.mark.slow
-
-BROWSER = os.environ.get("SEATRIAL_BROWSER") or next(
-    filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None
-)
-
-HANG_MILLISECONDS = 600_000
-"""Replaces Playwright's timeouts, which a busy machine can exceed."""
 
 PLAIN, LASSO, CLUSTER = "vote-twice", "partial-connectivity-livelock", "trust-cache-after-restart"
 USER_MODEL = "postmen"
@@ -68,70 +59,6 @@ def gallery(browser: Any, directory: Path) -> None:
     (directory / "site").mkdir()
     for name, page in site().items():
         (directory / "site" / name).write_text(page, encoding="utf-8")
-
-
-@pytest.fixture(scope="module")
-def browser() -> Iterator[Any]:
-    """Launch headless Chromium."""
-    playwright = required_module("playwright.sync_api", "make browser")
-    if BROWSER is None:
-        missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
-    with playwright.sync_playwright() as driver:
-        browser = driver.chromium.launch(executable_path=BROWSER, timeout=HANG_MILLISECONDS)
-        yield browser
-        browser.close()
-
-
-class Tab:
-    """A browser tab that records console messages, script errors and external requests in `errors`."""
-
-    def __init__(self, browser: Any, directory: Path, **options: Any) -> None:
-        self.directory = directory
-        self.errors: list[str] = []
-        self.context = browser.new_context(
-            **{
-                "viewport": {"width": 1280, "height": 900},
-                "locale": "en-GB",
-                "reduced_motion": "reduce",
-                **options,
-            }
-        )
-        self.context.set_default_timeout(HANG_MILLISECONDS)
-        self.page = self.context.new_page()
-        self.page.on("console", lambda message: self.errors.append(message.text))
-        self.page.on("pageerror", lambda error: self.errors.append(str(error)))
-        self.page.on("request", self._check_request)
-
-    def _check_request(self, request: Any) -> None:
-        if not request.url.startswith(self.directory.as_uri()):
-            self.errors.append(f"external request: {request.url}")
-
-    def open(self, name: str, fragment: str = "") -> Any:
-        return self.load(f"{(self.directory / f'{name}.html').as_uri()}{fragment}")
-
-    def load(self, url: str) -> Any:
-        """Load a page and wait until it accepts input, which a play page does only after the load event."""
-        self.page.goto(url)
-        self.page.wait_for_selector("#said:empty", state="detached")
-        return self.page
-
-    @property
-    def fragment(self) -> str:
-        """The URL's fragment. Playwright's `page.url` is a copy, which can lag behind the page."""
-        return str(self.page.evaluate("location.hash"))
-
-    @property
-    def step(self) -> int:
-        """The current step number, after checking that the slider, counter and diagram agree on it."""
-        (number,) = self.page.locator(".step:visible h3 > :first-child").all_inner_texts()
-        assert number == self.page.locator("#slider").input_value()
-        assert self.page.locator("#where").inner_text().startswith(f"{number} /")
-        assert number == self.page.locator(".stage .row.now b").text_content()
-        return int(number)
-
-    @property
-    def description(self) -> str:
-        return str(self.page.locator(".step.now .sentence").inner_text())
 
 
 @pytest.fixture
@@ -928,36 +855,6 @@ def test_playground_layout_and_contrast(browser: Any, directory: Path, width: in
 
 
 # Playing with verbs
-
-
-@contextmanager
-def served(tab, case, route="story"):
-    with make_server(LivePage(case), LiveStory(case)) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        try:
-            yield tab.load(server.address + route)
-        finally:
-            server.shutdown()
-    tab.errors = [error for error in tab.errors if server.address not in error]
-
-
-def make_moves(page, *names):
-    for name in names:
-        count = page.locator("#moves li").count()
-        page.get_by_role("button", name=name).click()
-        page.locator("#moves li").nth(count).wait_for()
-
-
-def saved(page, button):
-    with page.expect_download() as download:
-        page.get_by_role("button", name=button).click()
-    return Path(download.value.path())
-
-
-def run_saved_test(page):
-    path = saved(page, "Save as a test")
-    runpy.run_path(str(path))["test_story"]()
-    return path.read_text(encoding="utf-8")
 
 
 def test_two_clicks_replace_the_pod_of_a_dead_worker(tab):

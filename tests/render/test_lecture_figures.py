@@ -7,10 +7,10 @@ from functools import partial
 from xml.etree.ElementTree import fromstring
 
 import pytest
+from browser_tabs import Tab, served
+from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import assert_usage_error, run_in_process
 from prerequisites import required_module
-from test_browser import Tab, served
-from test_browser import browser as browser  # noqa: PLC0414  # a fixture
 
 from seatrial.checker.case import make_case, recorded_case
 from seatrial.checker.narration.summary import summarize

@@ -7,11 +7,11 @@ from random import Random
 
 import pytest
 from attrs import evolve
+from browser_tabs import Tab, served
+from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import run_in_process
 from narratives import TRACES
 from prerequisites import required_module
-from test_browser import Tab, served
-from test_browser import browser as browser  # noqa: PLC0414  # a fixture
 from test_svg import elements, words
 
 from seatrial import Cluster, check

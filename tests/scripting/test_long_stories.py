@@ -1,4 +1,4 @@
-"""The cost of a story grows linearly. ``benchmarks/story_growth.py`` measures the time."""
+"""The cost of a story grows linearly. ``benchmarks/commands/story_growth.py`` measures the time."""
 
 import cProfile
 import json

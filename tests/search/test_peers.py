@@ -1,4 +1,4 @@
-"""TLC and Stateright count the same states as seatrial, and benchmarks/peers.py reports what it measured."""
+"""TLC and Stateright count the same states as seatrial, and their benchmark reports what it measured."""
 
 import shutil
 import sys
@@ -10,7 +10,7 @@ from prerequisites import missing
 from seatrial.checker.check import check
 
 ROOT = Path(__file__).parents[2]
-sys.path.insert(0, str(ROOT / "benchmarks"))
+sys.path.insert(0, str(ROOT / "benchmarks" / "search"))
 
 import peers
 from comparison import spaces, tables, targets, tools

@@ -12,7 +12,7 @@ RELEASED = Path(__file__).parents[1] / "compatibility" / "checkpoints"
 
 
 def copy_released_checkpoint(name, tmp_path):
-    """Return a copy of a checkpoint of release 34ba862."""
+    """Return a copy of a checkpoint of release 0.1.0."""
     return shutil.copytree(RELEASED / name, tmp_path / name)
 
 

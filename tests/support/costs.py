@@ -1,40 +1,58 @@
-"""A pytest plugin that records the seconds of each case in ``costs.json``. See ``tests/README.md``."""
+"""A pytest plugin that records in ``costs.json`` which tests are slow. See ``tests/README.md``."""
 
 import json
 from collections import Counter, defaultdict
 from hashlib import sha256
+from statistics import mean
 from time import perf_counter
 
 import pytest
 
 FILE = "tests/support/costs.json"
 
-NEGLIGIBLE_SECONDS = 0.015
-"""Cheaper cases are left out of the file."""
+QUICK_SECONDS = 0.02
+"""A test whose cases cost more on average is `slow`, except for those that are marked `quick`."""
+
+CHEAP_SECONDS = 0.33
+"""If they cost more than this, each case is in only one of the samples."""
 
 
 class Costs:
-    """For each test file, its cases' seconds, and the digest that it had when they all passed."""
+    """For each test file, its slow tests, and the digest that it had when all its tests passed."""
 
     def __init__(self, root):
         self._root = root
         self._path = root / FILE
         self._files = json.loads(self._path.read_bytes()) if self._path.exists() else {}
 
-    def seconds(self, item):
-        """Return the recorded cost of a case. A new case counts as free, so that it always runs."""
-        return self._files.get(file_of(item), {}).get("seconds", {}).get(name_of(item), 0)
+    def is_slow(self, item):
+        """Return whether a case's test is recorded as slow. A new test is not, so that it always runs."""
+        return self._is_listed(item, "cheap") or self.is_expensive(item)
+
+    def is_expensive(self, item):
+        return self._is_listed(item, "expensive")
 
     def has_changed(self, file):
         return self._files.get(file, {}).get("digest") != self._digest(file)
 
     def record(self, file, seconds):
-        kept = {name: round(cost, 2) for name, cost in seconds.items() if cost >= NEGLIGIBLE_SECONDS}
-        self._files[file] = {"digest": self._digest(file), "seconds": kept}
+        """Sort the tests of a file by the mean of their cases, given the seconds of each case."""
+        costs = defaultdict(list)
+        for case, cost in seconds.items():
+            costs[without_parameters(case)].append(cost)
+        means = {test: mean(costs[test]) for test in sorted(costs)}
+        self._files[file] = {
+            "digest": self._digest(file),
+            "cheap": [test for test, cost in means.items() if QUICK_SECONDS < cost <= CHEAP_SECONDS],
+            "expensive": [test for test, cost in means.items() if cost > CHEAP_SECONDS],
+        }
 
     def save(self):
         files = {file: entry for file, entry in self._files.items() if (self._root / file).exists()}
-        self._path.write_text(json.dumps(files, indent=1, sort_keys=True) + "\n", encoding="utf-8")
+        self._path.write_text(json.dumps(files, indent=0, sort_keys=True) + "\n", encoding="utf-8")
+
+    def _is_listed(self, item, kind):
+        return without_parameters(name_of(item)) in self._files.get(file_of(item), {}).get(kind, ())
 
     def _digest(self, file):
         return sha256((self._root / file).read_text(encoding="utf-8").encode()).hexdigest()[:12]
@@ -47,6 +65,10 @@ def file_of(item):
 def name_of(item):
     """Return the name of a case within its file, without the group that pytest-xdist appends to its id."""
     return "::".join(node.name for node in item.listchain() if "::" in node.nodeid)
+
+
+def without_parameters(case):
+    return case.partition("[")[0]
 
 
 def pytest_addoption(parser):

@@ -8,12 +8,6 @@ from zlib import crc32
 import pytest
 from costs import Costs, file_of, name_of
 
-QUICK_SECONDS = 0.02
-"""A case that costs more is `slow`, unless it is marked `quick`."""
-
-CHEAP_SECONDS = 0.33
-"""A slow case that costs more is in only one of the samples."""
-
 ALWAYS_QUICK = "tests/fuzz/"
 IN_EVERY_SAMPLE = "tests/compatibility/"
 
@@ -51,7 +45,7 @@ def mark_by_cost(items: Sequence[pytest.Item], costs: Costs) -> None:
         is_pinned = (
             is_marked(item, "quick") or is_marked(item, "deep") or item.nodeid.startswith(ALWAYS_QUICK)
         )
-        if not is_pinned and costs.seconds(item) > QUICK_SECONDS:
+        if not is_pinned and costs.is_slow(item):
             item.add_marker(pytest.mark.slow)
 
 
@@ -72,7 +66,7 @@ def waits_for_its_turn(item: pytest.Item, costs: Costs, sample: int | None) -> b
     """Return whether an expensive case belongs to another sample. Only its id decides which."""
     if sample is None or not is_marked(item, "slow") or is_marked(item, "deep"):
         return False
-    if costs.seconds(item) <= CHEAP_SECONDS or item.nodeid.startswith(IN_EVERY_SAMPLE):
+    if not costs.is_expensive(item) or item.nodeid.startswith(IN_EVERY_SAMPLE):
         return False
     turn = crc32(f"{file_of(item)}::{name_of(item)}".encode()) % ROTATION
     return turn != sample % ROTATION and not costs.has_changed(file_of(item))

@@ -12,7 +12,7 @@ from seatrial import Cluster
 from seatrial.cli.replay import SHOW_SUFFIXES
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
-ASYNCIO_FAILURE = ROOT / "tests/compatibility/89badc2a/programs/asyncio-failure.json"
+ASYNCIO_FAILURE = ROOT / "tests/compatibility/0.6.0/programs/asyncio-failure.json"
 DOCUMENT_SUFFIXES = [suffix for suffix, form in SHOW_SUFFIXES.items() if form != "svg"]
 BOOK = "@book{mine,\n  title = {My {T}hesis at 100% in Köln},\n}\n"
 

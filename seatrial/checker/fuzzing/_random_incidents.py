@@ -2,8 +2,8 @@
 
 Uniform choices would rarely spend a budget, or leave several faults unrepaired. So each sequence first draws
 a style: a few kinds of incident or all, and its own rates of pauses, repairs and scripts (swarm testing). The
-rates were tuned on the known bugs of ``benchmarks/fuzz_sequences.py``. None affects soundness, but a change
-gives stored examples another meaning.
+rates were tuned on the known bugs of ``benchmarks/fuzzing/fuzz_sequences.py``. None affects soundness,
+but a change gives stored examples another meaning.
 """
 
 from collections.abc import Mapping, Sequence

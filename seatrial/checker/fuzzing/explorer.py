@@ -9,8 +9,9 @@ break. The explorer therefore works at three scales:
 
 Turns consist of ordinary actions, so traces shrink and replay as usual. A partition needs no fault budget,
 because it only delays messages. The runs depend on nothing but the random generator. The rates were tuned on
-the mutants of ``benchmarks/fuzzing.py``. That goes for the unnamed probabilities and counts below too: none
-is derived, and none affects soundness. Changing one changes the runs of every seed, so measure it there.
+the mutants of ``benchmarks/fuzzing/fuzzing.py``. That goes for the unnamed probabilities and counts
+below too: none is derived, and none affects soundness. Changing one changes the runs of every seed, so
+measure it there.
 """
 
 from collections.abc import Callable, Collection, Mapping

@@ -12,7 +12,7 @@ The *further* stories, which follow the first ones of a size, add rarer events. 
 server may hear old messages again, and the network may repeat a message until it has no more effect.
 
 The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
-the tuning half of ``benchmarks/feature_mutants.py``. None affects soundness.
+the tuning half of ``benchmarks/raft/feature_mutants.py``. None affects soundness.
 """
 
 from collections.abc import Callable, Collection, Iterable, Sequence

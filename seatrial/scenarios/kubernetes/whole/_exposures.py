@@ -1,6 +1,6 @@
 """For each built-in mutant, the parameters that expose its bug in a whole cluster, or why none do.
 
-``tests/search/test_cluster_mutants.py`` follows every entry on both topologies.
+``tests/scenarios/test_cluster_mutants.py`` follows every entry on both topologies.
 """
 
 from collections.abc import Mapping

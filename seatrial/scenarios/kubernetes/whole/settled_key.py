@@ -15,7 +15,7 @@ With the correct rules, it does not matter which etcd member leads, unless there
 that are cut off from each other but share a peer. The coarse key then includes the leader, and the search
 tries every leader before such a cut.
 
-``tests/search/test_sequences.py`` compares the results with those of a search that merges nothing.
+``tests/sequences/test_sequences.py`` compares the results with those of a search that merges nothing.
 """
 
 from collections import defaultdict

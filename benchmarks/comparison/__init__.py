@@ -1,1 +1,0 @@
-"""The parts of benchmarks/peers.py: `spaces` to search, `tools` to run, `targets` and `tables` of results."""

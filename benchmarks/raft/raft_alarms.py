@@ -1,0 +1,56 @@
+"""Check that the sampled searches raise no alarm for correct rules.
+
+    python benchmarks/raft/raft_alarms.py [--runs N] [SCENARIO...]
+
+The default is every Raft scenario that has sampled searches, and some combinations of features. The runs of a
+scenario are divided among its sizes, and each ends with an election while a minority is down. Every tenth
+has a full recovery. The exit code is 1 after an alarm.
+"""
+
+import sys
+from argparse import ArgumentParser, RawDescriptionHelpFormatter
+from math import ceil
+
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._sampling import can_sample, sampled_checks
+from seatrial.registry.catalogue import scenarios
+from seatrial.support.collector import collecting_rarely
+
+COMBINATIONS = (
+    "raft+pre-vote+joint+learners",
+    "raft+check-quorum+single-change+transfer",
+    "raft+etcd+joint+learners+snapshots",
+    "raft+sessions+snapshots+single-change",
+    "raft+pre-vote+check-quorum+read-index+joint+transfer",
+)
+
+
+def count_alarms(name: str, runs: int) -> int:
+    checks = list(sampled_checks(make_case(name, {}), {}))
+    alarms = 0
+    for group, check in checks:
+        for seed in range(ceil(runs / len(checks))):
+            if failure := check.sample(seed, recovers=seed % 10 == 0, probes=True):
+                print(f"  {group}, seed {seed}: {failure.violation.property}: {failure.violation.message}")
+                alarms += 1
+        check.run.clear()
+    print(f"{name}: {alarms} alarms in {runs:,} runs", flush=True)
+    return alarms
+
+
+def main() -> None:
+    parser = ArgumentParser(description=__doc__, formatter_class=RawDescriptionHelpFormatter)
+    parser.add_argument("names", nargs="*")
+    parser.add_argument("--runs", type=int, default=10_000)
+    options = parser.parse_args()
+    listed = [item.name for item in scenarios() if item.sampled_groups({})]
+    names = options.names or [name for name in (*COMBINATIONS, *listed) if can_sample(make_case(name, {}))]
+    alarms = 0
+    for name in names:
+        with collecting_rarely():
+            alarms += count_alarms(name, options.runs)
+    sys.exit(bool(alarms))
+
+
+if __name__ == "__main__":
+    main()

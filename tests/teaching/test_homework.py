@@ -1,0 +1,138 @@
+"""``gallery --homework`` leaves the solutions out, and a teacher can grade the links of students."""
+
+import json
+import re
+
+import pytest
+from browser_tabs import Tab
+from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
+from console import assert_usage_error, run_in_process
+from narratives import TRACES
+from test_course import LESSONS, copy_lessons
+from test_exercise_goals import FAILURES
+
+from seatrial import replay
+from seatrial.checker.case import make_case
+from seatrial.checker.trace.file import serialize
+from seatrial.cli.play import trace_from_link
+from seatrial.teaching._exercises.html import exercise_pages
+
+
+@pytest.fixture
+def build(tmp_path, capsys):
+    def site(lesson, *options):
+        traces = tmp_path / "traces"
+        traces.mkdir()
+        copy_lessons(traces, lesson)
+        (traces / "unused.json").write_bytes((TRACES / "zoo" / "vote-not-persisted.json").read_bytes())
+        result = run_in_process(capsys, "gallery", tmp_path, "--traces", traces, *options)
+        assert "index.html" in result.out
+        return tmp_path
+
+    return site
+
+
+@pytest.fixture
+def tab(browser, tmp_path):
+    tab = Tab(browser, tmp_path)
+    yield tab
+    tab.context.close()
+    assert tab.errors == []
+
+
+@pytest.mark.parametrize("options", [(), ("--homework",)])
+def test_only_homework_lacks_the_answer_the_hints_and_other_traces(build, options):
+    site = build("election", *options)
+    lesson = (site / "lesson-election.html").read_text(encoding="utf-8")
+    exercise = (site / "lesson-election-play.html").read_text(encoding="utf-8")
+    clues = [clue in lesson for clue in ('class="right"', "Yes, this step.", "It comes later.")]
+    clues += ['id="show"' in exercise, (site / "unused.html").exists()]
+    assert {not options} == set(clues)
+
+
+@pytest.mark.parametrize("is_homework", [False, True])
+def test_rule_editor_has_no_rule_of_raft_in_homework(is_homework):
+    page = dict(exercise_pages("page.html", {}, is_homework=is_homework))["page.html"].decode()
+    assert (0 if is_homework else 5) == page.count('<pre lang="en">')
+
+
+@pytest.mark.parametrize("options", [(), ("--homework",)])
+def test_only_homework_does_not_say_how_many_failures_are_needed(build, options):
+    exercise = (build("three-members", *options) / "lesson-three-members-play.html").read_text(
+        encoding="utf-8"
+    )
+    assert (not options) == ("allows 2 of them" in exercise)
+
+
+@pytest.mark.parametrize(
+    ("moves", "violated"),
+    [
+        ("crash:cp1+settle/crash:cp2+settle", "writes-succeed"),
+        ("crash:w1+settle/crash:w2+settle", "new-pod-runs"),
+        ("crash:cp1+settle", "scripted-run"),
+        ("crash:cp1+settle/crash:cp2+settle/restart:cp1+settle", "scripted-run"),
+        ("crash:cp1/crash:cp2", "scripted-run"),  # no time has passed
+    ],
+)
+def test_the_trace_of_a_cluster_s_link_violates_the_goal_that_it_fails(moves, violated):
+    case = make_case("kubernetes-stacked", {"workers": 2, "replicas": 1})
+    replayed = replay(json.loads(serialize(trace_from_link(f"#story/{moves}", case))))
+    assert violated == replayed.trace.property
+    assert replayed.finding is not None
+
+
+@pytest.mark.parametrize("program", ["apiserver", "etcd", "scheduler", "controller-manager", "kube-proxy"])
+def test_a_link_fails_a_goal_exactly_if_the_exercise_accepts_it(program):
+    task = LESSONS["components"].task
+    trace = trace_from_link(f"#story/stop:cp1:{program}+settle", make_case(task.scenario, task.parameters))
+    assert ((f"stop:cp1:{program}",) in FAILURES["components"]) == (trace.property != "scripted-run")
+    assert trace.property == replay(trace).trace.property
+    assert replay(trace).finding is not None
+
+
+@pytest.mark.parametrize("suffix", ["md", "html"])
+def test_a_handout_of_an_outage_has_the_command_of_its_citation(suffix, tmp_path, capsys):
+    trace = tmp_path / "outage.json"
+    run_in_process(
+        capsys, "check", "kubernetes-stacked", "--control-planes", "2", "--events", "1", "-o", trace
+    )
+    run_in_process(capsys, "show", trace, "-o", tmp_path / f"handout.{suffix}")
+    command = re.search(r"seatrial check .*", run_in_process(capsys, "cite", trace).out)[0]
+    assert command in (tmp_path / f"handout.{suffix}").read_text(encoding="utf-8")
+
+
+def test_homework_is_refused_with_play_pages_or_without_lessons(tmp_path, capsys):
+    assert_usage_error(run_in_process(capsys, "gallery", tmp_path, "--homework", "--play"), "remove --play")
+    result = run_in_process(capsys, "gallery", tmp_path, "--homework", "--traces", TRACES / "zoo")
+    assert_usage_error(result, "no lessons for --homework")
+
+
+def test_the_link_to_a_run_is_graded_by_the_page(build, tab):
+    build("split-vote", "--homework")
+    page = tab.open("lesson-split-vote-play")
+    assert page.locator("#statements button:enabled").count() == 0
+    links = []
+    for _ in range(3):
+        before = page.url
+        page.locator("#stage button:not([aria-disabled])", has_text="time").first.click()
+        page.wait_for_function("url => location.href !== url", arg=before)
+        links.append(page.url)
+        assert "split the vote" in page.inner_text("#goal")
+    verdicts = []
+    for link in links:
+        page.goto("about:blank")
+        verdicts.append("You did it" in tab.load(link).inner_text("#said"))
+    assert verdicts == [False, False, True]
+
+
+@pytest.mark.parametrize(("hosts", "is_solved"), [(("w1", "w2"), False), (("cp1", "cp3"), True)])
+def test_the_link_to_a_cluster_is_graded_by_the_page(build, tab, hosts, is_solved):
+    build("three-members", "--homework")
+    page = tab.open("lesson-three-members-play")
+    for host in hosts:
+        page.click(f'[title="crash {host}"]')
+        page.wait_for_function("host => location.hash.includes(host)", arg=host)
+    link = page.url
+    page.goto("about:blank")
+    tab.load(link).wait_for_selector("#moves li:nth-child(2)")
+    assert is_solved == ("You did it" in page.inner_text("#said"))
