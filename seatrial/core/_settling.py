@@ -31,6 +31,8 @@ class SettlingProcedure(Procedure):
         observations: For each goal, expressions about ``cluster`` in which a test may see that it is unmet.
     """
 
+    settle: Callable[[Attempt], None]
+    probe: Callable[[Attempt], Stall | None]
     races: Sequence[str]
     disturb: Callable[[Attempt, Sequence[str]], Stall | None]
     weights: Mapping[str, float]

@@ -76,6 +76,9 @@ def row_of(stats: Statistics) -> Row:
         faults_off=list(stats.get("faults off", ())),
         notes=notes,
     )
+    if stats.get("violated"):  # the test has stopped early, so its gaps say nothing
+        row["gaps"] = []
+        row["faults_off"] = []
     if "sequences" in stats:
         row["sequences"] = [stats["sequences"]["distinct"], stats["sequences"]["faults"]]
     return row
@@ -86,11 +89,6 @@ def name_of(test: str) -> str:
     path, bracket, parameters = test.partition("[")
     name = path.removesuffix("::test_keeps_its_properties").removesuffix("::runTest").rpartition("::")[2]
     return f"{name}{bracket}{parameters}"
-
-
-def without_gaps(row: Row) -> Row:
-    """Return the row of a test that has found a bug. It has stopped early, so its gaps say nothing."""
-    return {**row, "gaps": [], "faults_off": []}
 
 
 def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:

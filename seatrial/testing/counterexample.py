@@ -13,6 +13,7 @@ from attrs import evolve
 from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
+from seatrial.checker.fuzzing._incidents import settling_procedure
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.narration.narrator import narrate
@@ -66,11 +67,15 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
 
 
 def _begin_with_story(failure: Failure, case: Case, runs: Sequence[Sequence[Action]]) -> None:
-    """Put the lines for `Cluster` before a failure's other notes, if its scenario has incidents."""
-    with until_interrupted():
+    """Put the lines for `Cluster` before a failure's other notes, if it has incidents and a trace."""
+    trace = failure.trace
+    if trace is None or not settling_procedure(case):
+        return
+    with until_interrupted(), suppress(Violated, WrongUsage):  # a story must not hide the failure
         begin_attempt(len(failure.violation.actions))
-        if story := story_of(case, failure.violation.property, runs):
-            failure.__notes__.insert(0, printable(story))
+        is_importable = trace.property_source is None or _replays_without_the_test(trace)
+        story = story_of(case, failure.violation.property, runs, is_importable=is_importable)
+        failure.__notes__.insert(0, printable(story))
 
 
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:

@@ -91,7 +91,6 @@ class Coverage:
         self._distinct: set[int] = set()
         self._faults = 0
         self._steps = 0
-        self._descriptions: dict[str, str] = {}
 
     @property
     def sizes(self) -> Counter[Size]:
@@ -118,12 +117,16 @@ class Coverage:
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
-            self._descriptions |= {kind.name: str(kind.description) for kind in case.system.kinds}
         series.add(model, run)
-        self._steps += run.taken.total() + run.other_steps
+        if model.scripted_run:
+            self._steps += model.scripted_run.actions_taken
+            model.scripted_run.actions_taken = 0
         self._faults += sum(run.taken[kind.name] for kind in case.system.kinds if kind.fault)
-        if run.incidents:
-            self._distinct.add(hash(run.incidents))
+        if series is self.sequences:
+            kinds = {kind.name for kind in case.system.kinds if kind.fault or kind.repair}
+            self._distinct.add(hash(tuple(action for action in run.actions if action.kind in kinds)))
+        else:  # the steps of a sequence are among those of the scripted run
+            self._steps += run.taken.total()
         self._reached |= run.witnesses
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
@@ -153,7 +156,7 @@ class Coverage:
         """
         __tracebackhide__ = True
         models, missing, excused = self._models, list[str](), set[str]()
-        sizes = sorted(self.sizes, key=weight, reverse=True) or ([] if models.sizes.strategy else [()])
+        sizes = sorted(self.sizes, key=weight, reverse=True) or ([()] if models.sizes.strategy is None else [])
         for size in sizes[:MAX_SEARCHED_SIZES]:
             case = models.select(size).case
             unexercised = find_unexercised(
@@ -196,18 +199,19 @@ class Coverage:
             raise CheckFailed("\n".join(["this test is strict, and fails for this:", *texts_of(failures)]))
         warn_of(notes, self._models.sizes.scenario.name, stacklevel=2)
 
+    def missed_witnesses(self) -> list[str]:
+        """Return the witnesses in ``reaches`` that no run has reached."""
+        reached = list(self._reached)  # not a set: a name may equal several spellings
+        return sorted(name for name in self._expected if name not in reached)
+
     def assert_reached(self) -> None:
         """Fail unless each witness in ``reaches`` was reached."""
         __tracebackhide__ = True
-        reached = list(self._reached)  # not a set: a name may equal several spellings
-        if missed := sorted(name for name in self._expected if name not in reached):
+        if missed := self.missed_witnesses():
             when = "" if self._models.sizes.start is None else " after the starting run"
             raise CheckFailed(
                 f"no run reached {listed(missed)}{when}; fuzz for longer, or raise the scenario's bounds"
             )
-
-    def _sequence_statistics(self) -> dict[str, Json]:
-        return {**self.sequences.statistics(), "distinct": len(self._distinct), "faults": self._faults}
 
     def statistics(self) -> Mapping[str, Json] | None:
         """Return the coverage as JSON values, for ``Fuzz.fuzzed``, or None if no model was built."""
@@ -224,6 +228,7 @@ class Coverage:
         for size in self.sizes:
             for key, value in size:
                 drawn.setdefault(key, set()).add(value)
+        sequences = {**self.sequences.statistics(), "distinct": len(self._distinct), "faults": self._faults}
         optional: dict[str, Json] = {
             "own properties": [name for name in case.added if name in models.evaluated | self._violated],
             "violated": sorted(self._violated),
@@ -232,7 +237,7 @@ class Coverage:
             "first rejected": next(iter(models.rejected), None),
             "wide": self.wide.statistics() if self.wide.sizes else None,
             "steered": self.steered.statistics() if self.steered.sizes else None,
-            "sequences": self._sequence_statistics() if self.sequences.sizes else None,
+            "sequences": sequences if self.sequences.sizes else None,
             "sampled": without_templates(self.samples.as_json()) if self.samples else None,
             "also sampled": [other for other in self.sampled_scenarios if other != case.name],
             "faults off": [
@@ -245,16 +250,15 @@ class Coverage:
             "mutated rule": describe_survivor(self.survivor) if self.survivor else None,
             "notes": without_templates(texts_of(select(self.notes, Output.SUMMARY, CAVEATS))),
         }
-        never_taken = sorted(self._kinds - self._optional - self._taken.keys())
-        sampled_steps = sum(search.steps for search in self.samples.searches) if self.samples else 0
+        sampled_steps = self.samples.steps if self.samples else 0
         return {
             "scenario": name,
             **self.first.statistics(),
             "reached": sorted(self._reached),
             "not reached": sorted(self._witnesses - self._reached),
             "taken": sorted(self._taken),
-            "never taken": never_taken,
-            "descriptions": {kind: self._descriptions[kind] for kind in never_taken},
+            "never taken": sorted(self._kinds - self._optional - self._taken.keys()),
+            "descriptions": {kind.name: str(kind.description) for kind in case.system.kinds},
             "all steps": self._steps + sampled_steps,
             "not checked": []
             if models.fuzz.recovery_steps

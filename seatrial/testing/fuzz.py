@@ -43,7 +43,7 @@ from hypothesis.strategies import SearchStrategy
 
 from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
-from seatrial.checker.fuzzing._incident_machine import IncidentMachine
+from seatrial.checker.fuzzing._incident_machine import IncidentMachine, NoSequences
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
@@ -147,7 +147,10 @@ MAX_INCIDENTS = 1_000
 """A sequence draws an incident for every ten of ``stateful_step_count``, so five by default."""
 
 SEQUENCES_PER_DRAW = 10
-"""The sequences in an example that draws parameters. Building a model takes as long as that many."""
+"""The sequences in an example that draws parameters. Building a model takes as long as that many.
+
+If this depended on ``max_examples``, a shorter test would cut a stored failure short, and so delete it.
+"""
 
 MIN_RULES = 2
 """Hypothesis counts ``start`` as a rule, so an example with fewer would take no step."""
@@ -262,7 +265,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         listed = listed_properties(test)
         read = [name for name in SETTINGS if name != "properties" or listed]
         refuse_unchecked(
-            test, read, listed, lambda: sizes.scenario if sizes.strategy else sizes.case().scenario
+            test, read, listed, lambda: sizes.case().scenario if sizes.strategy is None else sizes.scenario
         )
         warn_of_stray_checks(test)
         check_types(fuzz)
@@ -381,7 +384,7 @@ class _Runner:
         settings = self._settings
         count = settings.max_examples if self._has_chosen_length() else SEQUENCES
         length = min(ceil(settings.stateful_step_count / STEPS_PER_INCIDENT), MAX_INCIDENTS)
-        per_example = 1 if models.sizes.strategy is None else min(count, SEQUENCES_PER_DRAW)
+        per_example = 1 if models.sizes.strategy is None else SEQUENCES_PER_DRAW
         settings = Settings(
             settings, max_examples=ceil(count / per_example), stateful_step_count=length * per_example + 1
         )
@@ -389,7 +392,7 @@ class _Runner:
         self._planned = count if self._seconds == inf else 0
         members = {"lengths": st.integers(1, MAX_INCIDENTS)}
         fixed = {"lengths": st.integers(length, length)}
-        with suppress(Unsatisfiable):  # no drawn size has incidents
+        with suppress(NoSequences):
             self._run_machine(
                 models, IncidentMachine, f"{self._name}.sequences", members, settings, fixed=fixed
             )
@@ -543,12 +546,28 @@ class _Runner:
 
     def _shortened(self, settings: Settings) -> Settings:
         """Return the settings for new examples. After the default sequences, one short run is enough."""
-        coverage = self._coverage
-        if self._series is not coverage.first or not coverage.sequences.sizes or self._has_chosen_length():
+        if self._series is not self._coverage.first or not self._sequences_suffice():
             return settings
         self._planned = 1
         rules = max(ceil(settings.stateful_step_count * SINGLE_RUN_SHARE), MIN_RULES)
         return Settings(settings, max_examples=1, stateful_step_count=rules)
+
+    def _sequences_suffice(self) -> bool:
+        """Return whether the sequences of incidents have done all that the test asks for.
+
+        They check no liveness property, and do routine work in a fixed order, whatever its weights. They may
+        also have missed a witness, or the precondition of an invariant, that long runs reach.
+        """
+        model = self._models.current
+        if model is None or model.target.sequences is None or self._has_chosen_length():
+            return False
+        weighted = {kind for kind, weight in model.target.weights.items() if weight != 1}
+        return (
+            not model.target.liveness
+            and weighted.issubset(model.target.sequences.procedure.incidents)
+            and self._models.evaluated.issuperset(model.case.added)
+            and not self._coverage.missed_witnesses()
+        )
 
     def _has_chosen_length(self) -> bool:
         """Return whether the user has set a time budget or a number of examples."""

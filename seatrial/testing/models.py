@@ -5,13 +5,12 @@ so only the most recently used models are kept.
 """
 
 from collections import Counter
-from collections.abc import Callable
 from typing import Any
 
 from attrs import frozen
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import Sequences, settling_recovery
+from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
 from seatrial.checker.fuzzing.plan import check_weights, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun
@@ -42,13 +41,11 @@ class Model:
         size: The drawn values.
         case: The scenario with those values, its mutant and its properties.
         target: The table of memoized steps, the weights and the recovery settings for the state machine.
-        sequences: The player of incidents, once an example has asked the target for it.
     """
 
     size: Size
     case: Case
     target: Target
-    sequences: list[Sequences]
 
     @property
     def recovery(self) -> RecoveryCheck | None:
@@ -56,15 +53,16 @@ class Model:
         return self.target.recovery
 
     @property
-    def scripted_runs(self) -> list[RecoveryRun]:
-        """The runs of its recoveries and incidents, each of which has a case and a table of its own."""
-        return [owner.run for owner in (self.recovery, *self.sequences) if owner is not None]
+    def scripted_run(self) -> RecoveryRun | None:
+        """The run of its recoveries and its sequences of incidents, which has its own case and table."""
+        owner = self.target.sequences or self.recovery
+        return owner.run if owner else None
 
     def release(self) -> None:
         """Free the memoized steps."""
         self.target.table.clear()
-        for run in self.scripted_runs:
-            run.clear()
+        if self.scripted_run:
+            self.scripted_run.clear()
 
 
 class Models:
@@ -141,7 +139,6 @@ class Models:
         recovery = recovery_check(case, steps, fuzz.never, disabled_kinds(fuzz.weights))
         # The length of a fair schedule suits only the default bounds.
         liveness = () if self.is_wide else case.liveness
-        built: list[Sequences] = []
         return Model(
             size,
             case,
@@ -152,31 +149,24 @@ class Models:
                 steps if liveness or recovery else 0,
                 case.start.violation if case.start else None,
                 recovery,
-                self._sequences_of(case, built, has_goals=recovery is not None),
+                self._sequences_of(case, recovery),
             ),
-            built,
         )
 
-    def _sequences_of(
-        self, case: Case, built: list[Sequences], *, has_goals: bool
-    ) -> Callable[[], Sequences] | None:
-        """Return a function that builds a case's player of incidents once, and keeps it in `built`.
+    def _sequences_of(self, case: Case, check: RecoveryCheck | None) -> Sequences | None:
+        """Return a case's player of incidents, which checks no goal without a recovery `check`.
 
-        The result is None if the scenario has none, or if a weight of 0 rules out some work of settling.
+        The result is None if the scenario has none, if a weight of 0 rules out some work of settling, or if
+        the starting run has already failed.
         """
-        recovery = settling_recovery(case)
+        recovery = case.recovery()
         disabled = disabled_kinds(self.fuzz.weights)
-        if recovery is None or not set(disabled).issubset(recovery.procedure.incidents):
+        if recovery is None or not settling_procedure(case) or (case.start and case.start.violation):
             return None
-
-        def sequences() -> Sequences:
-            if not built:
-                witnesses = [prop for prop in case.checked if prop.is_witness]
-                built.append(
-                    Sequences(case, self.fuzz.never if has_goals else recovery.goals, disabled, witnesses)
-                )
-            return built[0]
-
+        if not set(disabled).issubset(recovery.procedure.incidents):
+            return None
+        sequences = Sequences(check or RecoveryCheck(case, recovery, 0, recovery.goals, disabled), disabled)
+        sequences.watch_witnesses()
         return sequences
 
     def _check_fits(self, case: Case) -> None:
@@ -207,7 +197,8 @@ class Models:
 
     def _inspect_rule(self, model: Model) -> None:
         """Raise WrongUsage if a model's mutated rule was not pure, and otherwise update `rule_calls`."""
-        for case in (model.case, *(run.case for run in model.scripted_runs)):
+        run = model.scripted_run
+        for case in (model.case, run.case) if run else (model.case,):
             if case.rule_monitor is not None:
                 case.rule_monitor.check_determinism()
                 self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())

@@ -22,17 +22,7 @@ from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.testing import pytest_workers
-from seatrial.testing._summary import (
-    ASYNCIO_ROWS,
-    ROW,
-    Row,
-    detail_lines,
-    name_of,
-    row_of,
-    table_lines,
-    without_gaps,
-    wrapped,
-)
+from seatrial.testing._summary import ASYNCIO_ROWS, ROW, detail_lines, name_of, row_of, table_lines, wrapped
 from seatrial.testing._summary import summary as summary  # noqa: PLC0414  # exported
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
@@ -253,18 +243,13 @@ def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Ite
                 yield from wrapped(f"{test.name}: {note}")
 
 
-def _labelled_row(test: _Test) -> tuple[str, Row]:
-    """Return a test's name for the table, and its row. A vacuous test fails for its gaps, and keeps them."""
-    row = test.properties[ROW]
-    statistics = test.properties.get(PROPERTY)
-    if isinstance(statistics, dict) and statistics.get("violated"):
-        row = without_gaps(row)
-    return (f"{test.name} FAILED" if test.has_failed else test.name), row
-
-
 def _table(tests: Sequence[_Test]) -> Iterator[str]:
     """Yield the lines of the summary table, and the advice that follows it."""
-    rows = [_labelled_row(test) for test in tests if ROW in test.properties]
+    rows = [
+        (f"{test.name} FAILED" if test.has_failed else test.name, test.properties[ROW])
+        for test in tests
+        if ROW in test.properties
+    ]
     yield from table_lines(rows)
     if any(isinstance(test.properties.get(PROPERTY), str) for test in tests):
         yield "Asyncio hosts share one interpreter, so a shared object can hide a bug."

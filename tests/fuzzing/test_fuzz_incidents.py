@@ -1,25 +1,31 @@
 """`Fuzz` of a whole cluster runs sequences of incidents within its settings, and tells their stories."""
 
+import re
 import sys
+from ast import literal_eval
+from contextlib import suppress
 from inspect import signature
 from textwrap import dedent
 
 import pytest
-from hypothesis import Phase, seed, settings
+from hypothesis import Phase, reproduce_failure, seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition
 
 from seatrial import CheckFailed, Cluster, Fuzz
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._incidents import Sequences, settling_recovery
+from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
+from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.scripting._story import NEEDS_TRACE, REPRODUCES
 from seatrial.checker.trace.replay import replay
+from seatrial.core.liveness import Fairness, always_eventually
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.support._frames import call_with_roomy_stack
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing._default_runs import _Unchosen
 from seatrial.testing._summary import detail_lines, row_of, table_lines
+from seatrial.testing.models import Models
 from seatrial.testing.time_budget import TIME_BUDGET
 
 STACKED = "kubernetes-stacked"
@@ -61,8 +67,8 @@ def story_in(failure):
     return heading, dedent(lines)
 
 
-def run(lines):
-    exec(lines, {"Cluster": Cluster})  # noqa: S102  # as a user who pastes them
+def run(lines, **names):
+    exec(lines, {"Cluster": Cluster, **names})  # noqa: S102  # as a user who pastes them
 
 
 def down(cluster):
@@ -157,6 +163,20 @@ def test_sequences_continue_the_starting_run_and_its_story(make):
 
 
 @pytest.mark.usefixtures("only_sequences")
+def test_an_incident_can_strike_before_the_starting_run_has_settled(make):
+    start = Cluster(STACKED, cuts=0)
+    start.settle()
+    start.crash("w1")
+
+    def a_loss_is_noticed_before_the_next(cluster):
+        is_noticed = any(node.name == "w1" and not node.is_ready for node in cluster.nodes)
+        return is_noticed or down(cluster) < 2
+
+    members = {"start_from": start, "weights": {"return": 0}, "recovery_steps": 0}
+    failure_of(make(properties=[a_loss_is_noticed_before_the_next], **members), "a-loss-is-noticed")
+
+
+@pytest.mark.usefixtures("only_sequences")
 def test_witnesses_count_only_within_the_bounds(make):
     assert statistics_of(make(20, reaches=["leader-replaced"]))
     failure_of(make(parameters={"batches": 0}, reaches=["write-acknowledged"]), "no run reached")
@@ -193,8 +213,23 @@ def test_a_time_budget_is_shared_with_the_long_runs(make, monkeypatch):
     assert statistics["runs"] > 1
 
 
+@pytest.mark.usefixtures("only_sequences")
+def test_a_time_budget_is_not_spent_on_drawing_models_without_sequences(make, monkeypatch):
+    draws = []
+    draw = Models.draw
+
+    def record(models, drawn):
+        draws.append(drawn)
+        assert len(draws) < 5
+        return draw(models, drawn)
+
+    monkeypatch.setattr(Models, "draw", record)
+    test = make(10**6, parameters={"worker_nodes": st.integers(1, 3)}, weights={"list": 0})
+    failure_of(test, "no run took a step")
+
+
 def test_a_full_table_is_emptied_between_sequences(monkeypatch):
-    sequences = Sequences(make_case(STACKED, {}), ())
+    sequences = Sequences(recovery_check(make_case(STACKED, {}), 1, ()))
     sequences.begin()
     table = sequences.run._execution.table
     monkeypatch.setattr("seatrial.checker.fuzzing.script.MAX_TABLE_SIZE", 10)
@@ -219,8 +254,30 @@ def test_a_failing_sequence_has_its_own_key_and_is_replayed(tmp_path):
     failure_of(stored_test(database, tmp_path, phases=[Phase.reuse]), "few-are-down")
 
 
-def test_stored_long_runs_are_replayed_at_their_full_length(make, monkeypatch):
-    """Release 0.8 stored runs of 50 rules, whereas a default test now generates a shorter one."""
+@pytest.mark.usefixtures("only_sequences")
+def test_a_shorter_test_replays_a_late_sequence_of_an_example_with_drawn_parameters(tmp_path):
+    database = InMemoryExampleDatabase()
+
+    def drawing(**options):
+        test = stored_test(database, tmp_path, **options)
+        test.parameters = {"cuts": st.just(0)}
+        test.properties = [fewer_down_than(4)]
+        test.recovery_steps = 0
+        return test
+
+    failure_of(drawing(max_examples=1000), "few-are-down")
+    failure_of(drawing(max_examples=1, phases=[Phase.reuse]), "few-are-down")
+
+
+def test_the_blob_of_a_sequence_reproduces_it(tmp_path):
+    failure = failure_of(stored_test(None, tmp_path, print_blob=True), "few-are-down")
+    [arguments] = re.findall(r"@reproduce_failure(\(.*\))", "\n".join(failure.__notes__))
+    failure_of(reproduce_failure(*literal_eval(arguments))(stored_test(None, tmp_path)), "few-are-down")
+
+
+@pytest.fixture
+def long_runs(monkeypatch):
+    """Run two sequences. Of the long runs, only record whether they replay, their number and length."""
     calls = []
     run_machine = fuzz_module.run_state_machine_as_test
 
@@ -233,9 +290,41 @@ def test_stored_long_runs_are_replayed_at_their_full_length(make, monkeypatch):
             )
 
     monkeypatch.setattr(fuzz_module, "run_state_machine_as_test", record)
+    monkeypatch.setattr(fuzz_module, "run_sampled_searches", lambda *_, **__: None)
     monkeypatch.setattr(fuzz_module, "SEQUENCES", 2)
-    statistics_of(make(settings=UNCHOSEN))
-    assert [(True, 6, 50), (False, 1, 25)] == calls
+    return calls
+
+
+def test_stored_long_runs_are_replayed_at_their_full_length(make, long_runs):
+    """Release 0.8 stored runs of 50 rules, whereas a default test now generates a shorter one."""
+    statistics_of(make(settings=UNCHOSEN, weights={"die": 2}, properties=[fewer_down_than(9)]))
+    assert [(True, 6, 50), (False, 1, 25)] == long_runs
+
+
+@always_eventually(object, fairness=Fairness("lists", weak=("list",)), cites="")
+def goes_on(_):
+    return None
+
+
+@precondition(lambda self: down(self.cluster) > 9)
+@invariant()
+def rarely_applies(self):
+    assert self.cluster.hosts
+
+
+@pytest.mark.parametrize(
+    "members",
+    [
+        {"properties": [goes_on]},
+        {"weights": {"watch": 0.1}},
+        {"reaches": ["write-acknowledged"], "parameters": {"batches": 0}},
+        {"rarely_applies": rarely_applies},
+    ],
+)
+def test_all_long_runs_follow_for_a_setting_that_the_sequences_do_not_satisfy(make, long_runs, members):
+    with suppress(CheckFailed):  # without those runs, the test is vacuous
+        statistics_of(make(settings=UNCHOSEN, **members))
+    assert [(True, 6, 50), (False, 6, 50)] == long_runs
 
 
 # Stories
@@ -272,6 +361,27 @@ def test_the_story_of_an_invariant_violates_it(tmp_path, monkeypatch):
         run(lines)
 
 
+def test_an_invariant_that_reads_the_test_has_a_story_with_its_name(make):
+    @invariant()
+    def few_are_down(self):
+        assert down(self.cluster) < self.limit
+
+    test = make(few_are_down=few_are_down)()
+    test.limit = 2
+    with pytest.raises(CheckFailed) as failure:
+        test.test_keeps_its_properties()
+    heading, lines = story_in(failure.value)
+    assert REPRODUCES == heading
+    with pytest.raises(CheckFailed, match="few-are-down"):
+        run(lines, few_are_down=fewer_down_than(2))
+
+
+def test_the_story_of_a_lambda_is_python(make):
+    _, lines = story_in(failure_of(make(properties=[lambda cluster: not down(cluster)]), "lambda"))
+    with pytest.raises(CheckFailed, match="few-are-down"):
+        run(lines, _lambda_=fewer_down_than(1))
+
+
 def test_a_race_is_said_to_need_its_trace(make):
     heading, _ = story_in(failure_of(make(100, mutant="requests-outlive-host"), "requests-die"))
     assert NEEDS_TRACE == heading
@@ -291,7 +401,7 @@ def test_every_incident_of_the_model_has_verbs(scenario):
     faults += ["quota-alarms", "disk-stalls", "expired-certificates", "user-pods"]
     parameters = {**dict.fromkeys(faults, 1), "zones": 3, "api-endpoint": "balancer", "containers": 2}
     case = make_case(scenario, parameters)
-    procedure = settling_recovery(case).procedure
+    procedure = settling_procedure(case)
     cluster = Cluster(scenario, zones=3)
     verbs = set()
     for kind in case.system.kinds:
@@ -317,7 +427,7 @@ def test_each_observation_reads_a_cluster_and_belongs_to_a_goal():
     cluster = Cluster(STACKED)
     cluster.write()
     cluster.settle()
-    recovery = settling_recovery(make_case(STACKED, {"restores": 1, "forced-deletions": 1}))
+    recovery = make_case(STACKED, {"restores": 1, "forced-deletions": 1}).recovery()
     assert set(recovery.procedure.observations) <= set(recovery.goals)
     for sources in recovery.procedure.observations.values():
         assert all(eval(source, {"cluster": cluster}) for source in sources)  # noqa: S307
@@ -340,7 +450,7 @@ def test_the_missing_coverage_of_a_failed_test_is_only_counted(make):
     test = make(properties=[fewer_down_than(1)])
     failure_of(test, "few-are-down")
     [line] = [line for line in detail_lines([test.fuzzed]) if "never taken:" in line]
-    assert f"never taken: {len(test.fuzzed['never taken'])} before the failure" == line.strip()
+    assert f"never taken: {len(test.fuzzed['never taken'])} before the failure" == line.strip(" ;")
 
 
 def test_a_roomy_stack_passes_on_exceptions_and_keeps_the_recursion_limit():

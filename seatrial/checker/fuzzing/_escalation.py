@@ -16,8 +16,9 @@ from random import Random
 
 from seatrial.checker._finding import Sample, Samples
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import SETTLE, SequenceError, Sequences, Trial, settling_recovery
+from seatrial.checker.fuzzing._incidents import SETTLE, SequenceError, Sequences, Trial, settling_procedure
 from seatrial.checker.fuzzing._random_incidents import RandomSequence
+from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.core.system import Action, ActionKind
 from seatrial.registry.modules import is_reference
@@ -52,11 +53,12 @@ def escalate(
         disabled: The action kinds that no run takes as an incident.
         effort: A factor for the number of steps.
     """
-    recovery = settling_recovery(case) if has_users_code(case) else None
-    if recovery is None:
+    recovery = case.recovery() if has_users_code(case) else None
+    if recovery is None or not settling_procedure(case):
         return None
     # Correct rules meet all goals, so checking them would only take time.
-    sequences = Sequences(case, never if case.mutant else recovery.goals, disabled)
+    check = RecoveryCheck(case, recovery, 0, never if case.mutant else recovery.goals, disabled)
+    sequences = Sequences(check, disabled)
     runs = _Runs(sequences, effort)
     finding = None
     stop = None
@@ -136,16 +138,14 @@ class _Runs:
     def _play_at_random(self) -> None:
         self._sequences.begin()
         self.count += 1
-        # A script may exceed the bounds, beyond which the user's properties do not count.
-        has_scripts = bool(self._sequences.goals)
-        sequence = RandomSequence(self._sequences, self._random, {}, has_scripts=has_scripts)
+        sequence = RandomSequence(self._sequences, self._random, {})
         for _ in range(self._random.randint(1, MAX_INCIDENTS)):
             sequence.take(sequence.offer()[0])
         sequence.finish()
 
     def _take(self, actions: Iterable[Action]) -> bool:
         """Take the first of some incidents that the bounds allow. Return whether there is one."""
-        action = next(iter(self._sequences.possible(actions)), None)
+        action = next(filter(self._sequences.run.keeps_bounds, actions), None)
         if action is not None:
             self._sequences.take(action)
         return action is not None

@@ -21,6 +21,10 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.start import follow
 
 
+class NoSequences(BaseException):
+    """Ends the series for a model that has none. Hypothesis would take an `Exception` for a failure."""
+
+
 class IncidentMachine(RuleBasedStateMachine):
     """A machine whose rule draws an incident that is possible now. A subclass sets the class attributes.
 
@@ -42,9 +46,11 @@ class IncidentMachine(RuleBasedStateMachine):
 
     @initialize(seed=SEEDS, data=st.data())
     def start(self, seed: bytes, data: st.DataObject) -> None:
-        """Draw the parameters, and let the system settle."""
+        """Draw the parameters, and begin the first sequence."""
         self.target = type(self).select(data.draw(self.sizes, label="parameters")) or reject()
-        self.sequences = (self.target.sequences or reject())()
+        if self.target.sequences is None:
+            raise NoSequences
+        self.sequences = self.target.sequences
         self.length = data.draw(self.lengths, label="length")
         self.random.seed(seed)
         self._begin()
@@ -68,15 +74,14 @@ class IncidentMachine(RuleBasedStateMachine):
         self._end()
 
     def _begin(self) -> None:
-        target = self.target
         self.rules_left: int = self.length
-        self.steps_before = self.sequences.run.actions_taken
-        has_scripts = target.recovery is not None
-        self.sequence = RandomSequence(self.sequences, self.random, target.weights, has_scripts=has_scripts)
-        if target.known is not None:
-            raise Violated(target.known)
-        with self._shrinking():
-            self.sequences.begin()
+        self.sequence = RandomSequence(self.sequences, self.random, self.target.weights)
+        # A starting run may end in the middle of a race, which the first pause would resolve.
+        if self.sequences.check.case.start and self.random.getrandbits(1):
+            self.sequences.begin_unsettled()
+        else:
+            with self._shrinking():
+                self.sequences.begin()
 
     def _end(self) -> None:
         """Finish the current sequence unless it has failed, and report it."""
@@ -94,15 +99,10 @@ class IncidentMachine(RuleBasedStateMachine):
     def _result(self) -> Run:
         sequences = self.sequences
         self.target.table.inspector.evaluated |= sequences.evaluated
-        if self.target.recovery is not None:
-            self.target.recovery.judged |= sequences.judged
-            self.target.recovery.run.beyond_bounds |= sequences.run.beyond_bounds
         actions = sequences.actions()
         taken = Counter(action.kind for action in actions)
-        undone = max(0, sequences.run.actions_taken - self.steps_before - len(actions))
-        kinds = {kind.name for kind in sequences.kinds if kind.fault or kind.repair}
-        incidents = tuple(str(action) for action in actions if action.kind in kinds)
-        return Run(actions, frozenset(sequences.reached), taken, (), undone, incidents)
+        recoveries = (True,) if sequences.check.goals else ()
+        return Run(actions, frozenset(sequences.reached), taken, recoveries)
 
     @contextmanager
     def _shrinking(self) -> Iterator[None]:
@@ -111,7 +111,7 @@ class IncidentMachine(RuleBasedStateMachine):
             yield
         except SequenceError:
             finding = self.sequences.shrunk_failure()
-            case = self.sequences.case
+            case = self.sequences.check.case
             actions = finding.violation.actions
             # Within the bounds, it is an ordinary violation, from which single actions can be removed too.
             if finding.is_unsafe and follow(case.system, actions) == actions:

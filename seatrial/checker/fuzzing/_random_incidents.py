@@ -53,35 +53,33 @@ OFFERED = 2
 class RandomSequence:
     """Extends the current sequence of `sequences`: call `offer` and `take` in turn, and then `finish`.
 
+    The scenario's races and fault scripts run only if goals are checked, since they can exceed the bounds.
+
     Args:
-        sequences: The player, after its `begin`.
+        sequences: The player.
         random: The source of all choices but the caller's.
         weights: By action kind, a factor for how likely it is.
-        has_scripts: Whether the scenario's races and fault scripts may run, which can exceed the bounds.
     """
 
-    def __init__(
-        self, sequences: Sequences, random: Random, weights: Mapping[str, float], *, has_scripts: bool
-    ) -> None:
+    def __init__(self, sequences: Sequences, random: Random, weights: Mapping[str, float]) -> None:
         self._sequences = sequences
         self._random = random
         self._weights = weights
-        self._has_scripts = has_scripts
+        self._has_scripts = bool(sequences.check.goals)
         self._repairs = [kind for kind in sequences.kinds if kind.repair]
         self._causes = self._shuffled([kind for kind in sequences.kinds if not kind.repair])
         if random.random() >= ALL_KINDS_RATE:
             del self._causes[random.randint(1, MAX_KINDS) :]
         self._settle_rate = random.choice(SETTLE_RATES)
         self._repair_rate = random.choice(REPAIR_RATES)
-        self._race_rate = random.choice(RACE_RATES) if has_scripts else 0
-        self._has_opening = has_scripts and random.random() < OPENING_RATE
+        self._race_rate = random.choice(RACE_RATES) if self._has_scripts else 0
+        self._has_opening = self._has_scripts and random.random() < OPENING_RATE
 
     def offer(self) -> Sequence[Step]:
         """Return the incidents that could come next. If the budgets are spent, that is only a pause."""
         random = self._random
         procedure = self._sequences.procedure
-        is_opening = self._has_opening
-        self._has_opening = False
+        is_opening = self._has_opening and self._sequences.steps == [SETTLE]
         if is_opening and random.getrandbits(1):
             names = tuple(name for name in procedure.fault_scripts if random.random() < FAULT_SCRIPT_RATE)
             return [Script(names, random.getrandbits(32))]
@@ -142,7 +140,7 @@ class RandomSequence:
         """Return up to `count` possible incidents of one of some kinds, which is drawn by its weight."""
         for kind in self._shuffled(kinds):
             incidents = self._random.sample(kind.static, len(kind.static))
-            if possible := list(islice(self._sequences.possible(incidents), count)):
+            if possible := list(islice(filter(self._sequences.run.keeps_bounds, incidents), count)):
                 return possible
         return []
 

@@ -89,6 +89,22 @@ class RecoveryRun(ScriptedExecution):
         nodes, *_ = effect
         return not self._bounded.exceeded(GlobalState(tuple(node.value for node in nodes)))
 
+    def record_coverage(self, witnesses: set[str], evaluated: set[str]) -> None:
+        """Add to two sets the witnesses of this run, and the properties evaluated since the last call.
+
+        Beyond the bounds, nothing is added.
+        """
+        table = self._execution.table
+        reached = table.witnesses(self._execution.reached)
+        is_new = not (reached <= witnesses and table.inspector.evaluated <= evaluated)
+        if is_new and self._is_within_bounds():
+            witnesses |= reached
+            evaluated |= table.inspector.evaluated
+        self.forget_evaluations()
+
+    def forget_evaluations(self) -> None:
+        self._execution.table.inspector.evaluated.clear()
+
     def take_similar(self, action: Action) -> bool:
         """Take an action or, since shrinking changes the values in messages, a similar one."""
         if self.try_take(action):

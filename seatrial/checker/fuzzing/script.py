@@ -15,6 +15,7 @@ from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Values
 from seatrial.core.process import Event, Message
+from seatrial.core.property import Property
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.core.view import with_messages
 
@@ -39,6 +40,8 @@ class ScriptedExecution(ABC):
 
     explicit: frozenset[str] = frozenset()
     taken_by_hand: frozenset[int] = frozenset()  # indices into `actions`
+    watched: Sequence[Property] = ()
+    """The witnesses to evaluate besides the properties of the case."""
     actions_taken = 0
     """The number of steps so far, including those that were undone or cleared."""
     _locals: tuple[tuple[Node, ...], tuple[Any, ...]] = (), ()
@@ -51,7 +54,7 @@ class ScriptedExecution(ABC):
         """Go to the initial state of a case."""
         self.case = case
         self.system: System = without_bounds(case.system)
-        self._begin(Table(self.system, case.checked))
+        self._begin(Table(self.system, [*case.checked, *self.watched]))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}

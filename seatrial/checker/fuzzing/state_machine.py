@@ -67,16 +67,12 @@ class Run:
         witnesses: The witnesses that it reached, on that path or on an abandoned one.
         taken: The number of actions of each kind, on all of those paths.
         recoveries: For each recovery check, whether it was conclusive.
-        other_steps: The number of actions that `taken` leaves out, such as those of recoveries.
-        incidents: In a sequence of incidents, the descriptions of its faults and repairs.
     """
 
     actions: tuple[Action, ...]
     witnesses: frozenset[str]
     taken: Counter[str]
     recoveries: tuple[bool, ...]
-    other_steps: int = 0
-    incidents: tuple[str, ...] = ()
 
     def kinds(self) -> Counter[str]:
         """Count the `actions` by their kind."""
@@ -87,8 +83,8 @@ class Run:
 class Target:
     """A system to fuzz, with the weights of its action kinds and the settings of its recovery checks.
 
-    `known` is a violation in the starting run, which every example reports at once. `sequences` returns the
-    player of incidents, which is built when it is first needed.
+    `known` is a violation in the starting run, which every example reports at once. `sequences` plays
+    the incidents of a system that can settle.
     """
 
     table: Table
@@ -97,11 +93,7 @@ class Target:
     recovery_steps: int = 0
     known: Violation | None = None
     recovery: RecoveryCheck | None = None
-    sequences: Callable[[], Sequences] | None = None
-
-    def scripted_steps(self) -> int:
-        """Return the number of steps that the scenario's own recoveries have taken so far."""
-        return self.recovery.run.actions_taken if self.recovery else 0
+    sequences: Sequences | None = None
 
     def check_recovery(self, execution: Execution, random: Random, run: int = 0) -> Outcome | None:
         """Check the recovery from the run with this index, or return None if no check is due."""
@@ -127,7 +119,6 @@ class Machine(RuleBasedStateMachine):
         self.random = Random(0)  # noqa: S311  # not for secrets
         self.recoveries: list[bool] = []
         self.runs = 0
-        self.recovery_steps = 0
 
     @initialize(seed=SEEDS)
     def start(self, seed: bytes) -> None:
@@ -187,9 +178,7 @@ class Machine(RuleBasedStateMachine):
     def _run(self, failure: Callable[[], None], seed: bytes) -> None:
         self.random.seed(seed + self.random.randbytes(8))  # Hypothesis often repeats a value
         failure()
-        before = self.target.scripted_steps()
         outcome = self.target.check_recovery(self.execution, self.random, self.runs)
-        self.recovery_steps += self.target.scripted_steps() - before
         self.runs += 1
         if outcome:
             self.recoveries.append(not outcome.is_inconclusive)
@@ -203,7 +192,7 @@ class Machine(RuleBasedStateMachine):
         actions = tuple(move.action for move in execution.moves())
         taken = +Counter(execution.taken_by_name())
         witnesses = execution.table.witnesses(execution.ever_reached)
-        run = Run(actions, witnesses, taken, tuple(self.recoveries), self.recovery_steps)
+        run = Run(actions, witnesses, taken, tuple(self.recoveries))
         for witness in sorted(run.witnesses):
             event(f"reached: {witness}")
         for kind in sorted(run.taken):

@@ -1,18 +1,20 @@
 """Write a failing run as a few lines for `Cluster`, and try whether they reproduce the failure."""
 
 import json
+import re
 from collections.abc import Iterator, Sequence
 from typing import Any
 
+from seatrial.checker.added import find_function
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import settling_recovery
-from seatrial.checker.fuzzing.chunks import chunks_to_remove
+from seatrial.checker.fuzzing._incidents import settling_procedure
+from seatrial.checker.fuzzing.chunks import shrink_list
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
-from seatrial.core._settling import Call, SettlingProcedure
+from seatrial.core._settling import Call
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
-from seatrial.registry.local import PREFIX
+from seatrial.registry.local import PREFIX, LocalName
 
 SETTLE = Call("settle")
 
@@ -20,28 +22,27 @@ REPRODUCES = "These lines reproduce the failure in a test:"
 NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it. Its incidents are:"
 
 
-def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]]) -> str | None:
-    """Return a sentence and the lines of a failure's story, or None if the scenario cannot tell one.
+def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_importable: bool) -> str:
+    """Return a sentence and the lines of a failure's story.
 
     Args:
-        case: The user's model.
+        case: The user's model. It must have a `settling_procedure`.
         failed: The name of the property or goal.
         runs: Runs that fail it, from the case's initial state. The first is the one in the trace.
+        is_importable: Whether a property of the user's also fails when it is imported by its name.
+
+    Raises:
+        Violated: The initial state fails already, so there is no story.
     """
-    recovery = settling_recovery(case)
-    if recovery is None:
-        return None
-    assert isinstance(recovery.procedure, SettlingProcedure)
-    try:
-        teller = _Teller(case, recovery.procedure, failed)
-    except (WrongUsage, Violated):  # it fails at once, or is an invariant that needs the test's fixtures
-        return None
+    teller = _Teller(case, failed, is_importable=is_importable)
     start = case.start.actions if case.start else ()
     stories = [teller.calls_in([*start, *run]) for run in runs]
     variants = (variant for story in stories for variant in _variants(story))
     calls = next(filter(teller.reproduce, variants), None)
-    lines = teller.shortest(calls) if calls else teller.lines_of(stories[0])
-    return "\n    ".join([f"{REPRODUCES if calls else NEEDS_TRACE}\n", *lines])
+    if calls is None:
+        return "\n    ".join([f"{NEEDS_TRACE}\n", *teller.lines_of(stories[0])])
+    shrink_list(calls, teller.reproduce)
+    return "\n    ".join([f"{REPRODUCES}\n", *teller.reproduce(calls)])
 
 
 def _variants(calls: list[Call]) -> Iterator[list[Call]]:
@@ -55,7 +56,9 @@ def _variants(calls: list[Call]) -> Iterator[list[Call]]:
 class _Teller:
     """Tries stories on a new `Cluster` with the user's settings."""
 
-    def __init__(self, case: Case, procedure: SettlingProcedure, failed: str) -> None:
+    def __init__(self, case: Case, failed: str, *, is_importable: bool) -> None:
+        procedure = settling_procedure(case)
+        assert procedure is not None
         self._procedure = procedure
         self._failed = failed
         scenario = case.scenario
@@ -70,8 +73,9 @@ class _Teller:
         if case.mutant:
             keywords["mutant"] = case.mutant
         if sources := [prop.source for prop in case.checked if prop.name == failed and prop.source]:
-            # A plain name is imported again, as it is in a pasted line.
-            keywords["properties"] = [name if name.startswith(PREFIX) else str(name) for name in sources]
+            keywords["properties"] = (
+                sources if is_importable else [LocalName.of(find_function(sources[0]), failed)]
+            )
         self._faulty = Cluster(case.name, **keywords)
         named = (f"{name}={_literal(value)}" for name, value in keywords.items())
         self._first_line = f"cluster = Cluster({', '.join([_literal(case.name), *named])})"
@@ -89,16 +93,6 @@ class _Teller:
     def lines_of(self, calls: Sequence[Call]) -> list[str]:
         lines = (f"cluster.{call.verb}({', '.join(map(_literal, call.arguments))})" for call in calls)
         return [self._first_line, *lines]
-
-    def shortest(self, calls: list[Call]) -> list[str]:
-        """Return the lines of a story that reproduces the failure, without its needless calls."""
-        length = None
-        while length != len(calls):
-            length = len(calls)
-            for start, size in chunks_to_remove(calls.__len__):
-                if self.reproduce([*calls[:start], *calls[start + size :]]):
-                    del calls[start : start + size]
-        return self.reproduce(calls)
 
     def reproduce(self, calls: Sequence[Call]) -> list[str]:
         """Return the lines of a story if it fails in the same way, or else none.
@@ -141,5 +135,5 @@ def _literal(value: Any) -> str:
     if not isinstance(value, str):
         return repr(value)
     if value.startswith(PREFIX):
-        return value.removeprefix(PREFIX).replace("-", "_")
+        return re.sub(r"\W", "_", value.removeprefix(PREFIX))
     return json.dumps(value, ensure_ascii=False)
