@@ -549,8 +549,8 @@ def _select_properties(scenario: Scenario, names: str) -> tuple[Property | Liven
     """Return the properties with one name, or with several that are separated by commas."""
     listed = [names] if scenario.named(names) else [*dict.fromkeys(read_names(names))]
     selected = tuple(prop for name in listed for prop in find_properties(scenario, name))
-    for prop in selected if len(listed) > 1 else ():
-        if prop.is_witness:
+    for prop in selected:
+        if prop.is_witness and len(listed) > 1:
             raise WrongUsage(f"a search for the witness {prop.name} checks no other property; run two checks")
     return selected
 
@@ -586,8 +586,8 @@ def _validate_properties(scenario: Scenario, name: str, system: System) -> None:
         if count > 1:
             raise WrongUsage(f"{name} has {count} properties named {prop_name}; give each a unique name")
     process_types = tuple(dict.fromkeys(type(local) for local in system.initial().locals))
-    for prop in () if system.start_kind else scenario.liveness:
-        if not any(issubclass(process, prop.of) for process in process_types):
+    for prop in scenario.liveness:
+        if not system.start_kind and not any(issubclass(process, prop.of) for process in process_types):
             raise WrongUsage(
                 f"{prop.name} applies to {prop.of.__name__}, but {name} has no such process; use one of: "
                 f"{', '.join(process.__name__ for process in process_types)}"

@@ -201,7 +201,9 @@ class Report:
         bounded = {bound.name.rpartition(".")[2] for bound in self.case.system.bounds}
         for value in self.case.system.interned:
             kind = type(value)
-            for name in () if issubclass(kind, Message) else fields_of(kind) or ():
+            if issubclass(kind, Message):
+                continue
+            for name in fields_of(kind) or ():
                 if not name.endswith("_") and name not in bounded:  # a trailing underscore: internal
                     values.setdefault(f"{kind.__name__}.{name}", set()).add(getattr(value, name))
         counts = [(name, len(distinct)) for name, distinct in values.items()]

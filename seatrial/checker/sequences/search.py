@@ -301,7 +301,9 @@ def explore(
             graph.add_other_starts(events, rebuild)
         sources = [index] if index else graph.starts
         steps = [Action("start", ((GRAPH, source),)) for source in sources if graph.states[source].violation]
-        for source in () if steps else sources:
+        if steps:
+            return Branching(index, branches=tuple(steps))
+        for source in sources:
             if source != index and (limit := limits.reached(len(graph.states), 0)):
                 raise LimitReached(limit)  # the engine counts nothing until all starts are expanded
             targets = dict.fromkeys((edge.incident, edge.target) for edge in graph.expand(source))

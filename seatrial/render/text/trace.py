@@ -141,8 +141,9 @@ def step_listing(
     if loop_note is not None:
         yield ""
         yield from wrap(loop_note, "  ↻ ", "    ")
-    for text in phrases.describe_prevented(narrative) if narrative is not None else ():
-        yield from wrap(text, "    ", "      ")
+    if narrative is not None:
+        for text in phrases.describe_prevented(narrative):
+            yield from wrap(text, "    ", "      ")
 
 
 def _captions(trace: Trace, number: int, language: str) -> Iterator[str]:

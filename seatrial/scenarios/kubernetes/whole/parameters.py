@@ -408,7 +408,9 @@ def validate(declared: tuple[Parameter, ...], values: Values) -> str | None:
         return f"invalid --zones: {values['zones']}; use at most {hosts}, or one would have no host"
     if problem := _validate_zones(declared, values):
         return problem
-    for parameter in declared if values["revision"] < REVISION else ():
+    if values["revision"] >= REVISION:
+        return None
+    for parameter in declared:
         is_newer = parameter.name not in {*FIRST_REVISION_PARAMETERS, "revision"}
         if is_newer and values[parameter.name] != parameter.default_value(values):
             return f"the model of revision 1 has no {parameter.option}; remove it, or use a newer run"
