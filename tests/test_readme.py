@@ -9,10 +9,13 @@ import sys
 import sysconfig
 import venv
 from pathlib import Path
+from statistics import geometric_mean
 
 import pytest
 from console import assert_usage_error, run_in_process
 from prerequisites import missing, require_build_backend
+
+from seatrial import Cluster
 
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
@@ -117,11 +120,24 @@ def test_it_is_short_and_starts_with_the_set_up():
 
 def test_its_speeds_are_those_of_the_benchmarks():
     benchmarks = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
-    rows = re.findall(r"\| ([\d,]+) \| ([\d.]+) \| ([\d.]+) \|$", README, re.MULTILINE)
-    assert rows
-    for states, ours, tlc in rows:
-        measured = re.search(rf"\| {states} \| ([\d.]+) \| ([\d.]+) \|", benchmarks).groups()
-        assert [float(ours), float(tlc)] == pytest.approx([*map(float, measured)], abs=0.051)
+    section = benchmarks.partition("### First drafts")[2].partition("\n## ")[0]
+    rows = [line.split("|") for line in section.splitlines() if line.startswith("| `")]
+    to_plain = {row[1].split("`")[1].split()[0]: int(row[6]) for row in rows}
+    to_tlc = {row[1].strip(" `"): float(row[8]) for row in rows if row[2] == " No " and row[8].strip()}
+    worst = max(to_tlc, key=to_tlc.get)
+    slowest = max(to_plain, key=to_plain.get)
+    (mean,) = re.findall(r"counted ratios is ([\d.]+)\.", benchmarks)
+
+    assert f"takes {geometric_mean(to_tlc.values()):.2f} of TLC's" in README
+    assert f"`{worst}`, takes {to_tlc[worst]:.0f} times" in README
+    assert re.search(f"`{slowest}`.* takes {to_plain[slowest]} times", README)
+    assert f"the mean is {mean}," in README
+
+
+def test_its_story_reproduces_a_failure():
+    (story,) = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
+    with pytest.raises(AssertionError, match="no-pod-goes-to-a-tainted-node"):
+        exec(story, {"Cluster": Cluster})  # noqa: S102
 
 
 def test_packaged_examples_match_those_in_the_checkout():

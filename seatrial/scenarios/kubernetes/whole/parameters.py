@@ -406,8 +406,11 @@ def validate(declared: tuple[Parameter, ...], values: Values) -> str | None:
     hosts = max(values["control-planes"], values["workers"], values.get("members", 0))
     if values["zones"] > hosts:
         return f"invalid --zones: {values['zones']}; use at most {hosts}, or one would have no host"
-    if problem := _validate_zones(declared, values):
-        return problem
+    return _validate_zones(declared, values) or _validate_revision(declared, values)
+
+
+def _validate_revision(declared: tuple[Parameter, ...], values: Values) -> str | None:
+    """Return an error message if a parameter is newer than the selected revision of the model."""
     if values["revision"] >= REVISION:
         return None
     for parameter in declared:
