@@ -3,6 +3,7 @@
 from itertools import chain
 from pathlib import Path
 from shlex import quote
+from zlib import crc32
 
 import click
 from attrs import evolve
@@ -17,9 +18,9 @@ from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
-from seatrial.teaching._lecture import Slide, lecture_html
-from seatrial.teaching._rebuild import Build, lectures_of
-from seatrial.teaching.course import Lecture, find_course, load_courses
+from seatrial.teaching._lecture import lecture_html
+from seatrial.teaching._rebuild import SlideCache, Slides
+from seatrial.teaching.course import Course, find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
     NOT_LIVE,
@@ -87,62 +88,62 @@ def gallery(
         Output(is_directory=True).check(traces, "--traces")
         _write_counterexamples(traces / ZOO)
     courses = load_courses(traces, drivers) if course is None else (find_course(traces, course, drivers),)
+    if homework:
+        courses = _only_lessons(courses)
     lessons = tuple(lesson for item in courses for lesson in item.lesson)
-    if homework and not lessons:
-        raise WrongUsage(
-            "there are no lessons for --homework; choose a course that has some, or remove --homework"
-        )
-    if homework:  # the lecture and the other traces would give away more solutions
-        courses = tuple(evolve(item, lecture=()) for item in courses)
     paths = course_trace_files(traces, *courses) if course or homework else trace_files(traces)
-    build = Build.of(directory, traces, paths, courses, python, drivers=drivers, play=play)
-    if slides := build.reusable_slides():
-        _write_lectures(directory, lectures_of(courses), slides)
-        return _report(directory, len(paths), is_live=live)
-    written = []
-    pages_per_trace = 2 if play else 1
-    with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
-        pages, play_urls = build_play_pages(
-            traces, drivers=drivers, on_page=on_page, paths=paths if play else ()
-        )
-        replays = {path: replay(path, driver=drivers) for path in paths if live}
-        urls = write_live(directory, python, replays, is_homework=homework) if live else NOT_LIVE
-        files = gallery_files(
-            traces,
-            paths,
-            courses,
-            play_urls,
-            drivers,
-            on_page=on_page,
-            live=urls,
-            replays=replays,
-            is_homework=homework,
-            on_slides=slides.__setitem__,
-        )
-        for name, text in chain(pages.items(), files):
-            directory.mkdir(exist_ok=True)
-            write_text(directory / name, f"{text}\n")
-            written.append(name)
-        for lesson in lessons:
-            write_text(directory / lesson.exercise_page, f"{exercise_html(lesson, is_homework=homework)}\n")
-            written.append(lesson.exercise_page)
-            on_page()
-    build.remember(written, slides)
-    return _report(directory, len(paths), is_live=live)
-
-
-def _write_lectures(directory: Path, lectures: list[Lecture], slides: dict[str, list[Slide]]) -> None:
-    for lecture in lectures:
-        write_text(directory / lecture.page, f"{lecture_html(lecture, slides[lecture.name], INDEX)}\n")
-
-
-def _report(directory: Path, traces: int, *, is_live: bool) -> int:
-    """Print where the site is, and return the exit code."""
-    print_result(f"{plural(traces, 'trace')}: {directory / INDEX}")
-    if is_live:
+    options = (play, [*map(crc32, python.values())])
+    slide_cache = SlideCache(directory, traces, paths, courses, options)
+    if slides := slide_cache.load():
+        _write_lectures(directory, courses, slides)
+    else:
+        pages_per_trace = 2 if play else 1
+        with counted_progress(pages_per_trace * len(paths) + 2 * len(lessons), "pages") as on_page:
+            pages, play_urls = build_play_pages(
+                traces, drivers=drivers, on_page=on_page, paths=paths if play else ()
+            )
+            replays = {path: replay(path, driver=drivers) for path in paths if live}
+            urls = write_live(directory, python, replays, is_homework=homework) if live else NOT_LIVE
+            files = gallery_files(
+                traces,
+                paths,
+                courses,
+                play_urls,
+                drivers,
+                on_page=on_page,
+                live=urls,
+                replays=replays,
+                is_homework=homework,
+                on_slides=slides.__setitem__,
+            )
+            for name, text in chain(pages.items(), files):
+                directory.mkdir(exist_ok=True)
+                write_text(directory / name, f"{text}\n")
+            for lesson in lessons:
+                page = exercise_html(lesson, is_homework=homework)
+                write_text(directory / lesson.exercise_page, f"{page}\n")
+                on_page()
+    slide_cache.save(slides)
+    print_result(f"{plural(len(paths), 'trace')}: {directory / INDEX}")
+    if live:
         command = f"python -m http.server --bind 127.0.0.1 --directory {quote(str(directory))}"
         print_result(f"The live pages need a web server. To try them, run: {command}")
     return 0
+
+
+def _only_lessons(courses: tuple[Course, ...]) -> tuple[Course, ...]:
+    """Return courses without their lectures, which would give away solutions."""
+    if not any(course.lesson for course in courses):
+        raise WrongUsage(
+            "there are no lessons for --homework; choose a course that has some, or remove --homework"
+        )
+    return tuple(evolve(course, lecture=()) for course in courses)
+
+
+def _write_lectures(directory: Path, courses: tuple[Course, ...], slides: Slides) -> None:
+    for course in courses:
+        for lecture in course.lecture:
+            write_text(directory / lecture.page, f"{lecture_html(lecture, slides[lecture.name], INDEX)}\n")
 
 
 def _write_counterexamples(directory: Path) -> None:

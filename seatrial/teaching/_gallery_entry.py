@@ -7,6 +7,7 @@ from attrs import frozen
 
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.trace.file import SCRIPTED
+from seatrial.checker.trace.replay import Replay
 from seatrial.render.bilingual import Bilingual, Caption
 from seatrial.render.html.view import Page
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
@@ -31,6 +32,7 @@ class GalleryEntry:
 
     topic: str
     name: str
+    replayed: Replay
     narrative: Narrative
     claim: Caption | None = None
     play: tuple[str, str | None] | None = None

@@ -16,7 +16,6 @@ from markupsafe import Markup
 from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Moment
 from seatrial.checker.trace.file import load
-from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.picture import Fact, Host, Part, Route
 from seatrial.core.picture import Picture as StatePicture
@@ -59,16 +58,13 @@ class Slide:
 
 
 def draw_slides(
-    lecture: Lecture,
-    entries: Mapping[str, GalleryEntry],
-    files: Mapping[str, Path],
-    replays: Mapping[Path, Replay],
+    lecture: Lecture, entries: Mapping[str, GalleryEntry], files: Mapping[str, Path]
 ) -> list[Slide]:
     """Return a slide for each screen. `entries` and `files` are keyed by the relative path of a trace.
 
     Raises WrongUsage if a screen does not match its trace, or if its lemma is not proved.
     """
-    raft = {trace: resolve_name(COMPONENTS["slides"])(replays[files[trace]]) for trace in lecture.traces}
+    raft = {trace: resolve_name(COMPONENTS["slides"])(entries[trace].replayed) for trace in lecture.traces}
     slides = []
     for screen in lecture.screen:
         entry = entries[screen.trace]
@@ -151,7 +147,7 @@ def _describe(picture: StatePicture) -> Iterator[str]:
         if hop.number:
             ends = joined(" → ", (names.get(stop, Identifier(stop)) for stop in hop.stops))
             yield clauses(ends, hop.is_refused and say("stops here"))
-    yield from (fact.text for fact in picture.facts if fact.name)
+    yield from (fact.text for fact in picture.facts)
 
 
 def _emphasized(picture: StatePicture, focus: Collection[str]) -> StatePicture:
@@ -159,7 +155,8 @@ def _emphasized(picture: StatePicture, focus: Collection[str]) -> StatePicture:
 
     The names in a focus are those that ``cluster.js`` sets as ``data-name``. Raises WrongUsage for any other.
     """
-    known = [picture.client, *(fact.name for fact in picture.facts)]
+    facts = [*picture.facts, Fact(joined(" ", (Identifier("★"), picture.star)), name="star")]
+    known = [picture.client, *(fact.name for fact in facts)]
     if picture.routes:
         known.append("request")
     routes = list(picture.routes) if "request" in focus else []
@@ -182,10 +179,7 @@ def _emphasized(picture: StatePicture, focus: Collection[str]) -> StatePicture:
 
     rows = tuple(tuple(map(outlined_host, row)) for row in picture.rows)
     check_focus(focus, known)
-    facts = [fact for fact in picture.facts if fact.name in focus]
-    if any(part.stands_out for host in hosts_of(picture) for part in host.parts):
-        facts.append(Fact(joined(" ", (Identifier("★"), picture.star))))
-    return evolve(picture, rows=rows, facts=facts, routes=routes)
+    return evolve(picture, rows=rows, facts=[fact for fact in facts if fact.name in focus], routes=routes)
 
 
 def check_focus(focus: Collection[str], known: Collection[str]) -> None:

@@ -97,7 +97,6 @@ def gallery_files(
     captions = load_captions(traces)
     files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
-    replays = dict(replays)
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
         for name in names:
@@ -114,10 +113,8 @@ def gallery_files(
     for course in courses:
         for lecture in course.lecture:
             _require_traces(lecture, files)
-            unknown = [files[name] for name in dict.fromkeys(lecture.traces) if files[name] not in replays]
-            replays |= {path: replay(path, driver=drivers) for path in unknown}
             yield from trace_pages(lecture.traces)
-            slides = draw_slides(lecture, entries, files, replays)
+            slides = draw_slides(lecture, entries, files)
             on_slides(lecture.name, slides)
             yield lecture.page, lecture_html(lecture, slides, INDEX)
         for lesson in course.lesson:
@@ -380,7 +377,7 @@ def _entry_of(
     play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
     # `replay` has checked every property along a script. A mutant's narrative also has a second run.
     narrative = narrate(replayed, is_safe=trace.property == SCRIPTED and trace.mutant is None)
-    return GalleryEntry(_topic(trace, path, traces), path.stem, narrative, caption, play)
+    return GalleryEntry(_topic(trace, path, traces), path.stem, replayed, narrative, caption, play)
 
 
 def _topic(trace: Trace, path: Path, traces: Path) -> str:

@@ -156,7 +156,7 @@ const createCluster = (stage, { gettext, isChinese }) => {
     const hosts = scene.rows.flat();
     const logs = hosts.some(({ log }) => log.length) ? renderLogGrid(hosts.map(({ name, log }) => ({ name: localize(name), boxes: log })), gettext("log index")) : null;
     const facts = scene.facts.map(({ text, isAlarming, name }) => labelled(createElement("li", { className: isAlarming ? "alarming" : "" }, localize(text)), name));
-    if (hosts.some(({ parts }) => parts.some(({ standsOut }) => standsOut))) facts.push(createElement("li", { className: "quiet star" }, `★ ${localize(scene.star)}`));
+    if (hosts.some(({ parts }) => parts.some(({ standsOut }) => standsOut))) facts.push(labelled(createElement("li", { className: "quiet" }, `★ ${localize(scene.star)}`), "star"));
     stage.replaceChildren(...[grid, logs, createElement("ul", { className: "status" }, ...facts)].filter(Boolean));
     // The text is as large as the window allows. It does not grow again during a run, which would move the hosts.
     const isPresented = document.documentElement.matches(".presented");
