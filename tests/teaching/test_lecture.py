@@ -164,6 +164,7 @@ RAFT_CLAIMS = {
     "predict-no-majority": lambda c: holders(c, "v1") == committed(c, "v1") == ["n1"],
     "heal": lambda c: not c.cut_links and replies(c, "success") == {"n4": False} and c["n1"].term == 1,
     "step-down": lambda c: (c["n1"].role, c["n1"].term) == ("follower", 2),
+    "predict-no-step-down": lambda c: leaders(c) == {"n1": 1} and roles(c)[1] == "candidate",
     "predict-old-log": lambda c: (c["n1"].role, c["n1"].term, {*map(len, logs(c))}) == ("candidate", 3, {2}),
     "old-log": lambda c: replies(c, "vote_granted") == {"n2": True, "n3": False, "n4": False, "n5": False},
     "predict-no-log-check": lambda c: c["n3"].role == "candidate" and not c["n3"].log and committed(c, "v1"),
@@ -189,6 +190,7 @@ VIOLATIONS = {
     "citation": TWO_LEADERS,
     "vote-twice": TWO_LEADERS,
     "no-majority": "n2 leads term 2 without v1 (term 1) at index 1, committed",
+    "no-step-down": "n1 and n2 both lead term 2",
     "no-log-check": "n3 leads term 2 without v1 (term 1) at index 1, committed",
     "no-match": "the logs of n1 and n2 both have an entry of term 3 at index 2, but at index 1",
     "old-term": FIGURE_8,
@@ -363,7 +365,9 @@ def test_each_screen_changes_something_and_its_sentence_is_news(lecture, site):
     [
         (LECTURE, "kubelet", "container runtime", None),
         (LECTURE, "kube-proxy", "kube-proxy", "container runtime"),
+        (LECTURE, "three-masters", "load balancer", "acts as the leader"),
         (LECTURE, "star", "★ acts as the leader", None),
+        (LECTURE, "stacked", "data: b", "data: empty"),
         (LECTURE, "no-quorum", "timed out", None),
         (LECTURE, "leader", "voted for n1 voted for n1", "n1 voted for n1 voted for n1"),
         (LECTURE, "predict-commit", "client write v1 no answer", "OK"),
@@ -392,7 +396,7 @@ def test_no_worker_vanishes_and_no_election_is_skipped(site):
 @with_site
 def test_only_leaders_of_one_term_are_marked_as_rivals(site):
     screens = items(site, RAFT.name)
-    assert {"vote-twice": 2} == {
+    assert {"vote-twice": 2, "no-step-down": 2} == {
         name: item.count('"rival"') for name, item in screens.items() if "rival" in item
     }
 
@@ -482,6 +486,12 @@ def test_mistake_in_a_lecture_is_one_error(old, new, message, tmp_path, capsys):
     assert_usage_error(build(tmp_path, OWN.replace(old, new), capsys), message)
 
 
+def test_focus_on_a_process_of_raft_that_is_no_server_builds_as_in_release_0_8(tmp_path, capsys):
+    shutil.copy(TRACES / "course" / "retried-write.json", tmp_path)
+    text = OWN.replace('"election"', '"retried-write"').replace('["n1"]', '["clients"]')
+    assert 0 == build(tmp_path, text, capsys).code
+
+
 @pytest.fixture
 def builds(monkeypatch):
     """A list that gets an item for each full build."""
@@ -503,7 +513,9 @@ def test_edited_sentence_rewrites_only_its_page_as_a_full_build_would(tmp_path, 
     assert page == (tmp_path / "fresh" / "site" / "lecture-my lecture.html").read_bytes()
 
 
-@pytest.mark.parametrize("change", ["state", "title", "trace", "deleted page", "damaged record"])
+@pytest.mark.parametrize(
+    "change", ["state", "title", "trace", "deleted page", "edited page", "damaged record"]
+)
 def test_any_other_change_builds_everything(change, tmp_path, capsys, builds, monkeypatch):
     cache_directory = tmp_path.with_name(f"{tmp_path.name}-cache")
     monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(cache_directory))
@@ -513,6 +525,9 @@ def test_any_other_change_builds_everything(change, tmp_path, capsys, builds, mo
         shutil.copy(TRACES / "course" / "restart.json", tmp_path)
     elif change == "deleted page":
         (tmp_path / "site" / "election.html").unlink()
+    elif change == "edited page":
+        page = tmp_path / "site" / "election.html"
+        page.write_bytes(page.read_bytes().replace(b"n1", b"n9"))
     elif change == "damaged record":
         record.write_text("[1]", encoding="utf-8")
     edits = {"state": OWN.replace('"leader"', '"candidate"'), "title": OWN.replace("Mine", "Ours")}

@@ -66,7 +66,7 @@ def _item(item: Item) -> Box | None:
 
 
 def _pod(sandbox: Sandbox) -> Box:
-    """Return the box for a pod sandbox, marked ✓ if all its containers are running."""
+    """Return the box for a pod sandbox, marked … while it ends, or else ✗ if a container has failed."""
     failed = sum(state is State.FAILED for state in sandbox.containers)
     sign = " …" if sandbox.is_ending else " ✗" if failed else ""
     return Box(f"{sandbox.pod}{sign}", sandbox.uid, sandbox.is_running)

@@ -211,8 +211,10 @@ class ClusterPicture:
             member = next(member for member in self.store.members if member.id == host.name)
             if self.has_backup:
                 yield say("revision {}", member.data.revision)
-            if self.has_objects:
-                yield say("data: {}", joined(", ", _object_names(member)) or say("empty"))
+            names = _object_names(member)
+            # A member that died before the first generic write still holds the cluster's nodes and pods.
+            if self.has_objects and (names or component.is_up or not self.view.nodes):
+                yield say("data: {}", joined(", ", names) or say("empty"))
             if member.tail is not None and not isinstance(member.tail.value, Thing):
                 yield say("uncommitted write")
 
