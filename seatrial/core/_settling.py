@@ -5,16 +5,9 @@ from typing import Any
 
 from attrs import frozen
 
+from seatrial.core.console import Call
 from seatrial.core.recovery import Attempt, Procedure, Stall
 from seatrial.core.system import Action
-
-
-@frozen
-class Call:
-    """A call of one of `Cluster`'s verbs."""
-
-    verb: str
-    arguments: tuple[Any, ...] = ()
 
 
 @frozen(kw_only=True)

@@ -11,12 +11,10 @@ from seatrial.checker.fuzzing._incidents import settling_procedure
 from seatrial.checker.fuzzing.chunks import shrink_list
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
-from seatrial.core._settling import Call
+from seatrial.core.console import SETTLE, Call
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
-
-SETTLE = Call("settle")
 
 REPRODUCES = "These lines reproduce the failure in a test:"
 NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it. Its incidents are:"
@@ -63,11 +61,11 @@ class _Teller:
         self._failed = failed
         scenario = case.scenario
         self._goal = next((goal for goal in scenario.settled_goals() if goal.name == failed), None)
-        defaults = scenario.with_defaults(scenario.complete({}))
+        values = case.values
         keywords: dict[str, Any] = {
             (item.label or item.name).replace("-", "_"): case.shown_parameters[item.name]
             for item in scenario.parameters
-            if item.name in case.parameters and case.values[item.name] != defaults[item.name]
+            if item.name in case.parameters and values[item.name] != item.default_value(values)
         }
         self._correct = Cluster(case.name, **keywords)
         if case.mutant:

@@ -1,6 +1,6 @@
 """Express the incidents and the unmet goal of a failure in the verbs and views of `Cluster`."""
 
-from seatrial.core._settling import Call
+from seatrial.core.console import HEAL, Call
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.api.requests import Delete, Resize
 from seatrial.model.kubernetes.events import FailContainer, Submit
@@ -39,7 +39,7 @@ def call_of(view: KubernetesView, action: Action) -> Call:  # noqa: C901, PLR091
     process, event = action.parts[0]
     match action.kind, event, action.unit:
         case "heal" | "heal-link", _, _:
-            return Call("heal")
+            return HEAL
         case "stop" | "resume", _, tuple(program):
             return Call("stop" if action.kind == "stop" else "start", program)
         case _, Die(host), zone:
