@@ -27,9 +27,9 @@ These terms are used throughout the package:
                     is to build a new value from one.
     run, attempt    One call of a step or a property, with one iteration order for each set.
     choice point    A place in a run where the order of a set is decided. A *plan* decides all of them.
-    general path    The way to run a step that thaws every field, and can explain every error.
-    direct path     The faster way, which handles only the usual outcomes. Otherwise it takes a *detour*
-                    to the general path.
+    slow path    The way to run a step that thaws every field, and can explain every error.
+    fast path     The faster way, which handles only the usual outcomes. Otherwise it takes a *detour*
+                    to the slow path.
     cell, part      A cell stands for one distinct value. A part is a cell, an int, a string or None.
     leaf, outline   An outline is the class and the keys of a container. Any other value is a leaf.
     wired field     A field that `System` fills in with other processes, because of its annotation.

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
 @pytest.fixture
 def calls(monkeypatch):
-    """The names of the functions that the direct path has called."""
+    """The names of the functions that the fast path has called."""
     names = []
     run = ProvenRunner.run
 

@@ -24,7 +24,7 @@ from seatrial import (
 )
 from seatrial.checker.search.engines import COMPILED, REFERENCE
 from seatrial.objects.predicates.views import CachedViews
-from seatrial.objects.steps.direct import DirectPath
+from seatrial.objects.steps.fast_path import FastPath
 
 # ruff: noqa: F811  # the fixture
 
@@ -231,8 +231,8 @@ def test_messages_that_differ_only_in_order_are_refused(engine):
 
 
 @pytest.mark.parametrize("kind", ["always", "eventually"])
-@pytest.mark.parametrize("shortcut", [DirectPath, CachedViews])
-def test_only_the_compiled_engine_takes_the_direct_path(load, monkeypatch, shortcut, kind):
+@pytest.mark.parametrize("shortcut", [FastPath, CachedViews])
+def test_only_the_compiled_engine_takes_the_fast_path(load, monkeypatch, shortcut, kind):
     created = []
     construct = shortcut.__init__
 

@@ -15,7 +15,7 @@ from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.leaves.search import LeafSearch
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.objects.copying.cells import Cells
+from seatrial.objects.copying.interning import Interner
 from seatrial.objects.copying.tracking import Node
 from seatrial.objects.leaves import properties
 from seatrial.objects.leaves.columns import Columns
@@ -115,11 +115,11 @@ def forgets_a_leaf(load):
     return wrong
 
 
-def forgets_an_outline(init):
-    def wrong(node, cells, cell, reads, read):
+def forgets_a_shape(init):
+    def wrong(node, interner, interned, reads, read):
         is_new = read not in reads
-        init(node, cells, cell, reads, read)
-        if is_new and cell.outline.cls is list:
+        init(node, interner, interned, reads, read)
+        if is_new and interned.shape.cls is list:
             del reads[read]
 
     return wrong
@@ -127,7 +127,7 @@ def forgets_an_outline(init):
 
 def drops_a_write_of_the_old_value(change_of):
     def wrong(node, key, value):
-        is_old = key in node._cell.items and type(value) is int and node._cell.items[key] == value
+        is_old = key in node._interned.items and type(value) is int and node._interned.items[key] == value
         return [] if is_old else change_of(node, key, value)
 
     return wrong
@@ -147,8 +147,8 @@ def reads_only_the_top_of_a_whole_field(_below):
 
 def forgets_the_last_read_of_a_step(learn):
     def wrong(*arguments):
-        lesson = learn(*arguments)
-        return lesson._replace(reads=lesson.reads[:-1])
+        summary = learn(*arguments)
+        return summary._replace(reads=summary.reads[:-1])
 
     return wrong
 
@@ -167,9 +167,9 @@ def forgets_a_nested_read_of_a_property(read):
     ("owner", "name", "bug", "seed"),
     [
         (Node, "load", forgets_a_leaf, 1),
-        (Node, "__init__", forgets_an_outline, 7),
+        (Node, "__init__", forgets_a_shape, 7),
         (Node, "_change_of", drops_a_write_of_the_old_value, 6),
-        (Cells, "reserve", misses_an_alias, 28),
+        (Interner, "reserve", misses_an_alias, 28),
         (Columns, "has_key", keeps_removed_keys, 7),
         (Columns, "_below", reads_only_the_top_of_a_whole_field, 13),
         (StepLearner, "learn", forgets_the_last_read_of_a_step, 0),

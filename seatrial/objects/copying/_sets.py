@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterator
 from types import FrameType
 from typing import Any, NamedTuple
 
-from seatrial.objects.copying.cells import Cell, Cells, Part, copy_of
+from seatrial.objects.copying.interning import Handle, InternedValue, Interner, copy_of
 from seatrial.objects.inspection.instructions import is_starting_loop
 from seatrial.objects.runtime.attempt import Attempt, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of, unwrapped
@@ -47,15 +47,17 @@ class TrackedSet:
     It has the interface of `seatrial.objects.copying.tracking.Node`.
     """
 
-    def __init__(self, cells: Cells, cell: Cell, bits: Bits, record: Callable[[SetRead], None]) -> None:
-        self._cells = cells
-        self._cell = cell
+    def __init__(
+        self, interner: Interner, interned: InternedValue, bits: Bits, record: Callable[[SetRead], None]
+    ) -> None:
+        self._interner = interner
+        self._interned = interned
         self._record = record
         self.bits = bits
         self.is_fully_read = False
         self._touched = 0
         self._scans = 0
-        self.real = copy_of(cell)
+        self.real = copy_of(interned)
         self.value = self.proxy(self.real)
 
     def proxy(self, real: Any) -> Proxy:
@@ -84,7 +86,7 @@ class TrackedSet:
         if not self.is_fully_read:
             self._record(SetRead(self.bits.column, mask, scan))
 
-    def change_to(self, value: Any) -> list[Part]:
+    def change_to(self, value: Any) -> list[Handle]:
         """Return a list with the cell of the field's new value, or an empty list if it is unchanged.
 
         The new set differs from the old one only in members that are recorded as read.
@@ -93,7 +95,7 @@ class TrackedSet:
             value = target_of(value).real
         else:
             self.read_all()
-        return [part for part in self._cells.parts([value]) if part is not self._cell]
+        return [handle for handle in self._interner.handles([value]) if handle is not self._interned]
 
 
 class _Version:

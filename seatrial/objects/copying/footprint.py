@@ -13,8 +13,8 @@ from itertools import islice
 from typing import Any
 
 from seatrial.objects.copying._sets import Bits, SetRead, TrackedSet
-from seatrial.objects.copying.cells import Cell, Part
 from seatrial.objects.copying.copier import Changes, Copier, Selection
+from seatrial.objects.copying.interning import Handle, InternedValue
 from seatrial.objects.copying.tracking import Node, Read, Reads
 from seatrial.objects.process import WHOLE_OBJECT, set_reader
 from seatrial.objects.state.values import set_fields
@@ -26,7 +26,7 @@ MAX_STREAK = 200
 
 _NO_SETS: Mapping[int, Bits] = {}
 
-Parts = Sequence[Part]
+Handles = Sequence[Handle]
 
 _Gap = tuple[dict[Hashable, Any], Hashable, int]
 """Where a path ends: the children of a node, the value that they lack, and the length of the path."""
@@ -50,11 +50,11 @@ class Fields(dict[str, Any]):
 
     __slots__ = (
         "copier",
+        "handles",
         "installed",
         "large_sets",
         "nodes",
         "offset",
-        "parts",
         "read_all",
         "reads",
         "selection",
@@ -66,14 +66,14 @@ class Fields(dict[str, Any]):
     reads: Reads
     offset: int
     installed: dict[str, Any]
-    parts: Parts
+    handles: Handles
     selection: Selection
 
     def __init__(self, copier: Copier) -> None:
         self.copier, self.read_all = copier, vars(object)["__getattribute__"].__get__(copier.process)
         self.nodes: dict[str, Node | TrackedSet] = {}
 
-    def install(self, parts: Parts) -> bool:
+    def install(self, handles: Handles) -> bool:
         """Prepare the process for a run, with copies of the selected fields.
 
         Return whether other fields remain to be loaded on first use.
@@ -81,10 +81,10 @@ class Fields(dict[str, Any]):
         copier = self.copier
         is_partial = len(self.selection) < len(copier.everything)
         self.clear()
-        self.parts = parts
+        self.handles = handles
         self.nodes = {}
         self.installed = self if is_partial else {}
-        copier.fill(self.installed, parts, self.selection if is_partial else copier.everything)
+        copier.fill(self.installed, handles, self.selection if is_partial else copier.everything)
         set_fields(copier.process, self.installed)
         set_reader(copier.process, self.__getitem__ if is_partial else self.read_all)
         set_stopped(copier.process, False)  # noqa: FBT003  # a slot
@@ -111,14 +111,14 @@ class Fields(dict[str, Any]):
         """Load a field as a proxy that records the reads of its items. Return whether that worked."""
         copier = self.copier
         index = copier.everything[name]
-        part = self.parts[index]
-        if type(part) is not Cell or name in self.selection or not copier.can_track(name):
+        handle = self.handles[index]
+        if type(handle) is not InternedValue or name in self.selection or not copier.can_track(name):
             return False
         place = self.offset + index
         if place in self.large_sets:
-            self.nodes[name] = TrackedSet(copier.cells, part, self.large_sets[place], self._record)
-        elif copier.cells.is_container(part):
-            self.nodes[name] = Node(copier.cells, part, self.reads, (place, ()))
+            self.nodes[name] = TrackedSet(copier.interner, handle, self.large_sets[place], self._record)
+        elif copier.interner.is_container(handle):
+            self.nodes[name] = Node(copier.interner, handle, self.reads, (place, ()))
         else:
             return False
         self[name] = self.nodes[name].value
@@ -135,18 +135,18 @@ class Fields(dict[str, Any]):
                 self.reads[self.offset + index, None] = None
                 self.nodes.pop(name, None)
                 if name not in self:
-                    self.copier.fill(self, self.parts, {name: index})
+                    self.copier.fill(self, self.handles, {name: index})
 
     def changes(self) -> Changes:
         """Return the index and the new part or `Edit` of each field that the run has changed.
 
-        Raises NoCellError or KeyError if the step needs the general path.
+        Raises NotInternableError or KeyError if the step needs the slow path.
         """
         if self.installed is not self:
             self.copier.check_dictionary(self.installed)
         elif len(self) != len(self.selection) + len(self.nodes) or self.copier.optional:
             self.select(*[name for name in self if name not in self.nodes])  # it has only assigned them
-        changes = self.copier.changes(self.parts, self.selection, len(self.nodes))
+        changes = self.copier.changes(self.handles, self.selection, len(self.nodes))
         for name in sorted(self.nodes) if self.nodes else ():
             for change in self.nodes[name].change_to(self[name]):
                 changes.append((self.copier.everything[name], change))
@@ -162,7 +162,7 @@ class StepMemo:
 
     def __init__(self, fields: Sequence[Fields], is_lazy: Sequence[bool], *, can_track: bool) -> None:
         self._members = [*zip(fields, is_lazy, strict=True)]
-        self._is_container = fields[0].copier.cells.is_container
+        self._is_container = fields[0].copier.interner.is_container
         self._roots: dict[Hashable, Any] = {}
         self._reads: Reads = {}
         self.refusals = 0 if can_track else MAX_REFUSALS
@@ -171,35 +171,35 @@ class StepMemo:
         """The runs that failed after `begin_unstored`."""
         self._streak = 0
 
-    def get(self, parts: Parts, choices: Hashable) -> Any:
+    def get(self, handles: Handles, choices: Hashable) -> Any:
         """Return the stored run with these choices that applies to a state's parts, or None."""
         node = self._roots.get(choices)
         while type(node) is list:
             read, children = node
-            node = children.get(parts[read[0]] if read[1] is None else self._value(parts, read))
+            node = children.get(handles[read[0]] if read[1] is None else self._value(handles, read))
         return node
 
-    def reads_of(self, parts: Parts, choices: Hashable) -> list[Read]:
+    def reads_of(self, handles: Handles, choices: Hashable) -> list[Read]:
         """Return the reads on the path to the run that `get` returns for the same arguments."""
         reads = []
         node = self._roots[choices]
         while type(node) is list:
             read, children = node
             reads.append(read)
-            node = children[self._value(parts, read)]
+            node = children[self._value(handles, read)]
         return reads
 
-    def _value(self, parts: Parts, read: Read) -> Any:
+    def _value(self, handles: Handles, read: Read) -> Any:
         """Return what a read finds in a state: a part, or the outline of a container."""
         index, path = read
-        part = parts[index]
+        handle = handles[index]
         if path is None:
-            return part
+            return handle
         for key in path:
-            part = part.items[key]
-        if type(part) is Cell and (part.outline or self._is_container(part)):
-            return part.outline
-        return part
+            handle = handle.items[key]
+        if type(handle) is InternedValue and (handle.shape or self._is_container(handle)):
+            return handle.shape
+        return handle
 
     @property
     def is_tracked(self) -> bool:
@@ -212,7 +212,7 @@ class StepMemo:
             self._streak += 1
             self._roots.clear()
 
-    def begin(self, parts: Parts, choices: Hashable, *, tracks: bool) -> _Gap:
+    def begin(self, handles: Handles, choices: Hashable, *, tracks: bool) -> _Gap:
         """Prepare the fields for a run that is not stored yet, and return its place in the tree for `add`.
 
         The reads on the path to that place count as reads of the run. With `tracks`, containers are loaded
@@ -224,7 +224,7 @@ class StepMemo:
         while node := children.get(value):
             read, children = node
             reads[read] = None
-            value = self._value(parts, read)
+            value = self._value(handles, read)
         gap = children, value, len(reads)
         offset = 0
         for fields, is_lazy in self._members:
@@ -239,14 +239,14 @@ class StepMemo:
             offset += len(everything)
         return gap
 
-    def begin_unstored(self, parts: Parts, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
+    def begin_unstored(self, handles: Handles, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
         """Prepare the fields for a run that the caller stores. Return the collection of its future reads."""
-        self.begin(parts, None, tracks=True)
+        self.begin(handles, None, tracks=True)
         for fields, _ in self._members:
             fields.large_sets = large_sets
         return self._reads
 
-    def add(self, parts: Parts, gap: _Gap, run: tuple[Any, ...]) -> int:
+    def add(self, handles: Handles, gap: _Gap, run: tuple[Any, ...]) -> int:
         """Store a run at the place that `begin` returned, below a node for each new read.
 
         Return the number of entries that were added to the tree.
@@ -256,7 +256,7 @@ class StepMemo:
             below: dict[Hashable, Any] = {}
             children[value] = [read, below]
             children = below
-            value = self._value(parts, read)
+            value = self._value(handles, read)
         children[value] = run
         if nodes := [node for fields, _ in self._members for node in fields.nodes.values()]:
             self._streak = self._streak + 1 if all(node.is_fully_read for node in nodes) else 0

@@ -8,14 +8,14 @@ the code cannot tell a proxy from its value.
 from operator import is_
 from typing import Any
 
-from seatrial.objects.copying.cells import Cell, Cells, Edit, Part, copy_of
 from seatrial.objects.copying.containers import allocate, proxy_of
+from seatrial.objects.copying.interning import Edit, Handle, InternedValue, Interner, copy_of
 
-Path = tuple[Part, ...]
+Path = tuple[Handle, ...]
 """The keys, indexes and attribute names that lead from a field to a value."""
 
 Read = tuple[int, Path | None]
-"""The index of a field, and a path to a leaf or to the `Outline` of a container. None means all the field."""
+"""The index of a field, and a path to a leaf or to the `ContainerShape` of a container. None means all the field."""
 
 Reads = dict[Read, None]
 
@@ -32,8 +32,8 @@ class Node:
     """
 
     __slots__ = (
-        "_cell",
-        "_cells",
+        "_interned",
+        "_interner",
         "_keys",
         "_loaded",
         "_read",
@@ -44,17 +44,19 @@ class Node:
         "value",
     )
 
-    def __init__(self, cells: Cells, cell: Cell, reads: Reads, read: tuple[int, Path]) -> None:
-        self._cells = cells
-        self._cell = cell
+    def __init__(
+        self, interner: Interner, interned: InternedValue, reads: Reads, read: tuple[int, Path]
+    ) -> None:
+        self._interner = interner
+        self._interned = interned
         self._reads = reads
         self._read = read
         reads[read] = None
-        outline = cell.outline
-        cls = outline.cls
-        self.unread: dict[Any, tuple[Any, Part]] = outline.subscripts()
+        shape = interned.shape
+        cls = shape.cls
+        self.unread: dict[Any, tuple[Any, Handle]] = shape.subscripts()
         self._keys = [*self.unread]
-        self._loaded: dict[Part, Any] = {}
+        self._loaded: dict[Handle, Any] = {}
         """By key, the `Node` of a container or the part of a leaf."""
         self._real, self.items = allocate(cls, self._keys)
         self.value = tuple(self.open()) if cls is tuple else proxy_of(cls, self)
@@ -62,16 +64,16 @@ class Node:
     def load(self, subscript: Any) -> None:
         """Replace the placeholder of an unread item with its value, and record the read."""
         subscript, key = self.unread.pop(subscript)
-        part = self._cell.items[key]
+        handle = self._interned.items[key]
         index, path = self._read
         read = index, (*path, key)
-        if type(part) is Cell and self._cells.is_container(part):
-            child = self._loaded[key] = Node(self._cells, part, self._reads, read)
+        if type(handle) is InternedValue and self._interner.is_container(handle):
+            child = self._loaded[key] = Node(self._interner, handle, self._reads, read)
             self.items[subscript] = child.value
         else:
             self._reads[read] = None
-            self._loaded[key] = part
-            self.items[subscript] = copy_of(part)
+            self._loaded[key] = handle
+            self.items[subscript] = copy_of(handle)
 
     def get(self, subscript: Any) -> Any:
         if subscript in self.unread:
@@ -101,36 +103,36 @@ class Node:
         children = (child for child in self._loaded.values() if type(child) is Node)
         return len(self._loaded) == len(self._keys) and all(child.is_fully_read for child in children)
 
-    def change_to(self, value: Any) -> list[Part | Edit]:
+    def change_to(self, value: Any) -> list[Handle | Edit]:
         """Compare the container's original cell with the value that is in its place after a run.
 
-        Return a list with the new part or an `Edit`, or an empty list if nothing changed. Raises NoCellError
+        Return a list with the new part or an `Edit`, or an empty list if nothing changed. Raises NotInternableError
         if the value has no cell.
         """
         if value is not self.value:
-            return self._cells.parts([value])
-        self._cells.reserve(self._real)
+            return self._interner.handles([value])
+        self._interner.reserve(self._real)
         if self._real is not self.items:
-            self._cells.reserve(self.items)
-        outline = self._cell.outline
+            self._interner.reserve(self.items)
+        shape = self._interned.shape
         is_list = type(self.items) is list
         subscripts = range(len(self.items)) if is_list else [*dict.keys(self.items)]
-        keys = outline.keys
+        keys = shape.keys
         if len(subscripts) != len(keys) or not (is_list or all(map(is_, subscripts, self._keys))):
-            keys = self._cells.keys_of(subscripts)
-            outline = self._cells.with_keys(outline, keys)
+            keys = self._interner.keys_of(subscripts)
+            shape = self._interner.with_keys(shape, keys)
         changes = {}
         for subscript, key in zip(subscripts, keys, strict=True):
             if subscript not in self.unread:
                 for change in self._change_of(key, self.items[subscript]):
                     changes[key] = change
-        if not changes and outline is self._cell.outline:
+        if not changes and shape is self._interned.shape:
             return []
-        return [Edit(outline, changes)]
+        return [Edit(shape, changes)]
 
-    def _change_of(self, key: Part, value: Any) -> list[Part | Edit]:
+    def _change_of(self, key: Handle, value: Any) -> list[Handle | Edit]:
         before = self._loaded.get(key, _ABSENT)
         if type(before) is Node:
             return before.change_to(value)
-        after = self._cells.parts([value])
+        after = self._interner.handles([value])
         return [] if after == [before] else after

@@ -4,6 +4,6 @@
 under a `monitor`, whose profile hook sees impure calls and new code, while `external` notices changes to
 objects outside the state. It then repeats the call for other orders of its sets.
 
-`runner` is the guard of the direct path. If `proof` shows that the code can reach nothing impure, it needs no
+`runner` is the guard of the fast path. If `proof` shows that the code can reach nothing impure, it needs no
 hook. Whatever it cannot accept goes to `evaluate`.
 """

@@ -1,7 +1,7 @@
-"""Guard the calls of the direct path: many in a row, with the watchdog armed once.
+"""Guard the calls of the fast path: many in a row, with the watchdog armed once.
 
 Code that has a `Proof` runs without the profile hook, and is only watched for changes outside the state.
-Other code runs under its `Monitor`. Either way, the runner explains nothing: it raises `DetourError`, and the
+Other code runs under its `Monitor`. Either way, the runner explains nothing: it raises `NeedsSlowPathError`, and the
 caller repeats the call with `evaluate`.
 """
 
@@ -16,7 +16,7 @@ from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
 from seatrial.objects.runtime._budget import count_search_run
-from seatrial.objects.runtime.attempt import Attempt, DetourError, Plan, current, skipping
+from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, Plan, current, skipping
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
@@ -38,7 +38,7 @@ Roots = Callable[[], Iterable[object]]
 
 
 class Runner:
-    """Calls a model's code for the direct path, under its `Monitor`. Call `run` only inside `batch`.
+    """Calls a model's code for the fast path, under its `Monitor`. Call `run` only inside `batch`.
 
     Attributes:
         attempt: The record of the last run.
@@ -73,7 +73,7 @@ class Runner:
     def batch(self, function: Callable[[], T]) -> T:
         """Call `function` under the watchdog, and return its result. The function may call `run` many times.
 
-        Raises DetourError if a single run takes more than about a second.
+        Raises NeedsSlowPathError if a single run takes more than about a second.
         """
         self._current, outer = vars(current), current.attempt
         self._runs += 1
@@ -83,7 +83,7 @@ class Runner:
         try:
             return call_with_watchdog(function, self._is_stuck, Interrupted)
         except Interrupted:
-            raise DetourError from None
+            raise NeedsSlowPathError from None
         finally:
             current.attempt = outer
 
@@ -98,7 +98,7 @@ class Runner:
         """Make one call, with the set orders of `plan`, and return its result.
 
         The result is None if the call raises an `allowed` exception. Any other error of the model raises
-        DetourError, and so does a run that must be repeated.
+        NeedsSlowPathError, and so does a run that must be repeated.
         """
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan)
         monitor, result, is_usual = monitor_of(call[0]), None, True
@@ -116,7 +116,7 @@ class Runner:
         finally:
             self._current["attempt"] = None
         if not (is_usual and self.is_open) or attempt.must_repeat:
-            raise DetourError
+            raise NeedsSlowPathError
         if not plan:
             self._count(attempt)
         return result
@@ -190,7 +190,7 @@ class ProvenRunner(Runner):
             is_usual &= self._external.undo_changes() is None
             self._take_sample()
         if not (is_usual and self.is_open):
-            raise DetourError
+            raise NeedsSlowPathError
         if not plan:
             self._count(attempt)
         return result

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from seatrial.objects.copying._sets import Bits
-from seatrial.objects.copying.cells import Cell, Cells, Part, copy_of
+from seatrial.objects.copying.interning import Handle, InternedValue, Interner, copy_of
 from seatrial.objects.state.values import FrozenSet
 from seatrial.objects.system import State
 
@@ -41,14 +41,14 @@ class LargeSet:
     `masks` has the mask for each number.
     """
 
-    def __init__(self, cells: Cells, column: int) -> None:
-        self._cells = cells
+    def __init__(self, interner: Interner, column: int) -> None:
+        self._interner = interner
         self.column = column
         self.bits = Bits(column)
         self.masks: list[int] = []
         self._numbers: dict[int, int] = {}
-        self._members: dict[int, Part] = {}
-        self._bit_of: dict[Part, int] = {}
+        self._members: dict[int, Handle] = {}
+        self._bit_of: dict[Handle, int] = {}
         self._cls: type | None = None
 
     def number(self, mask: int) -> int:
@@ -57,15 +57,15 @@ class LargeSet:
             self.masks.append(mask)
         return number
 
-    def mask_of(self, part: Part) -> int:
+    def mask_of(self, handle: Handle) -> int:
         """Return the mask of a set's members. Raises UnsuitableSetError if the part cannot have one."""
-        found = self._cells.members_of(part) if type(part) is Cell else None
+        found = self._interner.members_of(handle) if type(handle) is InternedValue else None
         if found is None or self._cls not in {None, found[0]}:
             raise UnsuitableSetError
         self._cls, members = found
         return sum(self._bit_of.get(member) or self._add(member) for member in members)
 
-    def _add(self, member: Part) -> int:
+    def _add(self, member: Handle) -> int:
         first, second = copy_of(member), copy_of(member)
         bit = self.bits[hash(first)]
         if hash(first) != hash(second) or bit in self._members or bit.bit_length() > MAX_MEMBERS:
@@ -81,7 +81,7 @@ class LargeSet:
     def mask_in(self, row: Sequence[int]) -> int:
         return self.masks[self.number_in(row)]
 
-    def cell_in(self, row: Sequence[int]) -> Cell:
+    def interned_in(self, row: Sequence[int]) -> InternedValue:
         mask = self.mask_in(row)
         members = []
         while mask:
@@ -89,7 +89,7 @@ class LargeSet:
             members.append(self._members[lowest])
             mask -= lowest
         assert self._cls is not None
-        return self._cells.set_of(self._cls, members)
+        return self._interner.set_of(self._cls, members)
 
 
 def halves(number: Any) -> tuple[Any, Any]:

@@ -8,8 +8,8 @@ from collections.abc import Collection, Hashable, Iterator, Sequence
 from typing import Any
 
 from seatrial.objects.copying._sets import ALL_BITS, SetRead
-from seatrial.objects.copying.cells import Cell, Edit, NoCellError, Outline, Part
 from seatrial.objects.copying.copier import copiers_of
+from seatrial.objects.copying.interning import ContainerShape, Edit, Handle, InternedValue, NotInternableError
 from seatrial.objects.copying.tracking import Path
 from seatrial.objects.leaves._large_sets import Field, LargeSet, halves
 from seatrial.objects.system import State, System
@@ -49,7 +49,7 @@ class Column:
         self.numbers: dict[Hashable, int] = {}
         """By the leaf or outline. Several of those can have one snapshot."""
         self.by_snapshot: dict[Hashable, int] = {}
-        self.children: dict[Part, Column] = {}
+        self.children: dict[Handle, Column] = {}
 
 
 class Columns:
@@ -68,7 +68,7 @@ class Columns:
         self._system = system
         self._copiers = copiers_of(system, shares=True)
         self._generation = self._copiers.generation
-        self.cells = self._copiers.cells
+        self.interner = self._copiers.interner
         self.all: list[Column] = []
         self.sets: dict[int, LargeSet] = {}
         self.fields: dict[str, list[Column]] = {name: [] for name in system.start}
@@ -77,17 +77,17 @@ class Columns:
                 column = self._add(name)
                 self.fields[name].append(column)
                 if (name, index) in large_sets:
-                    self.sets[column.number] = LargeSet(self.cells, column.number)
+                    self.sets[column.number] = LargeSet(self.interner, column.number)
                     self._add(name)
         self.stopped = {name: self._add(name) for name in system.start}
-        self.cells.named = system.participants
-        self.wired = {name: self._parts_in(wired.values()) for name, wired in system.wired.items()}
+        self.interner.named = system.participants
+        self.wired = {name: self._handles_in(wired.values()) for name, wired in system.wired.items()}
 
     @property
     def width(self) -> int:
         return RESERVED + len(self.all)
 
-    def check_cells(self) -> None:
+    def check_interner(self) -> None:
         """Raise UnsupportedError if the cells were forgotten, since equal values then have different ones."""
         if self._copiers.generation != self._generation:
             raise UnsupportedError
@@ -98,10 +98,10 @@ class Columns:
         self.all.append(Column(self.width, process, parent, key))
         return self.all[-1]
 
-    def child(self, column: Column, key: Part) -> Column:
+    def child(self, column: Column, key: Handle) -> Column:
         """Return the column for the item with a key in a container's column, and create it if it is new."""
         if key not in column.children:
-            [snapshot] = self.cells.snapshots_of([key])
+            [snapshot] = self.interner.snapshots_of([key])
             equal = (child for child in column.children.values() if child.key == snapshot)
             column.children[key] = next(equal, None) or self._add(column.process, column, snapshot)
         return column.children[key]
@@ -118,9 +118,9 @@ class Columns:
         return column.numbers[value]
 
     def _snapshot(self, value: Any) -> Hashable:
-        if type(value) is not Outline:
-            return None, self.cells.snapshots_of([value])
-        keys = self.cells.snapshots_of(value.keys)
+        if type(value) is not ContainerShape:
+            return None, self.interner.snapshots_of([value])
+        keys = self.interner.snapshots_of(value.keys)
         has_order = value.cls in {list, tuple, dict} or self._system.scope.observes_order
         return value.make, keys if has_order else frozenset(keys)
 
@@ -128,13 +128,13 @@ class Columns:
         """Return a flag for each value of the parent column: whether it is a container with this item."""
         assert column.parent is not None
         return [
-            type(value) is Outline and column.key in self.cells.snapshots_of(value.keys)
+            type(value) is ContainerShape and column.key in self.interner.snapshots_of(value.keys)
             for value in column.parent.values
         ]
 
     # From states to rows
 
-    def write(self, column: Column, change: Part | Edit, values: Values) -> None:
+    def write(self, column: Column, change: Handle | Edit, values: Values) -> None:
         """Store in `values` the numbers that a new value or an edit gives to a column and its descendants.
 
         The columns of removed keys are not cleared.
@@ -145,8 +145,8 @@ class Columns:
         value: Any
         if type(change) is Edit:
             value, items = change
-        elif type(change) is Cell and self.cells.is_container(change):
-            value, items = change.outline, change.items
+        elif type(change) is InternedValue and self.interner.is_container(change):
+            value, items = change.shape, change.items
         else:
             value, items = change, {}
         values[column.number] = self._number(column, value)
@@ -157,44 +157,46 @@ class Columns:
         """Store in `values` the numbers of all columns of a process's state."""
         if state.has_aliases_ or state.borrowed_:
             raise UnsupportedError
-        self.cells.named = self._system.participants
-        parts = self._parts_in(state.snapshots_of_())
-        for column, part in zip(self.fields[state.place_], parts, strict=True):
-            self.write(column, part, values)
+        self.interner.named = self._system.participants
+        handles = self._handles_in(state.snapshots_of_())
+        for column, handle in zip(self.fields[state.place_], handles, strict=True):
+            self.write(column, handle, values)
         self.write(self.stopped[state.place_], int(state.is_stopped_), values)
 
-    def _parts_in(self, snapshots: Any) -> tuple[Part, ...]:
+    def _handles_in(self, snapshots: Any) -> tuple[Handle, ...]:
         try:
-            return self.cells.parts_of_snapshots(snapshots)
-        except NoCellError:
+            return self.interner.handles_of_snapshots(snapshots)
+        except NotInternableError:
             raise UnsupportedError from None
 
     # From rows to states
 
-    def part(self, column: Column, row: Row) -> Part:
+    def handle(self, column: Column, row: Row) -> Handle:
         """Return the part for the whole value that a column and its descendants hold in a row."""
         if column.number in self.sets:
-            return self.sets[column.number].cell_in(row)
+            return self.sets[column.number].interned_in(row)
         value = column.values[row[column.number]]
-        if type(value) is not Outline:
+        if type(value) is not ContainerShape:
             return value
-        return self.cells.join(value, [self.part(self.child(column, key), row) for key in value.keys])
+        return self.interner.join(value, [self.handle(self.child(column, key), row) for key in value.keys])
 
-    def parts(self, process: str, row: Row) -> list[Part]:
-        return [*(self.part(column, row) for column in self.fields[process]), *self.wired[process]]
+    def handles(self, process: str, row: Row) -> list[Handle]:
+        return [*(self.handle(column, row) for column in self.fields[process]), *self.wired[process]]
 
     def is_stopped(self, process: str, row: Row) -> bool:
-        return bool(self.part(self.stopped[process], row))
+        return bool(self.handle(self.stopped[process], row))
 
     def state(
-        self, process: str, parts: Sequence[Part], links: Any = (), *, is_stopped: bool = False
+        self, process: str, handles: Sequence[Handle], links: Any = (), *, is_stopped: bool = False
     ) -> State:
         start = self._system.start[process]
-        snapshots = self.cells.snapshots_of(parts[: len(start.names_)])
+        snapshots = self.interner.snapshots_of(handles[: len(start.names_)])
         return type(start)(start.place_, is_stopped, links, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
 
     def state_in(self, process: str, row: Row, links: Any) -> State:
-        return self.state(process, self.parts(process, row), links, is_stopped=self.is_stopped(process, row))
+        return self.state(
+            process, self.handles(process, row), links, is_stopped=self.is_stopped(process, row)
+        )
 
     def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[ColumnRead]:
         """Yield the columns that a read of a field covers in a row, each container before its items.
@@ -214,5 +216,5 @@ class Columns:
     def _below(self, column: Column, row: Row) -> Iterator[int]:
         yield column.number
         value = column.values[row[column.number]]
-        for key in value.keys if type(value) is Outline else ():
+        for key in value.keys if type(value) is ContainerShape else ():
             yield from self._below(self.child(column, key), row)

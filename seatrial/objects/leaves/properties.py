@@ -9,16 +9,16 @@ from operator import is_
 from typing import Any, Never
 
 from seatrial.objects.copying._sets import SetRead, TrackedSet
-from seatrial.objects.copying.cells import Cell, NoCellError, Outline, copy_of
 from seatrial.objects.copying.containers import UNREAD, allocate, proxy_of
 from seatrial.objects.copying.footprint import MAX_REFUSALS
+from seatrial.objects.copying.interning import ContainerShape, InternedValue, NotInternableError, copy_of
 from seatrial.objects.declarations.fields import class_attribute
 from seatrial.objects.leaves._large_sets import LargeSet
 from seatrial.objects.leaves.columns import Column, ColumnRead, Columns, Row, UnsupportedError
 from seatrial.objects.predicates.checks import Check
 from seatrial.objects.predicates.views import NeedsAllFields, Views
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
-from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.runtime.attempt import NeedsSlowPathError
 from seatrial.objects.runtime.proxy import unwrapped
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import Unset, set_fields
@@ -49,7 +49,7 @@ class CheckLearner(Views):
         self.columns = columns
         self.rows: Sequence[Row] = ()
         self.reads: dict[tuple[int, ColumnRead], None] = {}
-        self.leaves: list[tuple[Any, Cell]] = []
+        self.leaves: list[tuple[Any, InternedValue]] = []
         self.opened: dict[_Container, list[Any]] = {}
         self.sets: dict[tuple[int, int], Any] = {}
         self.refusals = 0
@@ -65,23 +65,25 @@ class CheckLearner(Views):
                     self._named[name] = self._objects[key]
 
     def learn(
-        self, rows: Sequence[Row], part: Callable[..., Any] | None = None
+        self, rows: Sequence[Row], conjunct: Callable[..., Any] | None = None
     ) -> tuple[dict[tuple[int, ColumnRead], None], bool]:
-        """Evaluate the property or one conjunct (`part`) on some rows. Return its reads and a flag.
+        """Evaluate the property or one conjunct (`conjunct`) on some rows. Return its reads and a flag.
 
         The flag is true if the property is violated or has raised an error, or if the witness is reached. The
         caller must then confirm that on the real state.
         """
         predicate = self.check.predicate
         self.rows = rows
-        evaluate = partial(predicate.evaluate_directly, self.check.binding, {}, self, self._runner, part=part)
+        evaluate = partial(
+            predicate.evaluate_on_fast_path, self.check.binding, {}, self, self._runner, conjunct=conjunct
+        )
         for _ in range(MAX_REFUSALS + 2):  # a loop over a set, or the proxy of one, may ask for another run
             self.reads = {}
             try:
                 return self.reads, self._runner.batch(evaluate)[0] == predicate.is_condition
-            except DetourError:
+            except NeedsSlowPathError:
                 self.refusals += 1
-            except (NeedsAllFields, NoCellError):
+            except (NeedsAllFields, NotInternableError):
                 raise UnsupportedError from None
         if predicate.is_condition:
             raise UnsupportedError
@@ -94,7 +96,7 @@ class CheckLearner(Views):
 
     def open(self, states: Mapping[Any, Any]) -> Mapping[Hashable, Any]:  # noqa: ARG002  # the interface of `Views`
         SCOPE.set(self.system.scope)
-        self.columns.cells.named = self._named
+        self.columns.interner.named = self._named
         self.leaves = []
         self.opened = {}
         self.sets = {}
@@ -104,15 +106,15 @@ class CheckLearner(Views):
         """Raise NeedsAllFields if the property has changed anything, or may have noticed a proxy."""
         if self._is_abandoned or self._runner.attempt.may_notice_proxies:
             raise NeedsAllFields
-        cells = self.columns.cells
-        cells.begin()
+        interner = self.columns.interner
+        interner.begin()
         for container, before in self.opened.items():
             after = _contents(container.items)
             if len(after) != len(before) or not all(map(is_, after, before)):
                 raise NeedsAllFields
             container.close()
         if any(self._fields) or any(
-            cells.recognize[type(value)](value) is not cell for value, cell in self.leaves
+            interner.recognize[type(value)](value) is not interned for value, interned in self.leaves
         ):
             raise NeedsAllFields
         return []
@@ -138,7 +140,7 @@ class _Reader:
         learner.reads[self._read] = None
         number = learner.rows[self._side][self._column.number]
         value, source = self._values.get(number) or self._create(number)
-        if type(source) is Cell and source.build:
+        if type(source) is InternedValue and source.build:
             learner.leaves.append((value, source))
         return (
             tuple([child.read() for child in value.children.values()]) if type(value) is _Container else value
@@ -146,7 +148,7 @@ class _Reader:
 
     def _create(self, number: int) -> tuple[Any, Any]:
         source = self._column.values[number]
-        if type(source) is Outline:
+        if type(source) is ContainerShape:
             children = {
                 subscript: _Reader(self._learner, self._side, self._learner.columns.child(self._column, key))
                 for subscript, key in source.subscripts().values()
@@ -171,9 +173,9 @@ class _SetReader:
         learner = self._learner
         key = self._side, self._large.column
         if key not in learner.sets:
-            cell = self._large.cell_in(learner.rows[self._side])
-            tracked = TrackedSet(learner.columns.cells, cell, self._large.bits, self._record)
-            learner.leaves.append((tracked.real, cell))
+            interned = self._large.interned_in(learner.rows[self._side])
+            tracked = TrackedSet(learner.columns.interner, interned, self._large.bits, self._record)
+            learner.leaves.append((tracked.real, interned))
             learner.sets[key] = tracked.value if learner.refusals < MAX_REFUSALS else unwrapped(tracked.value)
         return learner.sets[key]
 
@@ -242,7 +244,7 @@ class _Fields(dict[str, Any]):
         elif name in self._wired:
             if name not in self._copies:
                 self._copies[name] = copy_of(self._wired[name])
-            if type(self._wired[name]) is Cell:
+            if type(self._wired[name]) is InternedValue:
                 self._learner.leaves.append((self._copies[name], self._wired[name]))
             return self._copies[name]
         if name == "is_stopped":

@@ -9,11 +9,11 @@ from seatrial.core import system as core
 from seatrial.core.network import Messages
 from seatrial.core.process import Event, Receive, exceeded
 from seatrial.objects.copying._sets import SetRead
-from seatrial.objects.copying.cells import Edit, Part
 from seatrial.objects.copying.copier import Changes
+from seatrial.objects.copying.interning import Edit, Handle
 from seatrial.objects.leaves._large_sets import LargeSet
 from seatrial.objects.leaves.columns import ColumnRead, Columns, Row, UnsupportedError, Values
-from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.runtime.attempt import NeedsSlowPathError
 from seatrial.objects.steps.events import Do, call_of
 from seatrial.objects.steps.step import Choices, StepEffect, snapshots_of
 from seatrial.objects.system import System
@@ -32,7 +32,7 @@ class Patch(NamedTuple):
     toggles: Mapping[int, int] = MappingProxyType({})
 
 
-class Lesson(NamedTuple):
+class StepSummary(NamedTuple):
     """The results of one run of a step, which hold for every row that agrees in the columns it `reads`.
 
     `others` are the choices with which its other runs start.
@@ -53,7 +53,7 @@ class StepLearner:
         self._system = system
         self._columns = columns
         self._bounds = compiled.bounds
-        self._path = system.reactions.direct_path()
+        self._path = system.reactions.fast_path()
         if self._path is None or not self._path.runner.allows_proxies:
             raise UnsupportedError
         self._initial_calls = {(name, event) for name, events in system.starts.calls for event in events}
@@ -61,7 +61,7 @@ class StepLearner:
         self._limited = {path[1] for path in paths if len(path) > 1}
         self._limited_within = {path[1] for path in paths if len(path) > 2}
 
-    def learn(self, process: str, event: Event, choices: Choices, row: Row) -> Lesson:
+    def learn(self, process: str, event: Event, choices: Choices, row: Row) -> StepSummary:
         """Run a step on a row, and return the columns that it reads and its results.
 
         The run makes the given choices, and takes the first option of any further ones.
@@ -69,36 +69,40 @@ class StepLearner:
         columns = self._columns
         reads: list[ColumnRead] = [columns.stopped[process].number] if self._system.faults["stops"] else []
         if columns.is_stopped(process, row):
-            return Lesson(reads)
+            return StepSummary(reads)
         if type(event) is Do and event.at is not None:
             position = columns.fields[process][self._system.start[process].names_.index("at")]
             reads.append(position.number)
-            if columns.part(position, row) != event.at:
-                return Lesson(reads)
-        parts = {name: columns.parts(name, row) for name in (process, *self._system.shared_objects[process])}
+            if columns.handle(position, row) != event.at:
+                return StepSummary(reads)
+        handles = {
+            name: columns.handles(name, row) for name in (process, *self._system.shared_objects[process])
+        }
         try:
-            lesson = self._directly(parts, event, choices, row)
-        except DetourError:
-            lesson = self._in_general(parts, event, choices, row)
-        columns.check_cells()
-        if lesson.patches and isinstance(event, Receive):
+            summary = self._on_fast_path(handles, event, choices, row)
+        except NeedsSlowPathError:
+            summary = self._on_slow_path(handles, event, choices, row)
+        columns.check_interner()
+        if summary.patches and isinstance(event, Receive):
             self._system.received.add((self._system.classes[process], call_of(event).method))
-        return lesson._replace(reads=reads + lesson.reads)
+        return summary._replace(reads=reads + summary.reads)
 
-    def _directly(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
-        """Return the `Lesson` of a step on the direct path. Raises DetourError if that cannot run it."""
+    def _on_fast_path(
+        self, handles: dict[str, list[Handle]], event: Event, choices: Choices, row: Row
+    ) -> StepSummary:
+        """Return the `StepSummary` of a step on the fast path. Raises NeedsSlowPathError if that cannot run it."""
         path = self._path
         if not path.runner.is_open:
             raise UnsupportedError
-        places = [(name, index) for name, own in parts.items() for index in range(len(own))]
-        all_parts = [part for own in parts.values() for part in own]
+        places = [(name, index) for name, own in handles.items() for index in range(len(own))]
+        all_handles = [handle for own in handles.values() for handle in own]
         large_sets = {
             place: large.bits for place, field in enumerate(places) if (large := self._large(*field))
         }
-        process = next(iter(parts))
+        process = next(iter(handles))
         is_initial = (process, event) in self._initial_calls
         (delta, choices, others), used = path.batch(
-            partial(path.run, process, all_parts, event, choices, large_sets, is_initial=is_initial)
+            partial(path.run, process, all_handles, event, choices, large_sets, is_initial=is_initial)
         )
         reads: list[ColumnRead] = []
         for read in used:
@@ -109,50 +113,52 @@ class StepLearner:
                 name, index = places[place]
                 reads += self._columns.read(name, index, keys, row)
         if delta is None:
-            return Lesson(reads, (), others)
+            return StepSummary(reads, (), others)
         values: Values = {}
         toggles = {}
         names: tuple[str, ...] = ()
-        for (name, own), changes in zip(parts.items(), delta[0], strict=True):
+        for (name, own), changes in zip(handles.items(), delta[0], strict=True):
             for index, change in changes:
                 if large := self._large(name, index):
                     toggles[large.column] = large.mask_of(change) ^ large.mask_in(row)
                 else:
                     self._columns.write(self._columns.fields[name][index], change, values)
             names += self._exceeded(name, own, changes, reads, row)
-        return Lesson(reads, [Patch(snapshots_of(choices), values, delta[1], names, toggles)], others)
+        return StepSummary(reads, [Patch(snapshots_of(choices), values, delta[1], names, toggles)], others)
 
     def _large(self, process: str, index: int) -> LargeSet | None:
         columns = self._columns.fields[process]
         return self._columns.sets.get(columns[index].number) if index < len(columns) else None
 
     def _exceeded(
-        self, process: str, parts: list[Part], changes: Changes, reads: list[ColumnRead], row: Row
+        self, process: str, handles: list[Handle], changes: Changes, reads: list[ColumnRead], row: Row
     ) -> tuple[str, ...]:
         """Return the limits that some changes exceed, and add the columns that decide this to `reads`."""
         fields = self._system.start[process].names_
         limited = [(index, change) for index, change in changes if fields[index] in self._limited]
         if not limited:
             return ()
-        after = parts.copy()
+        after = handles.copy()
         for index, change in limited:
             after[index] = change
             if self._large(process, index):
                 reads += self._columns.read(process, index, None, row)
             elif type(change) is Edit:
-                after[index] = self._columns.cells.edited(parts[index], change)
-                is_length = issubclass(change.outline.cls, list | tuple | dict)
+                after[index] = self._columns.interner.edited(handles[index], change)
+                is_length = issubclass(change.shape.cls, list | tuple | dict)
                 if fields[index] in self._limited_within or not is_length:
                     reads += self._columns.read(process, index, None, row)
         return exceeded(self._bounds, self._columns.state(process, after))
 
-    def _in_general(self, parts: dict[str, list[Part]], event: Event, choices: Choices, row: Row) -> Lesson:
-        """Return the `Lesson` of a step on the general path, which a crash needs, for example.
+    def _on_slow_path(
+        self, handles: dict[str, list[Handle]], event: Event, choices: Choices, row: Row
+    ) -> StepSummary:
+        """Return the `StepSummary` of a step on the slow path, which a crash needs, for example.
 
         It has all results whose choices start with the given ones, and counts every field as read.
         """
         columns = self._columns
-        states = tuple(columns.state(name, own) for name, own in parts.items())
+        states = tuple(columns.state(name, own) for name, own in handles.items())
         patches = []
         for picks, result in self._system.reactions.all_results(states, event).items():
             if type(result) is not StepEffect:
@@ -165,7 +171,7 @@ class StepLearner:
                 names = tuple(name for state in result.states for name in exceeded(self._bounds, state))
                 patches.append(Patch(made, values, result.sends, names))
         reads: list[ColumnRead] = []
-        for name in parts:
+        for name in handles:
             for index in range(len(columns.fields[name])):
                 reads += columns.read(name, index, None, row)
-        return Lesson(reads, patches)
+        return StepSummary(reads, patches)

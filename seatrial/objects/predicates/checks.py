@@ -13,7 +13,7 @@ from seatrial.objects.predicates.footprint import LINKS, UNSEEN, describe_state,
 from seatrial.objects.predicates.inflight import messages_of
 from seatrial.objects.predicates.predicate import Predicate, Result, States
 from seatrial.objects.predicates.views import CachedViews, NeedsAllFields, Side, Views
-from seatrial.objects.runtime.attempt import DetourError
+from seatrial.objects.runtime.attempt import NeedsSlowPathError
 from seatrial.objects.system import Read, State, System
 
 _Describe = Callable[[States, Result, Sequence[Read]], PropertyResult]
@@ -102,10 +102,10 @@ class Check:
             try:
                 if runner.is_open:
                     result = runner.batch(
-                        partial(predicate.evaluate_directly, self.binding, states, views, runner)
+                        partial(predicate.evaluate_on_fast_path, self.binding, states, views, runner)
                     )
                     return result, views.used
-            except DetourError:
+            except NeedsSlowPathError:
                 views.is_abandoned = True  # it may have changed a copy
             except NeedsAllFields:
                 self.can_cache = False

@@ -23,7 +23,7 @@ from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_e
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.reason import under_both_readings, was_tested
 from seatrial.objects.runtime._budget import other_plans
-from seatrial.objects.runtime.attempt import DetourError, Plan
+from seatrial.objects.runtime.attempt import NeedsSlowPathError, Plan
 from seatrial.objects.system import Read, System
 
 States = Mapping[Any, Any]
@@ -106,7 +106,7 @@ class Predicate:
         return check
 
     def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[Result, list[Read]]:
-        """Evaluate the function on the general path. Return the result, and the attributes that it read.
+        """Evaluate the function on the slow path. Return the result, and the attributes that it read.
 
         The reads are those of all the set orders that were tried.
         """
@@ -124,7 +124,7 @@ class Predicate:
 
         return self._guarded(attempt, [*binding.singles, *states.values()]), reads
 
-    def evaluate_directly(
+    def evaluate_on_fast_path(
         self,
         binding: Binding,
         states: States,
@@ -132,13 +132,13 @@ class Predicate:
         runner: Runner,
         plan: Plan = (),
         *,
-        part: Callable[..., Any] | None = None,
+        conjunct: Callable[..., Any] | None = None,
     ) -> Result:
-        """Evaluate the function on the direct path, and return the result.
+        """Evaluate the function on the fast path, and return the result.
 
-        Raises DetourError if anything unusual happens, or if two set orders give different results.
+        Raises NeedsSlowPathError if anything unusual happens, or if two set orders give different results.
 
-        `part` is one of the `conjuncts`, to call in place of the function.
+        `conjunct` is one of the `conjuncts`, to call in place of the function.
         """
         objects, messages = views.open(states), dict[Hashable, list[InFlight]]()
         if binding.has_messages:
@@ -146,14 +146,14 @@ class Predicate:
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run((part or self._callable, args, kwargs), plan)
+            value = runner.run((conjunct or self._callable, args, kwargs), plan)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:
-            raise DetourError
+            raise NeedsSlowPathError
         for key, copies in messages.items():
             if not are_intact(copies, states[key].messages, self.system):
-                raise DetourError
+                raise NeedsSlowPathError
         try:
             result = (
                 _SATISFIED
@@ -161,11 +161,14 @@ class Predicate:
                 else (self._interpreter.is_satisfied(value), str(value) if isinstance(value, str) else "")
             )
         except (Exception, ModelError):  # noqa: BLE001  # the truth of a user's object
-            raise DetourError from None
+            raise NeedsSlowPathError from None
         if runner.attempt.choices and not plan:
             for other in other_plans(lambda: runner.attempt, self._name, result[0]):
-                if self.evaluate_directly(binding, states, views, runner, other, part=part)[0] != result[0]:
-                    raise DetourError
+                if (
+                    self.evaluate_on_fast_path(binding, states, views, runner, other, conjunct=conjunct)[0]
+                    != result[0]
+                ):
+                    raise NeedsSlowPathError
         return result
 
     def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:

@@ -8,8 +8,8 @@ from types import FunctionType
 from typing import Any, Never
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.copying.cells import Cell, NoCellError, copy_of
 from seatrial.objects.copying.copier import copiers_of
+from seatrial.objects.copying.interning import InternedValue, NotInternableError, copy_of
 from seatrial.objects.inspection.instructions import strings_compared_with
 from seatrial.objects.predicates.footprint import UNSEEN, FieldFootprint
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role
@@ -90,13 +90,13 @@ class CachedViews(Views):
     ) -> None:
         super().__init__(system, sides, linked=linked)
         self._copiers = copiers_of(system, shares=shares)
-        self.cells, self.named = self._copiers.cells, dict(system.references)
+        self.interner, self.named = self._copiers.interner, dict(system.references)
         self.footprint, self.used, self.is_abandoned = footprint, 0, False
         self.is_proven = shares
         self.states: Mapping[Any, State] = {}
         self.loaded: list[_Fields] = []
         """The processes of which the current call has read a field."""
-        self.mutable: list[tuple[Any, Cell]] = []
+        self.mutable: list[tuple[Any, InternedValue]] = []
         """Each value that the current call could change, with its cell."""
         self._fields = [_Fields(self, key, name) for side in sides for key, name in side.items()]
         self._as_loaded = [fields.loaded for fields in self._fields]
@@ -107,7 +107,7 @@ class CachedViews(Views):
     def open(self, states: Mapping[Any, State]) -> Mapping[Hashable, Any]:
         SCOPE.set(self.system.scope)
         self._copiers.trim()
-        self.cells.named, self.states = self.named, states
+        self.interner.named, self.states = self.named, states
         if self.is_abandoned:
             self.is_abandoned = False
             for fields in self._fields:
@@ -122,16 +122,16 @@ class CachedViews(Views):
         """Raise NeedsAllFields if the property changed a copy. The result is empty: `used` has the reads."""
         self.is_abandoned |= self._fields != self._as_loaded
         if self.mutable:
-            self.cells.begin()
+            self.interner.begin()
             self.is_abandoned |= not all(starmap(self._is_intact, self.mutable))
         if self.is_abandoned:
             raise NeedsAllFields
         return []
 
-    def _is_intact(self, value: Any, cell: Cell) -> bool:
+    def _is_intact(self, value: Any, interned: InternedValue) -> bool:
         try:
-            return self.cells.recognize[type(value)](value) is cell
-        except (NoCellError, RecursionError, ModelError):
+            return self.interner.recognize[type(value)](value) is interned
+        except (NotInternableError, RecursionError, ModelError):
             return False
 
 
@@ -181,9 +181,9 @@ class _Fields(dict[str, Any]):
         elif value is _ABSENT or (value is _UNSET and name in views.system.optional[self._name]):
             return self._read_other(name)
         else:
-            value, cell = self._copy(value)
-            if cell.build:
-                views.mutable.append((value, cell))
+            value, interned = self._copy(value)
+            if interned.build:
+                views.mutable.append((value, interned))
         if not self.loaded:
             views.loaded.append(self)
         self[name] = self.loaded[name] = value
@@ -200,7 +200,7 @@ class _Fields(dict[str, Any]):
             return descriptor.func(self.view)  # caching would change the state
         return object.__getattribute__(self.view, name)
 
-    def _copy(self, snapshot: Any) -> tuple[Any, Cell]:
+    def _copy(self, snapshot: Any) -> tuple[Any, InternedValue]:
         """Build a field's value from its snapshot, and return the value and its cell.
 
         The guard is suspended meanwhile, because the value's constructors and hashes are not part of the
@@ -212,13 +212,13 @@ class _Fields(dict[str, Any]):
             if type(hook) is FunctionType:
                 sys.setprofile(None)
             used, self._views.used = self._views.used, 0
-            cell = self._views.cells.of_snapshot(snapshot)
-            entry = copy_of(cell), cell
+            interned = self._views.interner.of_snapshot(snapshot)
+            entry = copy_of(interned), interned
             if self._views.used:  # the copy depends on another field, so its cell cannot be reused
                 self._abandon()
             self._views.used = used
             return entry  # noqa: TRY300  # the finally block applies to it
-        except NoCellError:
+        except NotInternableError:
             self._abandon()
         finally:
             attempt.is_running = was_running

@@ -77,7 +77,7 @@ class _Account:
 class OrderBudget:
     """The budget of one search. A *subject* is the name of a method or a property.
 
-    A subject has no limit once two orders have differed or one has failed. The general path must see that
+    A subject has no limit once two orders have differed or one has failed. The slow path must see that
     too, and must find every dict that is filled in the order of a set.
 
     Attributes:

@@ -32,8 +32,8 @@ REVERSED: Plan = (-1,)
 """The plan that reverses the order at every choice point."""
 
 
-class DetourError(Exception):
-    """The direct path cannot handle a call, so the caller must repeat it on the general path."""
+class NeedsSlowPathError(Exception):
+    """The fast path cannot handle a call, so the caller must repeat it on the slow path."""
 
 
 class Scan(Protocol):

@@ -16,7 +16,7 @@ from typing import Any
 
 from seatrial.objects.inspection._loops import ControlFlow
 from seatrial.objects.inspection.instructions import LOOP_SLOTS
-from seatrial.objects.runtime.attempt import Attempt, DetourError, ordered_loops, running_attempt
+from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
 from seatrial.objects.runtime.sets import SetIterator, SetMirror
 from seatrial.objects.runtime.shortcuts import are_interchangeable, note_operand, only_computes
@@ -122,7 +122,7 @@ class _Unordered:
         if not self._is_arranged:
             if not self._attempt.is_running:  # the run has left it in the state
                 ordered_loops.add(self.loop)
-                raise DetourError
+                raise NeedsSlowPathError
             self._is_arranged = True
             order = self._attempt.arrange([(self, index) for index in range(len(self.items))])
             self.items[:] = [self.items[index] for _, index in order]

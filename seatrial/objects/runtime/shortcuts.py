@@ -301,7 +301,7 @@ def _in_any_order(result: Any, attempt: Attempt) -> Any:
     slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many
     if {*map(type, result)} <= {int} and len({hash(item) % slots for item in result}) == len(result):
         return result
-    if not attempt.skips_loop_orders:  # on the general path, such a set iterates as in plain Python
+    if not attempt.skips_loop_orders:  # on the slow path, such a set iterates as in plain Python
         attempt.abandon_shortcuts()
     return StateSet(result) if type(result) is set else FrozenStateSet(result)
 

@@ -28,8 +28,7 @@ from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import location_of
 from seatrial.objects.guard.runner import runner_for
 from seatrial.objects.process import Shared
-from seatrial.objects.runtime.attempt import DetourError
-from seatrial.objects.steps.direct import DirectPath
+from seatrial.objects.runtime.attempt import NeedsSlowPathError
 from seatrial.objects.steps.events import (
     Become,
     Chosen,
@@ -41,6 +40,7 @@ from seatrial.objects.steps.events import (
     With,
     without_choices,
 )
+from seatrial.objects.steps.fast_path import FastPath
 from seatrial.objects.steps.links import dequeue, drop, enqueue
 from seatrial.objects.steps.step import (
     NOT_PLAIN,
@@ -69,7 +69,7 @@ _FIRST, _LAST = 0, -1
 
 _DONE = Become(())
 _EVENTS = frozenset({Do, Chosen, With, Offer, Become, Receive, ReceiveOnce, Dequeue})
-"""The events that the direct path handles."""
+"""The events that the fast path handles."""
 
 
 class Reactions:
@@ -88,7 +88,7 @@ class Reactions:
         self._kept: list[dict[tuple[StepStates, Event], dict[Choices, Result]]] = [{}, {}]
         self._kept_size = 0
         self._roots = system.roots
-        self._path: DirectPath | None = None
+        self._path: FastPath | None = None
         self._shared = {name for name, process in system.participants.items() if isinstance(process, Shared)}
 
     def react(self, process: ProcessId, local: Local, event: Event) -> Outcome | None:
@@ -96,9 +96,9 @@ class Reactions:
         return self._react(process, local, event, self._results)
 
     def react_all(self, queries: Sequence[Query]) -> list[Any]:
-        """Return the outcome of each query, as `react` would, but in one batch of the direct path.
+        """Return the outcome of each query, as `react` would, but in one batch of the fast path.
 
-        The outcome is `UNDECIDED` for a query that needs the general path.
+        The outcome is `UNDECIDED` for a query that needs the slow path.
         """
         outcomes: list[Any] = []
 
@@ -115,8 +115,8 @@ class Reactions:
                 except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
                     append(UNDECIDED)
 
-        if path := self.direct_path():
-            with suppress(DetourError):
+        if path := self.fast_path():
+            with suppress(NeedsSlowPathError):
                 path.batch(partial(run, path.results))
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
@@ -134,13 +134,13 @@ class Reactions:
                 return (*parts[:index], (process, Offer(event.event)), *rest, *parts[index + len(rest) + 1 :])
         return parts
 
-    def direct_path(self) -> DirectPath | None:
-        """Return the direct path of this system, or None if it is disabled or a step was too slow for it."""
+    def fast_path(self) -> FastPath | None:
+        """Return the fast path of this system, or None if it is disabled or a step was too slow for it."""
         if not FAST_PATHS.get():
             return None
         runner = runner_for(self._roots)
         if self._path is None or self._path.runner is not runner:
-            self._path = DirectPath(self._system, self._steppers, runner)
+            self._path = FastPath(self._system, self._steppers, runner)
         return self._path if runner.is_open else None
 
     def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
@@ -174,9 +174,9 @@ class Reactions:
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
         """Yield each sequence of choices with which a step is enabled, and its result."""
         done = 0
-        if path := self.direct_path():
+        if path := self.fast_path():
             walk = path.explore(states, event, [()])
-            with suppress(DetourError):
+            with suppress(NeedsSlowPathError):
                 while True:
                     chunk = path.batch(lambda: [*islice(walk, MAX_STREAMED)])
                     yield from chunk
@@ -186,16 +186,16 @@ class Reactions:
         yield from islice(self._steppers[states[0].place_].results(states, event), done, None)
 
     def all_results(self, states: StepStates, event: Event) -> dict[Choices, Result]:
-        """Return the result of each sequence of choices with which a step is enabled, on the general path."""
+        """Return the result of each sequence of choices with which a step is enabled, on the slow path."""
         try:
             return dict(self._steppers[states[0].place_].results(states, event))
         except WrongUsage as error:  # an error only if the search gets here
             return {(): Refusal(str(error))}
 
     def _results(self, states: StepStates, event: Event) -> _Found:
-        """Run a step on the direct path or, if that cannot handle it, on the general path."""
-        if path := self.direct_path():
-            with suppress(DetourError):
+        """Run a step on the fast path or, if that cannot handle it, on the slow path."""
+        if path := self.fast_path():
+            with suppress(NeedsSlowPathError):
                 return path.batch(partial(path.results, states, event))
         results = self.all_results(states, event)
         return results.get((), results)

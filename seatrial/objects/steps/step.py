@@ -88,7 +88,7 @@ class Invocation:
 
 
 class Stepper:
-    """Runs the steps of one process on the general path, which handles failures and explains errors."""
+    """Runs the steps of one process on the slow path, which handles failures and explains errors."""
 
     def __init__(self, system: System, name: str) -> None:
         self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Options]] = {}

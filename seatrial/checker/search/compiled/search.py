@@ -211,7 +211,7 @@ class Exploration(Expansion):
                 return True
         if not is_early or count < MIN_LOCAL_STATES * max(1, self.states / count) ** 2:
             return False
-        path = self._source.reactions.direct_path()
+        path = self._source.reactions.fast_path()
         self.may_use_leaves = path is not None and path.runs <= MAX_RUNS_PER_REACTION * self.tables.reactions
         return self.may_use_leaves
 

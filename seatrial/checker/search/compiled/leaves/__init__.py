@@ -6,9 +6,9 @@ it by the values that it reads.
 
 A *leaf* is a value at the end of a path through fields and containers, such as ``self.balances["a"]``. A
 state is a row with a column for each leaf; see `seatrial.objects.leaves`. The rest of the state, which is its
-messages, links and fault counters, is its *setting*, and is stored in the row as one number. A step that
-reads only ``balances["a"]`` runs once for each value of that leaf. Its result is a *patch* of new values,
-which applies to every row with that value.
+messages, links and fault counters, is its `NetworkState`, and is stored in the row as one number. A step
+that reads only ``balances["a"]`` runs once for each value of that leaf. Its result is a *patch* of new
+values, which applies to every row with that value.
 
 `trees` memoizes steps and properties by the columns that they read, and replays them for many rows at once.
 `expansion` finds the successors of rows, `checks` the rows that violate a property, and `search` runs the

@@ -16,8 +16,8 @@ from seatrial.objects import system as objects
 from seatrial.objects.choose import MAX_OUTCOMES
 from seatrial.objects.leaves._large_sets import Field, from_halves, halves
 from seatrial.objects.leaves.columns import RESERVED, Columns, UnsupportedError
-from seatrial.objects.leaves.steps import Lesson, Patch, StepLearner
-from seatrial.objects.leaves.surroundings import Surroundings
+from seatrial.objects.leaves.network import NetworkTable
+from seatrial.objects.leaves.steps import Patch, StepLearner, StepSummary
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.step import Choices
 
@@ -30,8 +30,8 @@ _ROOT, _KIND, _NEEDS_EFFECT, _URGENT, _WAITS, _FAULT = range(6)
 An action with `_NEEDS_EFFECT` counts as disabled if it changes nothing and sends nothing.
 """
 
-_ACTION, _SETTING, _IS_BRANCH = range(3)
-"""The columns of `Expander._offers`. An `Offer` is an action that a setting allows."""
+_ACTION, _NETWORK_STATE, _IS_BRANCH = range(3)
+"""The columns of `Expander._offers`. An `Offer` is an action that a `NetworkState` allows."""
 
 _SENDS, _EXCEEDED, _CHOICES = range(3)
 """The columns of `Expander._patches`. Each holds the number that a `Numbering` gives to a tuple."""
@@ -73,8 +73,8 @@ class Numbering(dict[tuple[object, ...], int]):
         return self[value]
 
 
-def settings_of(rows: Array) -> Array:
-    """Return a writable view of each row's setting: the number for its messages, links and faults."""
+def network_states_of(rows: Array) -> Array:
+    """Return a writable view of the number of each row's `NetworkState`: messages, links and faults."""
     return rows.view(np.int32)[:, 0]
 
 
@@ -91,7 +91,7 @@ class Expander:
         self._system = system
         self._source = source
         self.columns = Columns(source, large_sets)
-        self.surroundings = Surroundings(system, source)
+        self.networks = NetworkTable(system, source)
         self._learner = StepLearner(system, source, self.columns)
         self.trees = Trees(self._learn, poll, self.columns.sets)
         self.bounds_reached: set[str] = set()
@@ -115,7 +115,7 @@ class Expander:
         self._exceeded = Numbering()
         self._choices = Numbering()
         self._after_sending: dict[int, int] = {}
-        self._setting_limits = GrowableArray(np.int32)
+        self._network_limits = GrowableArray(np.int32)
         self._has_key: dict[int, Array] = {}
 
     @property
@@ -129,7 +129,7 @@ class Expander:
 
     def expand(self, rows: Array) -> Steps:
         """Return all steps from a batch of rows, and add the bounds that prune any to `bounds_reached`."""
-        sources, offers = _ranges(self._offers_of(settings_of(rows)))
+        sources, offers = _ranges(self._offers_of(network_states_of(rows)))
         roots = self._actions.array[self._offers.array[offers, _ACTION], _ROOT]
         sources, offers, patches = self._runs(rows, sources, offers, roots)
         action_numbers = self._offers.array[offers, _ACTION]
@@ -141,13 +141,15 @@ class Expander:
         has_urgent = mask_of(len(rows), sources[is_enabled & (actions[:, _URGENT] != 0)])
         is_enabled &= (actions[:, _WAITS] == 0) | ~has_urgent[sources]
         deadlocked = ~mask_of(len(rows), sources[is_enabled & (actions[:, _FAULT] == 0)])
-        settings = self._settings_after(self._offers.array[offers, _SETTING], facts[:, _SENDS])
-        settings_of(targets)[:] = settings
-        setting_limits = self._limits_of(settings)
-        for limits in (facts[:, _EXCEEDED], setting_limits):
+        network_states = self._network_states_after(
+            self._offers.array[offers, _NETWORK_STATE], facts[:, _SENDS]
+        )
+        network_states_of(targets)[:] = network_states
+        network_limits = self._limits_of(network_states)
+        for limits in (facts[:, _EXCEEDED], network_limits):
             for number in set(limits[is_enabled & (limits != 0)].tolist()):
                 self.bounds_reached.update(map(str, self._exceeded.values_[number]))
-        is_pruned = (facts[:, _EXCEEDED] != 0) | (setting_limits != 0)
+        is_pruned = (facts[:, _EXCEEDED] != 0) | (network_limits != 0)
         kept = np.flatnonzero(is_enabled & ~is_pruned)
         is_branch = (facts[kept, _CHOICES] != 0) | (self._offers.array[offers[kept], _IS_BRANCH] != 0)
         # In each state, `System.candidates` has all other actions before any branch.
@@ -162,7 +164,7 @@ class Expander:
         """Return the `Action`, including its choices, for an item of `Steps.labels`."""
         action = self._numbered_actions[label >> 32]
         choices = self._choices.values_[label & 0xFFFFFFFF]
-        step = self.surroundings.step_of(action)
+        step = self.networks.step_of(action)
         return self._source.reactions.branch_of(*step, choices) if step and choices else action
 
     def after_start(self, rows: Array, process: str, events: Sequence[Event]) -> Array:
@@ -230,42 +232,42 @@ class Expander:
         ranks = np.argsort(sorted(range(len(tuples)), key=lambda number: order_of(tuples[number])))
         return np.lexsort((offers * len(tuples) + ranks[choices], groups))
 
-    # Surroundings
+    # Network states
 
-    def _offers_of(self, settings: Array) -> Array:
-        """Return, for each setting, the start and the length of the range of its actions in `_offers`."""
-        self._offer_ranges.resize(len(self.surroundings.settings))
+    def _offers_of(self, network_states: Array) -> Array:
+        """Return, for each network state, the start and the length of its range of actions in `_offers`."""
+        self._offer_ranges.resize(len(self.networks.network_states))
         ranges = self._offer_ranges.array
-        for setting in set(settings[ranges[settings, 0] < 0].tolist()):
+        for network_state in set(network_states[ranges[network_states, 0] < 0].tolist()):
             first = self._offers.size
-            for action, after, is_branch in self.surroundings.offers(setting):
+            for action, after, is_branch in self.networks.offers(network_state):
                 self._offers.append((self._number_of(action), after, is_branch))
-            ranges[setting] = first, self._offers.size - first
-        return ranges[settings]
+            ranges[network_state] = first, self._offers.size - first
+        return ranges[network_states]
 
-    def _settings_after(self, settings: Array, sends: Array) -> Array:
-        """Add the tuple of messages numbered ``sends[i]`` to ``settings[i]``, in place. Return `settings`."""
+    def _network_states_after(self, network_states: Array, sends: Array) -> Array:
+        """Add the messages numbered ``sends[i]`` to ``network_states[i]`` in place, and return the array."""
         sending = np.flatnonzero(sends)
-        keys = (settings[sending].astype(np.int64) << 32 | sends[sending]).tolist()
+        keys = (network_states[sending].astype(np.int64) << 32 | sends[sending]).tolist()
         known = self._after_sending
         for key in [key for key in dict.fromkeys(keys) if key not in known]:
             messages: Messages = self._sends.values_[key & 0xFFFFFFFF]
-            known[key] = self.surroundings.after_sending(key >> 32, messages)
-        settings[sending] = [*map(known.__getitem__, keys)]
-        return settings
+            known[key] = self.networks.after_sending(key >> 32, messages)
+        network_states[sending] = [*map(known.__getitem__, keys)]
+        return network_states
 
-    def _limits_of(self, settings: Array) -> Array:
-        """Return, for each setting, the number in `_exceeded` of its exceeded bounds, or 0 for none."""
-        for names in self.surroundings.exceeded[self._setting_limits.size :]:
-            self._setting_limits.append(self._exceeded[names])
-        return self._setting_limits.array[settings]
+    def _limits_of(self, network_states: Array) -> Array:
+        """Return, for each network state, the number in `_exceeded` of its exceeded bounds, or 0 for none."""
+        for names in self.networks.exceeded[self._network_limits.size :]:
+            self._network_limits.append(self._exceeded[names])
+        return self._network_limits.array[network_states]
 
     # Learning
 
     def _number_of(self, action: Action) -> int:
         number = self._action_numbers.get(action)
         if number is None:
-            step = self.surroundings.step_of(action)
+            step = self.networks.step_of(action)
             kind = self._system.kinds[self._kinds[action.kind]]
             needs_effect = step is not None and type(step[1]) is Do
             facts = (needs_effect, kind.urgent, kind.waits_for_urgent, self._system.is_fault(action))
@@ -283,18 +285,18 @@ class Expander:
     def _learn(self, root: int, rows: Sequence[list[int]]) -> tuple[Reads, int]:
         """Run the step of `root` on a row. Return its reads, and an index into `_entry_ranges`."""
         step, choices = self._root_keys[root]
-        lesson = (
-            Lesson([], [Patch((), {}, (), ())])
+        summary = (
+            StepSummary([], [Patch((), {}, (), ())])
             if step is None
             else self._learner.learn(*step, choices, rows[0])
         )
         entries = [
-            *map(self._add_patch, lesson.patches),
-            *(-self._root(step, other) for other in lesson.others),
+            *map(self._add_patch, summary.patches),
+            *(-self._root(step, other) for other in summary.others),
         ]
         leaf = self._entry_ranges.append((self._entries.size, len(entries)))
         self._entries.append_all(entries)
-        return [(0, column) for column in lesson.reads], leaf
+        return [(0, column) for column in summary.reads], leaf
 
     def _add_patch(self, patch: Patch) -> int:
         facts = self._sends[patch.sends], self._exceeded[patch.exceeded], self._choices[patch.choices]
@@ -310,7 +312,7 @@ class Expander:
 
 
 def differ(before: Array, after: Array) -> Array:
-    """Return a mask of the rows in which `before` and `after` differ, ignoring their settings."""
+    """Return a mask of the rows in which `before` and `after` differ, ignoring their network states."""
     return (before[:, RESERVED:] != after[:, RESERVED:]).any(axis=1)  # type: ignore[no-any-return]
 
 

@@ -8,7 +8,7 @@ from attrs import evolve
 
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.goals import evaluate_goal
-from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, fingerprints, settings_of
+from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, fingerprints, network_states_of
 from seatrial.checker.search.graph import Graph
 from seatrial.core.process import Local
 from seatrial.core.system import Action, System
@@ -67,19 +67,24 @@ def _local_states(system: System, expander: Expander, rows: Array) -> tuple[list
     The array has a row for each state of the graph, including any placeholder, and a column for each process.
     """
     local_states: list[Local] = []
-    settings = expander.surroundings.settings
+    network_states = expander.networks.network_states
     ids = np.zeros((len(rows), len(system.processes)), np.int32)
     for position, process in enumerate(system.processes):
         is_environment = process not in expander.columns.fields
-        others = [setting.environment if is_environment else setting.links[position] for setting in settings]
+        others = [
+            network_state.environment if is_environment else network_state.links[position]
+            for network_state in network_states
+        ]
         distinct = {other: number for number, other in enumerate(others)}
         own = [column.number for column in expander.columns.all if column.process == process]
-        other_numbers = np.array([distinct[other] for other in others], np.uint32).take(settings_of(rows))
+        other_numbers = np.array([distinct[other] for other in others], np.uint32).take(
+            network_states_of(rows)
+        )
         parts = np.ascontiguousarray(np.hstack([other_numbers[:, None].view(np.uint16), rows[:, own]]))
         keys = parts.view(f"V{parts.strides[0]}").ravel().tolist()
         known = {}
         for key, index in dict(zip(keys, range(len(keys)), strict=True)).items():
-            other = others[settings_of(rows)[index]]
+            other = others[network_states_of(rows)[index]]
             known[key] = len(local_states)
             local_states.append(
                 other if is_environment else expander.columns.state_in(process, rows[index].tolist(), other)

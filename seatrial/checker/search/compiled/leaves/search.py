@@ -11,7 +11,7 @@ from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_r
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.fingerprints import collision_probability
 from seatrial.checker.search.compiled.leaves.checks import Checker
-from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, fingerprints, settings_of
+from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, fingerprints, network_states_of
 from seatrial.checker.search.compiled.leaves.graph import graph_of
 from seatrial.checker.search.graph import Graph
 from seatrial.checker.search.inspection import Inspector, Observations
@@ -72,7 +72,7 @@ class LeafSearch:
         self._levels: list[list[tuple[Array, Array]]] = []
         """For each level, batches of rows, with the index of each one's predecessor in its own level."""
         self._has_message_properties = any(prop.shape is Shape.MESSAGE for prop in properties)
-        self._checked_settings: set[int] = set()
+        self._checked_network_states: set[int] = set()
         self._placeholders = int(system.start_kind is not None)
         self._taken = Counter(dict.fromkeys((kind.name for kind in system.kinds if kind.static), 0))
         self._witnesses: dict[str, str] = {}
@@ -174,7 +174,7 @@ class LeafSearch:
             self._expander.columns.write_state(local, values)
         rows = np.zeros((1, self._expander.width), np.uint16)
         rows[0, list(values)] = list(values.values())
-        settings_of(rows)[0] = self._expander.surroundings.of(first)
+        network_states_of(rows)[0] = self._expander.networks.of(first)
         if system.start_kind is not None:
             for process, events in self._source.starts.calls:
                 rows = self._expander.after_start(rows, process, events)
@@ -218,10 +218,10 @@ class LeafSearch:
             self._check_messages(rows, predecessors)
 
     def _check_messages(self, rows: Array, predecessors: Array) -> None:
-        for index, setting in enumerate(settings_of(rows).tolist()):
-            if setting not in self._checked_settings:
-                self._checked_settings.add(setting)
-                for message in self._expander.surroundings.settings[setting].messages:
+        for index, network_state in enumerate(network_states_of(rows).tolist()):
+            if network_state not in self._checked_network_states:
+                self._checked_network_states.add(network_state)
+                for message in self._expander.networks.network_states[network_state].messages:
                     self._record(self._inspector.of_message(message), int(predecessors[index]))
 
     def _record(self, observations: Observations, source: int, expected: Property | None = None) -> None:
@@ -242,7 +242,9 @@ class LeafSearch:
     def _state_of(self, cells: Array) -> GlobalState:
         columns = self._expander.columns
         row = cells.tolist()
-        messages, links, environment = self._expander.surroundings.settings[settings_of(cells[None])[0]]
+        messages, links, environment = self._expander.networks.network_states[
+            network_states_of(cells[None])[0]
+        ]
         states = tuple(columns.state_in(name, row, own) for name, own in zip(self._names, links, strict=True))
         return GlobalState(states if environment is None else (*states, environment), messages)
 

@@ -1,4 +1,4 @@
-"""The direct path gives the results of the general one, and its proof accepts only what it can see."""
+"""The fast path gives the results of the slow one, and its proof accepts only what it can see."""
 
 from collections import Counter, defaultdict, deque
 from dataclasses import dataclass
@@ -14,7 +14,7 @@ from outcomes import counts, search, steps
 
 from seatrial import Process, Shared, System, UnorderedDict, WrongUsage, choose, may, require
 from seatrial.checker.search.engines import COMPILED
-from seatrial.objects.copying.cells import Cells, NoCellError
+from seatrial.objects.copying.interning import Interner, NotInternableError
 from seatrial.objects.guard.proof import Proof
 from seatrial.objects.state.scope import Scope
 from seatrial.objects.state.snapshot import Freezer
@@ -71,27 +71,27 @@ def containers_of(inner):
 @seed(0)
 @settings(max_examples=60, deadline=None, database=None)
 @given(st.lists(st.recursive(HASHABLE, containers_of, max_leaves=4), min_size=2, max_size=5), st.booleans())
-def test_values_have_the_same_cell_if_they_have_the_same_snapshot(values, shares):
-    cells, found = Cells(Scope(), shares=shares), []
+def test_values_have_the_same_handle_if_they_have_the_same_snapshot(values, shares):
+    interner, found = Interner(Scope(), shares=shares), []
     for value in values:
-        cells.begin()
-        [cell], snapshot = cells.parts([[value]]), Freezer().freeze([value])
-        assert snapshot == cells.snapshots_of([cell])[0] == Freezer().freeze(cell.build())
-        assert [cell] == cells.parts([cell.build()])
-        found.append((cell, snapshot))
-    for (cell, snapshot), (other_cell, other_snapshot) in product(found, repeat=2):
-        assert (snapshot == other_snapshot) == (cell is other_cell)
+        interner.begin()
+        [interned], snapshot = interner.handles([[value]]), Freezer().freeze([value])
+        assert snapshot == interner.snapshots_of([interned])[0] == Freezer().freeze(interned.build())
+        assert [interned] == interner.handles([interned.build()])
+        found.append((interned, snapshot))
+    for (interned, snapshot), (other_interned, other_snapshot) in product(found, repeat=2):
+        assert (snapshot == other_snapshot) == (interned is other_interned)
 
 
 @pytest.mark.parametrize(
     "pair_of", [lambda x: [x, x], lambda x: [x, iter(x)], lambda x: [box := Box(x), vars(box)]]
 )
-def test_an_alias_has_no_cell(pair_of):
-    cells, value = Cells(Scope(), shares=True), pair_of([1])
-    cells.begin()
-    cells.parts([value])
-    with pytest.raises(NoCellError):
-        cells.end(frozenset())
+def test_an_alias_cannot_be_interned(pair_of):
+    interner, value = Interner(Scope(), shares=True), pair_of([1])
+    interner.begin()
+    interner.handles([value])
+    with pytest.raises(NotInternableError):
+        interner.end(frozenset())
 
 
 def proof_of(definitions, statement):
@@ -161,7 +161,7 @@ def test_a_change_that_another_step_undoes_is_refused():
 
 
 def test_a_change_that_cannot_be_repeated_is_refused():
-    """The general path runs the step again, and finds the iterator exhausted."""
+    """The slow path runs the step again, and finds the iterator exhausted."""
     numbers = iter([1])
 
     class Node(Process):
@@ -219,7 +219,11 @@ def test_both_paths_give_the_same_counterexample(monkeypatch):
 
 def test_results_survive_the_memory_bounds(monkeypatch):
     expected = counts(search(lambda: System(ledger=Ledger()), always=lambda ledger: len(ledger.boxes) < 3))
-    for name in ("copying.cells.MAX_CELLS", "copying.copier.MAX_IMAGES", "steps.direct.MAX_RESULTS"):
+    for name in (
+        "copying.interning.MAX_INTERNED",
+        "copying.copier.MAX_INTERNED_STATES",
+        "steps.fast_path.MAX_RESULTS",
+    ):
         monkeypatch.setattr(f"seatrial.objects.{name}", 2)
     monkeypatch.setattr("seatrial.objects.steps.reaction.MAX_KEPT", 2)
     assert expected == counts(
@@ -265,9 +269,9 @@ class Token:
 
 @pytest.mark.parametrize("cls", [Tagged, Token])
 def test_instances_that_can_differ_are_not_shared(cls):
-    cells = Cells(Scope(), shares=True)
-    [cell] = cells.parts([[cls(0) if cls is Tagged else cls()]])
-    assert cell.build()[0] is not cell.build()[0]
+    interner = Interner(Scope(), shares=True)
+    [interned] = interner.handles([[cls(0) if cls is Tagged else cls()]])
+    assert interned.build()[0] is not interned.build()[0]
 
 
 class Toggle(Process):
@@ -353,7 +357,7 @@ def test_equal_options_of_different_types_stay_distinct():
     assert counts(search(lambda: System(picker=Picker()))) == (13, 12)
 
 
-def test_a_shared_field_that_only_other_classes_assign_stays_on_the_direct_path(capsys):
+def test_a_shared_field_that_only_other_classes_assign_stays_on_the_fast_path(capsys):
     class Memory(Shared):
         count = 0
 
@@ -367,4 +371,4 @@ def test_a_shared_field_that_only_other_classes_assign_stays_on_the_direct_path(
             self.memory.count += 1
 
     assert counts(search(lambda: System(memory=Memory(), writer=Writer()), engines=[COMPILED])) == (11, 10)
-    assert capsys.readouterr().out.count("run") < 15  # a detour runs the step twice, which would give 20
+    assert capsys.readouterr().out.count("run") < 15  # the slow path would run it again, which gives 20

@@ -1,13 +1,13 @@
-"""The direct path: run a step quickly, and reuse its result in every state that looks the same to it.
+"""The fast path: run a step quickly, and reuse its result in every state that looks the same to it.
 
-The general path (`seatrial.objects.steps.step`) thaws every field before a step and freezes every field after
-it, although most steps use only a few. The direct path keeps a state as *cells*, one for each field, copies a
+The slow path (`seatrial.objects.steps.step`) thaws every field before a step and freezes every field after
+it, although most steps use only a few. The fast path keeps a state as *cells*, one for each field, copies a
 field only when the step reads it, and memoizes the changes by the values that were read. For example,
 ``self.term += 1`` runs once for each term, whatever the log contains.
 
 It handles only the usual outcomes: a step is disabled, or has a successor that is the same in every order of
-its sets. Anything else raises `DetourError`, and the general path runs the step again to find out what
-happened. Wherever the direct path gives a result, the general path must give the same one.
+its sets. Anything else raises `NeedsSlowPathError`, and the slow path runs the step again to find out what
+happened. Wherever the fast path gives a result, the slow path must give the same one.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -18,14 +18,14 @@ from seatrial.core.errors import ModelError
 from seatrial.core.process import Event, Message
 from seatrial.objects.choose import Options
 from seatrial.objects.copying._sets import Bits, SetRead
-from seatrial.objects.copying.copier import Changes, Image, copiers_of
-from seatrial.objects.copying.footprint import MAX_REFUSALS, Fields, Parts, StepMemo
+from seatrial.objects.copying.copier import Changes, InternedState, copiers_of
+from seatrial.objects.copying.footprint import MAX_REFUSALS, Fields, Handles, StepMemo
 from seatrial.objects.copying.tracking import Read
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.message import Sent
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime._budget import other_plans
-from seatrial.objects.runtime.attempt import DetourError, Plan
+from seatrial.objects.runtime.attempt import NeedsSlowPathError, Plan
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import get_fields
 from seatrial.objects.steps.events import Crash, Stop
@@ -59,7 +59,7 @@ _UNUSUAL = (Exception, ModelError)
 
 
 class _Actor:
-    """The direct path's data for one process and its shared objects: their copiers, and a memo per event."""
+    """The fast path's data for one process and its shared objects: their copiers, and a memo per event."""
 
     def __init__(
         self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool], runner: Runner
@@ -67,7 +67,7 @@ class _Actor:
         self._can_track = runner.allows_proxies
         self.stepper, self.fields, self._is_lazy = stepper, fields, is_lazy
         self.copiers = [own.copier for own in fields]
-        self._images, self._shared = self.copiers[0].images, [*enumerate(self.copiers)][1:]
+        self._interned_states, self._shared = self.copiers[0].interned_states, [*enumerate(self.copiers)][1:]
         self.calls: dict[int, _Call] = {}
         """The call and the memo of each event, by its id, which is quicker to look up than its hash.
 
@@ -77,10 +77,10 @@ class _Actor:
     def prepare(self, event: Event) -> _Call:
         """Create, store and return the method call and the empty memo for an event.
 
-        Raises DetourError for a crash or a stop, which only the general path handles.
+        Raises NeedsSlowPathError for a crash or a stop, which only the slow path handles.
         """
         if isinstance(event, Crash | Stop):
-            raise DetourError
+            raise NeedsSlowPathError
         invocation = self.stepper.invocation(event)
         call = self.calls[id(event)] = (
             invocation,
@@ -88,28 +88,33 @@ class _Actor:
         )
         return call
 
-    def images(self, states: StepStates) -> tuple[list[Image], Parts]:
-        """Return the `Image` of each state, and the parts of all their fields in one tuple."""
-        image = self._images.get(id(states[0])) or self.copiers[0].image(states[0])
-        images, parts = [image], image[1]
+    def interned_states(self, states: StepStates) -> tuple[list[InternedState], Handles]:
+        """Return the `InternedState` of each state, and the parts of all their fields in one tuple."""
+        interned_state = self._interned_states.get(id(states[0])) or self.copiers[0].interned_state(states[0])
+        interned_states, handles = [interned_state], interned_state[1]
         for index, copier in self._shared:
-            images.append(image := copier.images.get(id(states[index])) or copier.image(states[index]))
-            parts += image[1]
-        return images, parts
+            interned_states.append(
+                interned_state := copier.interned_states.get(id(states[index]))
+                or copier.interned_state(states[index])
+            )
+            handles += interned_state[1]
+        return interned_states, handles
 
-    def effect(self, states: StepStates, images: list[Image], delta: _Delta) -> StepEffect:
+    def effect(self, states: StepStates, interned_states: list[InternedState], delta: _Delta) -> StepEffect:
         """Return the `StepEffect` of applying a run's changes and messages to the states before it."""
         changes, sends = delta
-        state = self.copiers[0].successor(images[0], changes[0]) if changes[0] else states[0]
+        state = self.copiers[0].successor(interned_states[0], changes[0]) if changes[0] else states[0]
         after: StepStates = (state,)
         is_idle = state is states[0] and not sends
         for index, copier in self._shared:
-            state = copier.successor(images[index], changes[index]) if changes[index] else states[index]
+            state = (
+                copier.successor(interned_states[index], changes[index]) if changes[index] else states[index]
+            )
             after, is_idle = (*after, state), is_idle and state is states[index]
         return StepEffect(after, sends, is_idle)
 
 
-class DirectPath:
+class FastPath:
     """Runs and memoizes the steps of a system. Call `results`, `explore` and `run` only inside `batch`."""
 
     def __init__(self, system: System, steppers: dict[str, Stepper], runner: Runner) -> None:
@@ -142,14 +147,14 @@ class DirectPath:
     def batch(self, function: Callable[[], T]) -> T:
         """Set up the context for running steps, call `function` in it, and return its result.
 
-        Raises DetourError if a single step takes long.
+        Raises NeedsSlowPathError if a single step takes long.
         """
         self._copiers.trim()
         if self._generation != self._copiers.generation:
             self._generation = self._copiers.generation
             self._forget()
         SCOPE.set(self._system.scope)
-        self._copiers.cells.named = self._system.participants
+        self._copiers.interner.named = self._system.participants
         self._step = vars(STEP)
         self._step.update(outbox=self._outbox, references=self._system.references, options=[])
         try:
@@ -180,13 +185,15 @@ class DirectPath:
         actor = self._actors[states[0].place_]
         call = actor.calls.get(id(event)) or actor.prepare(event)
         try:
-            images, parts = actor.images(states)
-            delta, choices, others = call[1].get(parts, ()) or self._memoize(actor, parts, call, ())
+            interned_states, handles = actor.interned_states(states)
+            delta, choices, others = call[1].get(handles, ()) or self._memoize(actor, handles, call, ())
             if not choices:
-                return delta and actor.effect(states, images, delta)
-            results: dict[Choices, Result] = {choices: actor.effect(states, images, delta)} if delta else {}
+                return delta and actor.effect(states, interned_states, delta)
+            results: dict[Choices, Result] = (
+                {choices: actor.effect(states, interned_states, delta)} if delta else {}
+            )
         except _UNUSUAL:
-            raise DetourError from None
+            raise NeedsSlowPathError from None
         if others:
             results.update(self.explore(states, event, [*others], 1))
         return results
@@ -203,25 +210,25 @@ class DirectPath:
         try:
             while pending:
                 if generation != self._generation:
-                    generation, (images, parts) = self._generation, actor.images(states)
+                    generation, (interned_states, handles) = self._generation, actor.interned_states(states)
                 call = actor.calls.get(id(event)) or actor.prepare(event)
                 choices = pending.pop()
                 runs += 1
-                delta, choices, others = call[1].get(parts, choices) or self._memoize(
-                    actor, parts, call, choices
+                delta, choices, others = call[1].get(handles, choices) or self._memoize(
+                    actor, handles, call, choices
                 )
                 pending += others
                 if others and is_too_large((), runs + len(pending)):
-                    raise DetourError
+                    raise NeedsSlowPathError
                 if delta:
-                    yield choices, actor.effect(states, images, delta)
+                    yield choices, actor.effect(states, interned_states, delta)
         except _UNUSUAL:
-            raise DetourError from None
+            raise NeedsSlowPathError from None
 
     def run(
         self,
         process: str,
-        parts: Parts,
+        handles: Handles,
         event: Event,
         choices: Choices,
         large_sets: Mapping[int, Bits],
@@ -237,23 +244,23 @@ class DirectPath:
         actor = self._actors[process]
         call = actor.calls.get(id(event)) or actor.prepare(event)
         invocation, memo = call
-        is_known = is_initial and memo.get(parts, choices)
+        is_known = is_initial and memo.get(handles, choices)
         if not is_known and (large_sets or memo.is_tracked) and memo.unstored_refusals < MAX_REFUSALS:
             self._activate(actor)
-            reads = memo.begin_unstored(parts, large_sets)
+            reads = memo.begin_unstored(handles, large_sets)
             try:
-                return self._run_in_all_orders(actor, parts, invocation, choices), [*reads]
+                return self._run_in_all_orders(actor, handles, invocation, choices), [*reads]
             except _UNUSUAL:
                 memo.unstored_refusals += 1
                 if not self.runner.is_open:
-                    raise DetourError from None
+                    raise NeedsSlowPathError from None
         try:
-            run = memo.get(parts, choices) or self._memoize(actor, parts, call, choices)
+            run = memo.get(handles, choices) or self._memoize(actor, handles, call, choices)
         except _UNUSUAL:
-            raise DetourError from None
-        return run, memo.reads_of(parts, choices)
+            raise NeedsSlowPathError from None
+        return run, memo.reads_of(handles, choices)
 
-    def _memoize(self, actor: _Actor, parts: Parts, call: _Call, choices: Choices) -> _Run:
+    def _memoize(self, actor: _Actor, handles: Handles, call: _Call, choices: Choices) -> _Run:
         """Run a step that the memo lacks, store the run, and return it.
 
         The run makes the given choices, and takes the first option of any further ones. It first tries to
@@ -269,43 +276,43 @@ class DirectPath:
         is_tracked = memo.is_tracked
         run = None
         if is_tracked:
-            gap = memo.begin(parts, choices, tracks=True)
+            gap = memo.begin(handles, choices, tracks=True)
             try:
-                run = self._run_in_all_orders(actor, parts, invocation, choices)
+                run = self._run_in_all_orders(actor, handles, invocation, choices)
             except _UNUSUAL:
                 if not self.runner.is_open:
                     raise
         if run is None:
-            gap = memo.begin(parts, choices, tracks=False)
-            run = self._run_in_all_orders(actor, parts, invocation, choices)
+            gap = memo.begin(handles, choices, tracks=False)
+            run = self._run_in_all_orders(actor, handles, invocation, choices)
             memo.refusals += is_tracked
-        self._memoized += memo.add(parts, gap, run)
+        self._memoized += memo.add(handles, gap, run)
         return run
 
     def _run_in_all_orders(
-        self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices
+        self, actor: _Actor, handles: Handles, invocation: Invocation, choices: Choices
     ) -> _Run:
         """Run a step, repeat it in the other set orders that the budget allows, and return the run.
 
-        Raises DetourError if two orders give different results.
+        Raises NeedsSlowPathError if two orders give different results.
         """
         runner = self.runner
-        delta, options = self._run(actor, parts, invocation, choices, ())
+        delta, options = self._run(actor, handles, invocation, choices, ())
         if runner.attempt.choices:
             changed_fields = delta and frozenset([index for changes in delta[0] for index, _ in changes])
             for plan in other_plans(lambda: runner.attempt, invocation.method, changed_fields):
-                other_delta, other_options = self._run(actor, parts, invocation, choices, plan)
+                other_delta, other_options = self._run(actor, handles, invocation, choices, plan)
                 if other_options != options or not self._are_alike(delta, other_delta):
-                    raise DetourError
+                    raise NeedsSlowPathError
         run: _Run = delta, choices, ()
         if options:
             run = delta, *branches_after(choices, options)
             if is_too_large(run[1], len(run[2]) + 1):
-                raise DetourError
+                raise NeedsSlowPathError
         return run
 
     def _run(
-        self, actor: _Actor, parts: Parts, invocation: Invocation, choices: Choices, plan: Plan
+        self, actor: _Actor, handles: Handles, invocation: Invocation, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Options]]:
         """Run a step once, with the set orders of a plan.
 
@@ -317,22 +324,22 @@ class DirectPath:
         was_partial = False
         for fields in actor.fields:
             was_partial |= fields.install(
-                parts[fields.offset : fields.offset + len(fields.copier.everything)]
+                handles[fields.offset : fields.offset + len(fields.copier.everything)]
             )
         step["is_disabled"], step["choices"], step["options"] = False, [*choices[::-1]], []
         self._outbox.clear()
         result = runner.run(invocation.call or invocation.bind(), plan, StepDisabled)
         for fields in actor.fields:
             if get_fields(fields.copier.process) is not fields.installed:  # it has assigned ``__dict__``
-                raise DetourError
+                raise NeedsSlowPathError
             if fields.tracks and runner.attempt.may_notice_proxies:
-                raise DetourError
+                raise NeedsSlowPathError
         if was_partial and runner.attempt.may_bypass_attributes:
             # Code that bypasses attribute access may have missed a field that was not loaded yet, so this
             # event gets all its fields from now on.
             memo = StepMemo(actor.fields, [False] * len(actor.fields), can_track=False)
             actor.calls[id(invocation.event)] = invocation, memo
-            raise DetourError
+            raise NeedsSlowPathError
         delta = None if step["is_disabled"] or step["choices"] else self._delta(actor, result)
         return delta, step["options"]
 
@@ -341,11 +348,11 @@ class DirectPath:
         if result is not None and type(result) is not Sent:
             if type(result) is CoroutineType:
                 result.close()  # or Python would warn that it was never awaited
-            raise DetourError
-        cells = self._copiers.cells
-        cells.begin()
+            raise NeedsSlowPathError
+        interner = self._copiers.interner
+        interner.begin()
         changes = [*map(Fields.changes, actor.fields)]
-        cells.end(self.runner.attempt.external_ids)
+        interner.end(self.runner.attempt.external_ids)
         return changes, actor.stepper.messages(self._outbox) if self._outbox else ()
 
     def _are_alike(self, first: _Delta | None, second: _Delta | None) -> bool:

@@ -2,11 +2,11 @@
 
 A `Freezer` handles any value, and is slow. Most states consist of numbers, strings, containers and simple
 instances, and a step leaves most of their parts as they were. So each distinct value of that kind gets one
-`Cell`, which is found by the cells of its parts, and which has a function that builds a copy. Values with the
+`InternedValue`, which is found by the cells of its parts, and which has a function that builds a copy. Values with the
 same cell have the same snapshot, so that is taken only once.
 
 Any other object gets a cell by its snapshot, and is thawed for each copy. Cells do not record aliases, so a
-state that has any raises `NoCellError`, and the caller uses a `Freezer` for all of it.
+state that has any raises `NotInternableError`, and the caller uses a `Freezer` for all of it.
 """
 
 from collections import Counter, defaultdict, deque
@@ -31,56 +31,56 @@ from seatrial.objects.state.scope import Scope
 from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.values import Dict, Tuple, Unordered
 
-MAX_CELLS = 1 << 19
+MAX_INTERNED = 1 << 19
 """The number of cells, of about 500 bytes each, at which all are forgotten."""
 
 Build = Callable[[], Any]
 
-Part = Any
-"""A `Cell`, or a value whose type is in `PLAIN`."""
+Handle = Any
+"""A `InternedValue`, or a value whose type is in `PLAIN`."""
 
 
-class NoCellError(Exception):
+class NotInternableError(Exception):
     """A value needs a snapshot."""
 
 
-class Cell:
+class InternedValue:
     """The one object that stands for all equal values of the same types. It can build copies of them.
 
     `build` returns a new copy. If it is None, the value is immutable, and `value` serves as every copy.
     """
 
-    __slots__ = ("build", "items", "key", "outline", "snapshot", "value")
+    __slots__ = ("build", "items", "key", "shape", "snapshot", "value")
 
     def __init__(self, build: Build | None, value: Any = None) -> None:
         self.build, self.value = build, value
         self.key: tuple[Any, ...] = (None,)
         """The function that created the cell, and its arguments."""
         self.snapshot: Any = None
-        self.outline: Any = None
-        """Once `Cells.is_container` was called: the `Outline` of a container, or else the cell itself."""
-        self.items: Mapping[Part, Part] = _NO_ITEMS
+        self.shape: Any = None
+        """Once `Interner.is_container` was called: the `ContainerShape` of a container, or else the cell itself."""
+        self.items: Mapping[Handle, Handle] = _NO_ITEMS
         """The part for each key of that outline."""
 
 
-_NO_ITEMS: Mapping[Part, Part] = {}
+_NO_ITEMS: Mapping[Handle, Handle] = {}
 
 
 @define(eq=False)
-class Outline:
+class ContainerShape:
     """The shape of a list, tuple, dict or instance: its class and keys, without its items.
 
     Attributes:
-        make: The function in the `Cell.key` of such a container.
+        make: The function in the `InternedValue.key` of such a container.
         cls: Its class.
         keys: The parts of its indexes, keys or attribute names.
     """
 
     make: Any
     cls: type
-    keys: tuple[Part, ...]
+    keys: tuple[Handle, ...]
 
-    def subscripts(self) -> dict[Any, tuple[Any, Part]]:
+    def subscripts(self) -> dict[Any, tuple[Any, Handle]]:
         """Return a new dict that maps each key of the container to the pair of that key and its part."""
         return {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
 
@@ -88,8 +88,8 @@ class Outline:
 class Edit(NamedTuple):
     """A change within a container: its new outline, and a part or an edit for each item that differs."""
 
-    outline: Outline
-    changes: Mapping[Part, Any]
+    shape: ContainerShape
+    changes: Mapping[Handle, Any]
 
 
 class _Table(dict[Any, Any]):
@@ -103,7 +103,7 @@ class _Table(dict[Any, Any]):
         return value
 
 
-class Cells:
+class Interner:
     """The table of a system's cells, which converts between live values, cells and snapshots.
 
     Args:
@@ -120,24 +120,24 @@ class Cells:
         self._freezer: Freezer | None = None
         self.recognize = _Table(self._recognizer)
         """By type, the function that returns the cell of a value."""
-        self._cells = _Table(_create)
-        self._shared: dict[int, Cell] = {}  # by the id of the value
-        self._by_snapshot: dict[int, tuple[Cell, Any]] = {}  # the snapshot keeps its id in use
-        self._outlines = _Table(lambda key: Outline(*key))
+        self._table = _Table(_create)
+        self._shared: dict[int, InternedValue] = {}  # by the id of the value
+        self._by_snapshot: dict[int, tuple[InternedValue, Any]] = {}  # the snapshot keeps its id in use
+        self._shapes = _Table(lambda key: ContainerShape(*key))
         self._tuple = partial(self._immutable, tuple)
         self._containers: dict[Any, type] = {_list: list, _plain_dict: dict, _unordered_dict: UnorderedDict}
         """The class of each function that creates cells which may be split into items."""
         self._containers[self._tuple] = tuple
-        self._booleans = {False: Cell(None, value=False), True: Cell(None, value=True)}
+        self._booleans = {False: InternedValue(None, value=False), True: InternedValue(None, value=True)}
 
     def trim(self) -> bool:
         """Forget all cells if there are too many. Return whether that happened."""
-        is_full = len(self._cells) + len(self._by_snapshot) > MAX_CELLS
-        for table in (self._cells, self._shared, self._by_snapshot, self._outlines) if is_full else ():
+        is_full = len(self._table) + len(self._by_snapshot) > MAX_INTERNED
+        for table in (self._table, self._shared, self._by_snapshot, self._shapes) if is_full else ():
             table.clear()
         return is_full
 
-    def parts(self, values: Iterable[Any]) -> list[Part]:
+    def handles(self, values: Iterable[Any]) -> list[Handle]:
         """Return the cell of each live value. An int, a string or None stands for itself."""
         recognize = self.recognize
         return [value if type(value) in PLAIN else recognize[type(value)](value) for value in values]
@@ -152,140 +152,142 @@ class Cells:
         self._mutable_ids.append(id(value))
 
     def end(self, external_ids: AbstractSet[int]) -> None:
-        """Raise NoCellError if an object recognized since `begin` has an alias, or also exists outside."""
+        """Raise NotInternableError if an object recognized since `begin` has an alias, or also exists outside."""
         ids = self._mutable_ids
         if self._freezer is not None:
             if self._freezer.has_aliases:
-                raise NoCellError
+                raise NotInternableError
             ids += self._freezer.identities()
         if ids and not (len({*ids}) == len(ids) and external_ids.isdisjoint(ids)):
-            raise NoCellError
+            raise NotInternableError
 
-    def of_snapshot(self, snapshot: Any) -> Cell:
+    def of_snapshot(self, snapshot: Any) -> InternedValue:
         """Return the cell of a snapshot that is not plain and has no aliases."""
         if id(snapshot) not in self._by_snapshot:
             value = self._thaw(snapshot)
             self.begin()
-            cell = self.recognize[type(value)](value)
-            self._by_snapshot[id(snapshot)] = cell, snapshot
-            if cell.snapshot is None:
-                cell.snapshot = snapshot
+            interned = self.recognize[type(value)](value)
+            self._by_snapshot[id(snapshot)] = interned, snapshot
+            if interned.snapshot is None:
+                interned.snapshot = snapshot
         return self._by_snapshot[id(snapshot)][0]
 
-    def parts_of_snapshots(self, snapshots: Iterable[Any]) -> tuple[Part, ...]:
+    def handles_of_snapshots(self, snapshots: Iterable[Any]) -> tuple[Handle, ...]:
         of_snapshot = self.of_snapshot
         return tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
 
-    def snapshots_of(self, parts: Iterable[Part]) -> tuple[Any, ...]:
+    def snapshots_of(self, handles: Iterable[Handle]) -> tuple[Any, ...]:
         """Return the snapshots of parts. Lists, tuples and dicts reuse those of their items."""
-        return tuple([self._snapshot(part) if type(part) is Cell else part for part in parts])
+        return tuple(
+            [self._snapshot(handle) if type(handle) is InternedValue else handle for handle in handles]
+        )
 
-    def _snapshot(self, cell: Cell) -> Any:
-        if cell.snapshot is None:
-            make, *parts = cell.key
+    def _snapshot(self, interned: InternedValue) -> Any:
+        if interned.snapshot is None:
+            make, *handles = interned.key
             if make is _list:
-                cell.snapshot = self.snapshots_of(parts)
+                interned.snapshot = self.snapshots_of(handles)
             elif make is self._tuple:
-                cell.snapshot = Tuple(self.snapshots_of(parts))
+                interned.snapshot = Tuple(self.snapshots_of(handles))
             elif make is _plain_dict:
-                cell.snapshot = Dict(tuple(_pairs(self.snapshots_of(parts[1:]))))
-            elif make is _set and all(map(_is_shared, parts[0])):
-                cell.snapshot = frozenset(self.snapshots_of(parts[0]))
+                interned.snapshot = Dict(tuple(_pairs(self.snapshots_of(handles[1:]))))
+            elif make is _set and all(map(_is_shared, handles[0])):
+                interned.snapshot = frozenset(self.snapshots_of(handles[0]))
             elif make is _unordered_dict:
-                cell.snapshot = Unordered(tuple(map(self.snapshots_of, _sorted_pairs(parts[0]))))
+                interned.snapshot = Unordered(tuple(map(self.snapshots_of, _sorted_pairs(handles[0]))))
             else:
-                cell.snapshot = Freezer().freeze(copy_of(cell))
-            self._by_snapshot[id(cell.snapshot)] = cell, cell.snapshot
-        return cell.snapshot
+                interned.snapshot = Freezer().freeze(copy_of(interned))
+            self._by_snapshot[id(interned.snapshot)] = interned, interned.snapshot
+        return interned.snapshot
 
-    def is_container(self, cell: Cell) -> bool:
+    def is_container(self, interned: InternedValue) -> bool:
         """Return whether a cell's value can be split into items, and if so set its outline and items."""
-        if cell.outline is None:
-            cell.outline = cell
-            make, *parts = cell.key
+        if interned.shape is None:
+            interned.shape = interned
+            make, *handles = interned.key
             cls = self._containers.get(make)
-            if cls is not None and cell.build is not None:
-                items = dict(_items_in(cls, parts))
-                if all(_is_shared(key) or key.key[0] is Cells._reference for key in items) and not any(
+            if cls is not None and interned.build is not None:
+                items = dict(_items_in(cls, handles))
+                if all(_is_shared(key) or key.key[0] is Interner._reference for key in items) and not any(
                     type(getattr(cls, key, None)) is property for key in items if type(key) is str
                 ):
-                    cell.outline = self._outlines[make, cls, tuple(items)]
-                    cell.items = items
-        return cell.outline is not cell
+                    interned.shape = self._shapes[make, cls, tuple(items)]
+                    interned.items = items
+        return interned.shape is not interned
 
-    def keys_of(self, subscripts: Iterable[Any]) -> tuple[Part, ...]:
-        """Return the parts of a container's keys. Raises NoCellError unless they are all immutable.
+    def keys_of(self, subscripts: Iterable[Any]) -> tuple[Handle, ...]:
+        """Return the parts of a container's keys. Raises NotInternableError unless they are all immutable.
 
         A process counts as immutable.
         """
-        keys = tuple(self._immutable_parts(subscripts))
-        if not all(_is_shared(key) or key.key[0] is Cells._reference for key in keys):
-            raise NoCellError
+        keys = tuple(self._immutable_handles(subscripts))
+        if not all(_is_shared(key) or key.key[0] is Interner._reference for key in keys):
+            raise NotInternableError
         return keys
 
-    def with_keys(self, outline: Outline, keys: tuple[Part, ...]) -> Outline:
+    def with_keys(self, shape: ContainerShape, keys: tuple[Handle, ...]) -> ContainerShape:
         """Return the outline of the same kind of container with other keys."""
-        if outline.cls is UnorderedDict:
+        if shape.cls is UnorderedDict:
             keys = tuple(sorted(keys, key=_order))
-        return self._outlines[outline.make, outline.cls, keys]  # type: ignore[no-any-return]
+        return self._shapes[shape.make, shape.cls, keys]  # type: ignore[no-any-return]
 
-    def join(self, outline: Outline, items: Sequence[Part]) -> Cell:
+    def join(self, shape: ContainerShape, items: Sequence[Handle]) -> InternedValue:
         """Return the cell of a container, given the part for each of its keys."""
         key: tuple[Any, ...]
-        if outline.cls is list or outline.cls is tuple:
+        if shape.cls is list or shape.cls is tuple:
             key = tuple(items)
-        elif outline.cls is dict:
-            key = (None, *outline.keys, *items)
-        elif outline.cls is UnorderedDict:
-            key = (frozenset(zip(outline.keys, items, strict=True)),)
+        elif shape.cls is dict:
+            key = (None, *shape.keys, *items)
+        elif shape.cls is UnorderedDict:
+            key = (frozenset(zip(shape.keys, items, strict=True)),)
         else:
-            key = (*outline.keys, *items)
-        cell: Cell = self._cells[outline.make, *key]
-        if cell.outline is None and cell.build is not None:
-            cell.outline = outline
-            cell.items = dict(zip(outline.keys, items, strict=True))
-        return cell
+            key = (*shape.keys, *items)
+        interned: InternedValue = self._table[shape.make, *key]
+        if interned.shape is None and interned.build is not None:
+            interned.shape = shape
+            interned.items = dict(zip(shape.keys, items, strict=True))
+        return interned
 
-    def members_of(self, cell: Cell) -> tuple[type, frozenset[Part]] | None:
+    def members_of(self, interned: InternedValue) -> tuple[type, frozenset[Handle]] | None:
         """Return the class and the members of a set or a frozenset. For any other value, return None."""
-        if cell.key[0] is _set:
-            return set, cell.key[1]
-        return (frozenset, cell.key[1]) if cell.key[0] == self._frozenset else None
+        if interned.key[0] is _set:
+            return set, interned.key[1]
+        return (frozenset, interned.key[1]) if interned.key[0] == self._frozenset else None
 
-    def set_of(self, cls: type, members: Iterable[Part]) -> Cell:
+    def set_of(self, cls: type, members: Iterable[Handle]) -> InternedValue:
         """Return the cell of a set or a frozenset."""
-        cell: Cell = self._cells[_set if cls is set else self._frozenset, frozenset(members)]
-        return cell
+        interned: InternedValue = self._table[_set if cls is set else self._frozenset, frozenset(members)]
+        return interned
 
-    def edited(self, cell: Cell, edit: Edit) -> Cell:
+    def edited(self, interned: InternedValue, edit: Edit) -> InternedValue:
         """Return the cell of a container after an edit."""
-        self.is_container(cell)
-        items = {**cell.items}
+        self.is_container(interned)
+        items = {**interned.items}
         for key, change in edit.changes.items():
             items[key] = self.edited(items[key], change) if type(change) is Edit else change
-        return self.join(edit.outline, [items[key] for key in edit.outline.keys])
+        return self.join(edit.shape, [items[key] for key in edit.shape.keys])
 
     def _thaw(self, snapshot: Any) -> Any:
         return Thawer(self.named.__getitem__).thaw(snapshot)
 
-    def _other(self, value: Any) -> Cell:
+    def _other(self, value: Any) -> InternedValue:
         """Return the cell of a value of any type, by the slow way of taking its snapshot."""
         self._freezer = self._freezer or Freezer()
         snapshot = self._freezer.freeze(value)
-        return self._cells[Cells._opaque, self, snapshot]  # type: ignore[no-any-return]
+        return self._table[Interner._opaque, self, snapshot]  # type: ignore[no-any-return]
 
-    def _opaque(self, snapshot: Any) -> Cell:
-        return Cell(partial(self._thaw, snapshot))
+    def _opaque(self, snapshot: Any) -> InternedValue:
+        return InternedValue(partial(self._thaw, snapshot))
 
     # Recognizing values. These run for every part of every successor, so each is a closure over what it uses.
 
-    def _recognizer(self, cls: Any) -> Callable[[Any], Cell]:  # noqa: C901, PLR0911, PLR0912  # one case per type
+    def _recognizer(self, cls: Any) -> Callable[[Any], InternedValue]:  # noqa: C901, PLR0911, PLR0912  # one case per type
         """Return the function that finds the cell of a live value of a class."""
-        cells, parts = self._cells, self.parts
+        table, handles = self._table, self.handles
         if cls is bool:
             return self._booleans.__getitem__
         if issubclass(cls, Proxy):
-            return lambda proxy: parts([unwrapped(proxy)])[0]
+            return lambda proxy: handles([unwrapped(proxy)])[0]
         if cls in {list, deque}:
             return self._list_recognizer(cls)
         if cls in {set, StateSet, SetMirror}:
@@ -294,20 +296,20 @@ class Cells:
             return self._dict_recognizer(cls)
         if cls is tuple or (issubclass(cls, tuple) and hasattr(cls, "_fields") and not cls.__dictoffset__):
             make = self._tuple if cls is tuple else partial(self._immutable, partial(tuple.__new__, cls))
-            return self._if_not_shared(lambda value: cells[make, *parts(tuple.__iter__(value))])
+            return self._if_not_shared(lambda value: table[make, *handles(tuple.__iter__(value))])
         if cls is FrozenStateSet:
             return self.recognize[frozenset]  # type: ignore[no-any-return]
         if cls is frozenset:
             return self._if_not_shared(
-                lambda value: cells[
-                    self._frozenset, frozenset(self._immutable_parts(frozenset.__iter__(value)))
+                lambda value: table[
+                    self._frozenset, frozenset(self._immutable_handles(frozenset.__iter__(value)))
                 ]
             )
         if cls is FrozenSetMirror:
             return lambda value: self.recognize[frozenset](value.source_)
         if cls in _SCALARS:
             make, arguments = partial(self._immutable, partial(_scalar, cls)), _SCALARS[cls]
-            return self._if_not_shared(lambda value: cells[make, *arguments(value)])
+            return self._if_not_shared(lambda value: table[make, *arguments(value)])
         if issubclass(cls, Participant) and cls.__hash__ in {None, Participant.__hash__}:
             return self._process
         if issubclass(cls, Enum | type) or cls in {object, FunctionType}:
@@ -317,20 +319,20 @@ class Cells:
             return self._other
         return self._instance_recognizer(cls, layout)
 
-    def _instance_recognizer(self, cls: type, layout: Layout) -> Callable[[Any], Cell]:
-        cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
+    def _instance_recognizer(self, cls: type, layout: Layout) -> Callable[[Any], InternedValue]:
+        table, note, recognize = self._table, self._mutable_ids.append, self.recognize
         make = partial(self._instance, cls, layout)
         is_mutable, is_simple = not layout.is_frozen, not layout.slots
         constants = self._constants
         if is_mutable and is_simple and _has_plain_attributes(cls):
             self._containers[make] = cls
 
-        def of_instance(value: Any) -> Cell:
+        def of_instance(value: Any) -> InternedValue:
             if id(value) in constants:
                 return self._other(value)
             attributes = object.__getattribute__(value, "__dict__") if layout.has_dict else {}
             if type(attributes) is not dict:
-                raise NoCellError
+                raise NotInternableError
             if is_mutable:
                 note(id(value))
                 if layout.has_dict:
@@ -340,30 +342,30 @@ class Cells:
             key = [make, *attributes]
             for item in attributes.values():
                 key.append(item if type(item) in PLAIN else recognize[type(item)](item))  # noqa: PERF401
-            return cells[tuple(key)]  # type: ignore[no-any-return]
+            return table[tuple(key)]  # type: ignore[no-any-return]
 
         return of_instance if is_mutable else self._if_not_shared(of_instance)
 
-    def _list_recognizer(self, cls: type) -> Callable[[Any], Cell]:
-        cells, note, recognize = self._cells, self._mutable_ids.append, self.recognize
+    def _list_recognizer(self, cls: type) -> Callable[[Any], InternedValue]:
+        table, note, recognize = self._table, self._mutable_ids.append, self.recognize
         constants = self._constants
 
-        def of_list(value: Any) -> Cell:
+        def of_list(value: Any) -> InternedValue:
             if (identity := id(value)) in constants:
                 return self._other(value)
             note(identity)
             key = [_list] if cls is list else [_deque, value.maxlen]
-            for item in value:  # `parts`, inlined
+            for item in value:  # `handles`, inlined
                 key.append(item if type(item) in PLAIN else recognize[type(item)](item))  # noqa: PERF401
-            return cells[tuple(key)]  # type: ignore[no-any-return]
+            return table[tuple(key)]  # type: ignore[no-any-return]
 
         return of_list
 
-    def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], Cell]:
-        cells, note = self._cells, self._mutable_ids.append
+    def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], InternedValue]:
+        table, note = self._table, self._mutable_ids.append
         constants = self._constants
 
-        def of_set(value: Any) -> Cell:
+        def of_set(value: Any) -> InternedValue:
             if is_mirror:
                 value = value.source_
             if (identity := id(value)) in constants:
@@ -371,92 +373,92 @@ class Cells:
             note(identity)
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
-                members = frozenset(self._immutable_parts(members))
-            return cells[_set, members]  # type: ignore[no-any-return]
+                members = frozenset(self._immutable_handles(members))
+            return table[_set, members]  # type: ignore[no-any-return]
 
         return of_set
 
-    def _dict_recognizer(self, cls: type) -> Callable[[Any], Cell]:
-        cells, ids, parts = self._cells, self._mutable_ids, self.parts
+    def _dict_recognizer(self, cls: type) -> Callable[[Any], InternedValue]:
+        table, ids, handles = self._table, self._mutable_ids, self.handles
         make = _plain_dict if cls is dict else partial(_dict, cls)
         constants = self._constants
 
-        def of_dict(value: Any) -> Cell:
+        def of_dict(value: Any) -> InternedValue:
             if (identity := id(value)) in constants:
                 return self._other(value)
             ids.append(identity)
             keys = [*dict.keys(value)]
             if not PLAIN.issuperset(map(type, keys)):
-                keys = self._immutable_parts(keys)
+                keys = self._immutable_handles(keys)
             items = [*dict.values(value)]
             if not PLAIN.issuperset(map(type, items)):
-                items = parts(items)
+                items = handles(items)
             if cls is dict:
-                return cells[make, None, *keys, *items]  # type: ignore[no-any-return]
+                return table[make, None, *keys, *items]  # type: ignore[no-any-return]
             if cls is UnorderedDict:
-                return cells[_unordered_dict, frozenset(zip(keys, items))]  # type: ignore[no-any-return]  # noqa: B905  # a keyword is slow
+                return table[_unordered_dict, frozenset(zip(keys, items))]  # type: ignore[no-any-return]  # noqa: B905  # a keyword is slow
             if cls is Counter and vars(value):
-                raise NoCellError
-            factory = parts([value.default_factory])[0] if cls is defaultdict else None
-            return cells[make, factory, *keys, *items]  # type: ignore[no-any-return]
+                raise NotInternableError
+            factory = handles([value.default_factory])[0] if cls is defaultdict else None
+            return table[make, factory, *keys, *items]  # type: ignore[no-any-return]
 
         return of_dict
 
-    def _if_not_shared(self, recognize: Callable[[Any], Cell]) -> Callable[[Any], Cell]:
+    def _if_not_shared(self, recognize: Callable[[Any], InternedValue]) -> Callable[[Any], InternedValue]:
         """Wrap the function that finds an immutable value's cell, to first look the value up by its id."""
         shared, constants = self._shared, self._constants
 
-        def of_immutable(value: Any) -> Cell:
+        def of_immutable(value: Any) -> InternedValue:
             return shared.get(id(value)) or (self._other if id(value) in constants else recognize)(value)
 
         return of_immutable
 
-    def _immutable_parts(self, values: Iterable[Any]) -> list[Part]:
+    def _immutable_handles(self, values: Iterable[Any]) -> list[Handle]:
         """Return the parts of dict keys or set members.
 
-        Raises NoCellError if one contains a mutable object, or if two have the same part.
+        Raises NotInternableError if one contains a mutable object, or if two have the same part.
         """
-        count, parts = self._count_objects(), self.parts(values)
-        if self._count_objects() > count or len({*parts}) < len(parts):
-            raise NoCellError
-        return parts
+        count, handles = self._count_objects(), self.handles(values)
+        if self._count_objects() > count or len({*handles}) < len(handles):
+            raise NotInternableError
+        return handles
 
     def _count_objects(self) -> int:
         return len(self._mutable_ids) + (len(self._freezer.identities()) if self._freezer else 0)
 
-    def _process(self, process: Participant) -> Cell:
+    def _process(self, process: Participant) -> InternedValue:
         try:
-            return self._cells[Cells._reference, self, name_of(process)]  # type: ignore[no-any-return]
+            return self._table[Interner._reference, self, name_of(process)]  # type: ignore[no-any-return]
         except AttributeError:  # it is not in the system
-            raise NoCellError from None
+            raise NotInternableError from None
 
-    def _constant(self, value: Any) -> Cell:
+    def _constant(self, value: Any) -> InternedValue:
         if id(value) not in self._shared:
             if not isinstance(value, Enum) and id(value) not in self._constants:
                 return self._other(value)
-            self._shared[id(value)] = Cell(None, value)
+            self._shared[id(value)] = InternedValue(None, value)
         return self._shared[id(value)]
 
     # Creating cells from their parts
 
-    def _reference(self, name: str) -> Cell:
-        return Cell(lambda: self.named[name])
+    def _reference(self, name: str) -> InternedValue:
+        return InternedValue(lambda: self.named[name])
 
-    def _immutable(self, finish: Callable[[Any], Any], *parts: Part) -> Cell:
-        return self._share(_builder(finish, parts), parts)
+    def _immutable(self, finish: Callable[[Any], Any], *handles: Handle) -> InternedValue:
+        return self._share(_builder(finish, handles), handles)
 
-    def _share(self, build: Build, parts: Sequence[Part]) -> Cell:
+    def _share(self, build: Build, handles: Sequence[Handle]) -> InternedValue:
         """Return a cell for an immutable value, which is built only once if all copies may share it."""
-        if not self._shares or not all(map(_is_shared, parts)):
-            return Cell(build)
-        cell = Cell(None, build())
-        self._shared[id(cell.value)] = cell
-        return cell
+        if not self._shares or not all(map(_is_shared, handles)):
+            return InternedValue(build)
+        interned = InternedValue(None, build())
+        self._shared[id(interned.value)] = interned
+        return interned
 
-    def _frozenset(self, members: frozenset[Part]) -> Cell:
+    def _frozenset(self, members: frozenset[Handle]) -> InternedValue:
         return self._immutable(FrozenStateSet, *sorted(members, key=_order))
 
-    def _instance(self, cls: type, layout: Layout, *items: Part) -> Cell:
+    def _instance(self, cls: type, layout: Layout, *items: Handle) -> InternedValue:
         def finish(attributes: dict[str, Any]) -> Any:
             instance: Any = object.__new__(cls)
             if layout.slots:
@@ -466,17 +468,17 @@ class Cells:
                 object.__getattribute__(instance, "__dict__").update(attributes)
             return instance
 
-        names, parts = items[: len(items) // 2], items[len(items) // 2 :]
+        names, handles = items[: len(items) // 2], items[len(items) // 2 :]
         if not PLAIN.issuperset(map(type, names)):
-            raise NoCellError
-        build = _builder(finish, parts, names)
-        return self._share(build, parts) if _can_be_shared(cls, layout) else Cell(build)
+            raise NotInternableError
+        build = _builder(finish, handles, names)
+        return self._share(build, handles) if _can_be_shared(cls, layout) else InternedValue(build)
 
 
-def _create(key: tuple[Any, ...]) -> Cell:
-    cell: Cell = key[0](*key[1:])
-    cell.key = key
-    return cell
+def _create(key: tuple[Any, ...]) -> InternedValue:
+    interned: InternedValue = key[0](*key[1:])
+    interned.key = key
+    return interned
 
 
 def _can_be_shared(cls: Any, layout: Layout) -> bool:
@@ -508,15 +510,15 @@ def _has_plain_attributes(cls: type) -> bool:
     )
 
 
-def _items_in(cls: type, parts: Sequence[Part]) -> Iterable[tuple[Part, Part]]:
-    """Return the keys and items of a container, given the arguments in its `Cell.key`."""
+def _items_in(cls: type, handles: Sequence[Handle]) -> Iterable[tuple[Handle, Handle]]:
+    """Return the keys and items of a container, given the arguments in its `InternedValue.key`."""
     if cls is list or cls is tuple:
-        return enumerate(parts)
+        return enumerate(handles)
     if cls is UnorderedDict:
-        return _sorted_pairs(parts[0])
+        return _sorted_pairs(handles[0])
     if cls is dict:
-        return _pairs(parts[1:])
-    return _pairs(parts)
+        return _pairs(handles[1:])
+    return _pairs(handles)
 
 
 def _has_magic(cls: type) -> bool:
@@ -528,11 +530,11 @@ def _has_magic(cls: type) -> bool:
 
 def _float_arguments(value: float) -> tuple[str]:
     if value != value:  # noqa: PLR0124  # NaN is found in a container by its identity
-        raise NoCellError
+        raise NotInternableError
     return (repr(value),)
 
 
-_SCALARS: dict[type, Callable[[Any], Iterable[Part]]] = {
+_SCALARS: dict[type, Callable[[Any], Iterable[Handle]]] = {
     float: _float_arguments,
     range: lambda value: (value.start, value.stop, value.step),
     bytes: lambda value: (value.decode("latin-1"), "latin-1"),
@@ -544,80 +546,96 @@ def _scalar(cls: Any, arguments: list[Any]) -> Any:
     return cls(*arguments)
 
 
-def _is_shared(part: Part) -> bool:
+def _is_shared(handle: Handle) -> bool:
     """Return whether a part stands for an immutable value that needs no copying."""
-    return type(part) is not Cell or part.build is None
+    return type(handle) is not InternedValue or handle.build is None
 
 
-def copy_of(part: Part) -> Any:
+def copy_of(handle: Handle) -> Any:
     """Return the live value for a part: a new copy if it is mutable, and otherwise the shared value."""
-    return part if type(part) is not Cell else part.value if part.build is None else part.build()
-
-
-def _order(part: Part) -> Any:
     return (
-        remembered_key(part.value) if type(part) is Cell and part.build is None else sort_key(copy_of(part))
+        handle
+        if type(handle) is not InternedValue
+        else handle.value
+        if handle.build is None
+        else handle.build()
     )
 
 
-def _container(parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
+def _order(handle: Handle) -> Any:
+    return (
+        remembered_key(handle.value)
+        if type(handle) is InternedValue and handle.build is None
+        else sort_key(copy_of(handle))
+    )
+
+
+def _container(handles: Sequence[Handle], keys: Sequence[Any] | None = None) -> Build:
     """Return a function that builds a list of copies of some parts or, if they have `keys`, a dict."""
-    values = [part.value if type(part) is Cell else part for part in parts]
+    values = [handle.value if type(handle) is InternedValue else handle for handle in handles]
     template: Any = values if keys is None else dict(zip(keys, values, strict=True))
-    places = zip(range(len(parts)) if keys is None else keys, parts, strict=True)
-    builds = [(place, part.build) for place, part in places if type(part) is Cell and part.build]
+    places = zip(range(len(handles)) if keys is None else keys, handles, strict=True)
+    builds = [
+        (place, handle.build) for place, handle in places if type(handle) is InternedValue and handle.build
+    ]
     copy: Build = template.copy
 
     def build() -> Any:
         container = copy()
-        for place, build_part in builds:
-            container[place] = build_part()
+        for place, build_item in builds:
+            container[place] = build_item()
         return container
 
     return build if builds else copy
 
 
-def _builder(finish: Callable[[Any], Any], parts: Sequence[Part], keys: Sequence[Any] | None = None) -> Build:
+def _builder(
+    finish: Callable[[Any], Any], handles: Sequence[Handle], keys: Sequence[Any] | None = None
+) -> Build:
     """Return a function that copies parts into a list or dict, and returns ``finish`` applied to that.
 
     `finish` must neither keep nor change its argument, which may be reused.
     """
-    build = _container(parts, keys)
-    return partial(finish, build()) if all(map(_is_shared, parts)) else lambda: finish(build())
+    build = _container(handles, keys)
+    return partial(finish, build()) if all(map(_is_shared, handles)) else lambda: finish(build())
 
 
-def _list(*parts: Part) -> Cell:
-    return Cell(_container(parts) if Cell in map(type, parts) else [*parts].copy)
+def _list(*handles: Handle) -> InternedValue:
+    return InternedValue(_container(handles) if InternedValue in map(type, handles) else [*handles].copy)
 
 
-def _deque(maxlen: int | None, *parts: Part) -> Cell:
-    return Cell(_builder(partial(deque, maxlen=maxlen), parts))
+def _deque(maxlen: int | None, *handles: Handle) -> InternedValue:
+    return InternedValue(_builder(partial(deque, maxlen=maxlen), handles))
 
 
-def _set(members: frozenset[Part]) -> Cell:
-    return Cell(_builder(StateSet, sorted(members, key=_order)))
+def _set(members: frozenset[Handle]) -> InternedValue:
+    return InternedValue(_builder(StateSet, sorted(members, key=_order)))
 
 
-def _dict(cls: Any, factory: Part, *parts: Part) -> Cell:
-    """Return the cell of a mapping. `parts` are its keys, and then its values."""
-    size = len(parts) // 2
+def _dict(cls: Any, factory: Handle, *handles: Handle) -> InternedValue:
+    """Return the cell of a mapping. `handles` are its keys, and then its values."""
+    size = len(handles) // 2
     finish = (lambda items: defaultdict(copy_of(factory), items)) if cls is defaultdict else cls
-    if not all(map(_is_shared, parts[:size])):
-        return Cell(_builder(lambda items: finish(dict(zip(items[:size], items[size:], strict=True))), parts))
-    keys = [*map(copy_of, parts[:size])]
-    return Cell(_container(parts[size:], keys) if cls is dict else _builder(finish, parts[size:], keys))
+    if not all(map(_is_shared, handles[:size])):
+        return InternedValue(
+            _builder(lambda items: finish(dict(zip(items[:size], items[size:], strict=True))), handles)
+        )
+    keys = [*map(copy_of, handles[:size])]
+    return InternedValue(
+        _container(handles[size:], keys) if cls is dict else _builder(finish, handles[size:], keys)
+    )
 
 
 _plain_dict = partial(_dict, dict)
 
 
-def _unordered_dict(pairs: frozenset[tuple[Part, Part]]) -> Cell:
+def _unordered_dict(pairs: frozenset[tuple[Handle, Handle]]) -> InternedValue:
     return _dict(UnorderedDict, None, *chain(*zip(*_sorted_pairs(pairs), strict=True)))
 
 
-def _pairs(parts: Sequence[Part]) -> Iterable[tuple[Part, Part]]:
-    return zip(parts[: len(parts) // 2], parts[len(parts) // 2 :], strict=True)
+def _pairs(handles: Sequence[Handle]) -> Iterable[tuple[Handle, Handle]]:
+    return zip(handles[: len(handles) // 2], handles[len(handles) // 2 :], strict=True)
 
 
-def _sorted_pairs(pairs: Iterable[tuple[Part, Part]]) -> list[tuple[Part, Part]]:
+def _sorted_pairs(pairs: Iterable[tuple[Handle, Handle]]) -> list[tuple[Handle, Handle]]:
     return sorted(pairs, key=lambda pair: _order(pair[0]))

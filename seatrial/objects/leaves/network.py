@@ -16,7 +16,7 @@ from seatrial.objects.steps.links import dequeue, drop, enqueue, longest_queue
 from seatrial.objects.system import System
 
 
-class Setting(NamedTuple):
+class NetworkState(NamedTuple):
     """A global state without the fields of its processes: the messages, the links and the fault counters.
 
     `links` has an item for each process, and `environment` is None in a system without faults.
@@ -28,18 +28,18 @@ class Setting(NamedTuple):
 
 
 class Offer(NamedTuple):
-    """An action that is possible in a `Setting`, with the number of the setting that results.
+    """An action that is possible in a `NetworkState`, with the number of the setting that results.
 
     That result includes the delivery, loss or fault, but not the messages that the process's method sends.
     """
 
     action: Action
-    setting: int
+    network_state: int
     is_branch: bool
 
 
-class Surroundings:
-    """Numbers the `Setting` values of a system, and computes how actions change them.
+class NetworkTable:
+    """Numbers the `NetworkState` values of a system, and computes how actions change them.
 
     Attributes:
         settings: By number.
@@ -51,25 +51,28 @@ class Surroundings:
         self._system = system
         self._positions = {name: index for index, name in enumerate(system.participants)}
         self._link_limit = system.limits.get("link") if system.records_messages else None
-        self._numbers: dict[Setting, int] = {}
-        self.settings: list[Setting] = []
+        self._numbers: dict[NetworkState, int] = {}
+        self.network_states: list[NetworkState] = []
         self.exceeded: list[tuple[str, ...]] = []
 
     def of(self, state: GlobalState) -> int:
         """Return the number of a global state's setting."""
         count = len(self._positions)
         links = tuple(local.links_ for local in state.locals[:count])
-        return self._number(Setting(state.messages, links, next(iter(state.locals[count:]), None)))
+        return self._number(NetworkState(state.messages, links, next(iter(state.locals[count:]), None)))
 
-    def _number(self, setting: Setting) -> int:
-        number = self._numbers.setdefault(setting, len(self.settings))
-        if number == len(self.settings):
-            names = self._compiled.network.exceeded(setting.messages)
-            if self._link_limit is not None and max(map(longest_queue, setting.links)) > self._link_limit:
+    def _number(self, network_state: NetworkState) -> int:
+        number = self._numbers.setdefault(network_state, len(self.network_states))
+        if number == len(self.network_states):
+            names = self._compiled.network.exceeded(network_state.messages)
+            if (
+                self._link_limit is not None
+                and max(map(longest_queue, network_state.links)) > self._link_limit
+            ):
                 names += ("link",)
-            if setting.environment is not None:
-                names += exceeded(self._compiled.bounds, setting.environment)
-            self.settings.append(setting)
+            if network_state.environment is not None:
+                names += exceeded(self._compiled.bounds, network_state.environment)
+            self.network_states.append(network_state)
             self.exceeded.append(names)
         return number
 
@@ -82,27 +85,27 @@ class Surroundings:
 
     def offers(self, number: int) -> Iterator[Offer]:
         """Yield the actions that a setting allows, in the order of `System.candidates`."""
-        setting = self.settings[number]
-        for action in self._compiled.listed(setting.messages):
+        network_state = self.network_states[number]
+        for action in self._compiled.listed(network_state.messages):
             if not action.starts:
-                results = self._before_step(setting, action)
+                results = self._before_step(network_state, action)
                 for position, after in results.items():
                     is_branch = len(results) > 1
                     offered = self._losing(action, position) if is_branch else action
-                    yield Offer(offered, number if after is setting else self._number(after), is_branch)
+                    yield Offer(offered, number if after is network_state else self._number(after), is_branch)
 
     def _losing(self, action: Action, position: int) -> Action:
         """Return the branch that loses the copy of a message at one position of its link."""
         process, event = action.parts[0]
         return self._system.reactions.branch_of(process, event, (position,))  # type: ignore[no-any-return]
 
-    def _before_step(self, setting: Setting, action: Action) -> dict[int, Setting]:
+    def _before_step(self, network_state: NetworkState, action: Action) -> dict[int, NetworkState]:
         """Return the settings after an action's delivery, loss or fault, before any method runs.
 
         The key is the position of the lost copy of a message, and otherwise 0. A disabled action gives an
         empty dict.
         """
-        messages, links, environment = setting
+        messages, links, environment = network_state
         variants = {0: links}
         ordered = self._system.ordered
         for process, event in action.parts:
@@ -123,15 +126,19 @@ class Surroundings:
                 }
         if action.message is None:
             return {
-                0: setting if environment is setting.environment else Setting(messages, links, environment)
+                0: network_state
+                if environment is network_state.environment
+                else NetworkState(messages, links, environment)
             }
         messages = self._compiled.network.after(messages, action.message if action.consumes else None, ())
-        return {position: Setting(messages, variant, environment) for position, variant in variants.items()}
+        return {
+            position: NetworkState(messages, variant, environment) for position, variant in variants.items()
+        }
 
     def after_sending(self, number: int, sends: Messages) -> int:
         """Return the number of the setting that results from sending messages in setting `number`."""
         system = self._system
-        messages, links, environment = self.settings[number]
+        messages, links, environment = self.network_states[number]
         if system.anonymous_messages:
             sends = tuple([Message(ANONYMOUS, message.destination, message.payload) for message in sends])
         elif system.records_messages:
@@ -139,7 +146,9 @@ class Surroundings:
             own = links[self._positions[sender]]
             own = enqueue(own, sends, ordered=system.ordered, merges=system.merge_messages)
             links = self._with_own(links, sender, own)
-        return self._number(Setting(self._compiled.network.after(messages, None, sends), links, environment))
+        return self._number(
+            NetworkState(self._compiled.network.after(messages, None, sends), links, environment)
+        )
 
     def _with_own(self, links: tuple[Any, ...], process: str, own: Any) -> tuple[Any, ...]:
         changed = list(links)
