@@ -364,8 +364,9 @@ class System:
         common: dict[str, dict[str, str]] = {name: {} for name in self.participants}
         for fields in holders.values():
             (first, _), (last, _) = fields[0], fields[-1]
-            for name, field in fields if first != last else ():
-                common[name][field] = last if name == first else first
+            if first != last:
+                for name, field in fields:
+                    common[name][field] = last if name == first else first
         return common
 
     def _initial_state(self, name: str) -> State:
@@ -657,7 +658,9 @@ def _check_options(faults: Mapping[str, object], switches: Mapping[str, object],
         if not isinstance(value, int | None):
             scope = "sets" if switch == "compare_all_orders" else "links"
             raise WrongUsage(f"{switch} is {value!r}; pass True or False, which applies to all {scope}")
-    for option in ("ordered", "cuts", "partitions") if switches["anonymous_messages"] else ():
+    if not switches["anonymous_messages"]:
+        return
+    for option in ("ordered", "cuts", "partitions"):
         if {**faults, **switches}[option]:
             raise WrongUsage(
                 f"{option} needs the sender of each message, but anonymous_messages leaves it out; remove "

@@ -198,8 +198,11 @@ def _with_members(name: str, *, takes_one: bool = False) -> Callable[..., Any]:
 
     def method(proxy: Proxy, /, *args: Any) -> Any:
         target = target_of(proxy)
-        args = args if takes_one else tuple(map(unwrapped, args))
-        for operand in [args] if takes_one else args:
+        operands: tuple[Any, ...] = (args,)
+        if not takes_one:
+            args = tuple(map(unwrapped, args))
+            operands = args
+        for operand in operands:
             if isinstance(operand, set | frozenset):
                 operand = frozenset(original(operand))  # noqa: PLW2901  # its order does not matter here
             if type(operand) in {frozenset, list, tuple}:

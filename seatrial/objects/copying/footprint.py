@@ -147,9 +147,10 @@ class Fields(dict[str, Any]):
         elif len(self) != len(self.selection) + len(self.nodes) or self.copier.optional:
             self.select(*[name for name in self if name not in self.nodes])  # it has only assigned them
         changes = self.copier.changes(self.handles, self.selection, len(self.nodes))
-        for name in sorted(self.nodes) if self.nodes else ():
-            for change in self.nodes[name].change_to(self[name]):
-                changes.append((self.copier.everything[name], change))
+        if self.nodes:  # most runs have none, and even sorting nothing takes time
+            for name in sorted(self.nodes):
+                for change in self.nodes[name].change_to(self[name]):
+                    changes.append((self.copier.everything[name], change))
         return changes
 
 

@@ -133,8 +133,9 @@ class Interner:
     def trim(self) -> bool:
         """Forget all cells if there are too many. Return whether that happened."""
         is_full = len(self._table) + len(self._by_snapshot) > MAX_INTERNED
-        for table in (self._table, self._shared, self._by_snapshot, self._shapes) if is_full else ():
-            table.clear()
+        if is_full:
+            for table in (self._table, self._shared, self._by_snapshot, self._shapes):
+                table.clear()
         return is_full
 
     def handles(self, values: Iterable[Any]) -> list[Handle]:

@@ -59,8 +59,10 @@ def layers(hint: Any, scope: Scope) -> Iterator[Any]:
     """Yield an annotation and everything that it wraps in unions, `Annotated` and `Final`."""
     hint = resolve(hint, scope)
     yield hint
-    if _is_wrapper(hint):
-        for inner in get_args(hint)[: 1 if get_origin(hint) is Annotated else None]:
+    if get_origin(hint) is Annotated:  # its other arguments are metadata
+        yield from layers(get_args(hint)[0], scope)
+    elif _is_wrapper(hint):
+        for inner in get_args(hint):
             yield from layers(inner, scope)
 
 

@@ -254,8 +254,11 @@ def defaults_of(cls: type) -> dict[str, Any]:
     """Return the current class-level values of the fields that have one."""
     defaults = {}
     for name, field in fields_of(cls).items():
-        declared = [vars(base).get(name, MISSING) for base in reversed(cls.__mro__)]
-        for value in declared if field.options is None else [field.options.default]:
+        if field.options is None:
+            declared = [vars(base).get(name, MISSING) for base in reversed(cls.__mro__)]
+        else:
+            declared = [field.options.default]
+        for value in declared:
             if value is not MISSING and not isinstance(value, Unknown | MemberDescriptorType):
                 defaults[name] = value
     return defaults

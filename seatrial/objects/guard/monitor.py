@@ -308,8 +308,9 @@ def _functions_of(frame: FrameType) -> list[Any]:
     code = frame.f_code
     if code.co_varnames[:1] == ("_cls",) and "_tuple_new" in frame.f_globals:
         cls = frame.f_locals["_cls"]
-        for base in cls.__mro__ if isinstance(cls, type) else ():
-            function = getattr(vars(base).get("__new__"), "__func__", None)
-            if type(function) is FunctionType and function.__code__ is code:
-                return [function]
+        if isinstance(cls, type):
+            for base in cls.__mro__:
+                function = getattr(vars(base).get("__new__"), "__func__", None)
+                if type(function) is FunctionType and function.__code__ is code:
+                    return [function]
     return [value for value in gc.get_referrers(code) if type(value) is FunctionType]

@@ -216,5 +216,6 @@ class Columns:
     def _below(self, column: Column, row: Row) -> Iterator[int]:
         yield column.number
         value = column.values[row[column.number]]
-        for key in value.keys if type(value) is ContainerShape else ():
-            yield from self._below(self.child(column, key), row)
+        if type(value) is ContainerShape:
+            for key in value.keys:
+                yield from self._below(self.child(column, key), row)

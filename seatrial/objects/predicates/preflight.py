@@ -201,7 +201,9 @@ def _labels_tested(body: Body) -> Iterator[str]:
             if attributes != {"at"} or subject[-1].kind not in {Op.ATTRIBUTE, Op.MAKE_SET}:
                 continue
             literal = (Op.CONSTANT, Op.GLOBAL, Op.CELL, Op.MAKE_SET, Op.EXTEND_SET)
-            for part in other if all(part.kind in literal for part in other) else ():
+            if not all(part.kind in literal for part in other):
+                continue
+            for part in other:
                 value = part.value if part.kind is Op.CONSTANT else body.variables.get(part.loaded)
                 if isinstance(value, set | frozenset | dict):
                     yield from (label for label in value if isinstance(label, str))

@@ -130,7 +130,9 @@ def _assertion_lines(body: Body, callers: tuple[Body, ...]) -> Iterator[int]:
         load, path = body.callee(index), (*callers, body)
         if op.kind is Op.RAISE or (load and _is_library_assertion(body, load)):
             yield _line(op)
-        for helper in _helpers(body, load, callers) if load else ():
+        if load is None:
+            continue
+        for helper in _helpers(body, load, callers):
             returns = {value for _, value in _returns(helper, path)}
             is_procedure = returns <= {_Value.NONE} or returns == {_Value.TRUE}
             if is_procedure and any(_assertion_lines(helper, path)) and not _discards_condition(helper):

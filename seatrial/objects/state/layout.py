@@ -108,7 +108,9 @@ def unpack_recipe(cls: type, recipe: tuple[Any, ...]) -> tuple[Any, ...]:
     make, arguments, state, items, pairs = (*recipe, None, None, None)[:5]
     attributes: dict[str, Any] = {}
     if not hasattr(cls, "__setstate__"):  # the state is __dict__, or a pair of that and the slots
-        for part in state if isinstance(state, tuple) else (state,):
+        if not isinstance(state, tuple):
+            state = (state,)
+        for part in state:
             attributes |= part or {}
         state = None
     return make, arguments, attributes, state, items, pairs

@@ -4,7 +4,7 @@ If there are several, every process is first `Unstarted`, and one action with a 
 """
 
 from collections import deque
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache, partial
 from itertools import islice, repeat
 from typing import Any
@@ -161,8 +161,11 @@ class _Starts:
         outcomes, choices, labels = initial
         name = self.calls[index][0]
         before = [outcomes[ProcessId(other)] for other in (name, *self._system.shared_objects[name])]
+        changes: Iterable[_Initial]
         known, changes = self._last_results.get(index, (None, []))
-        for changed, choice, label in changes if known == before else self._run(before, index):
+        if known != before:
+            changes = self._run(before, index)
+        for changed, choice, label in changes:
             yield outcomes | changed, choices + choice, labels + label
 
     def _run(self, before: list[Outcome], index: int) -> Iterator[_Initial]:
