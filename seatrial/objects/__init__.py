@@ -6,16 +6,16 @@ only those after it:
 
 ================  ==========================================================================================
 `review`          Refuse, or warn of, the declarations that have no effect.
-`leaves`          States as rows of leaves, for the compiled engine.
+`leaves`          States as rows of integers, for the compiled engine.
 `predicates`      Bind properties to processes, and evaluate them.
 `steps`           Actions, messages and faults, and the two ways to run a step.
-`copying`         Copy and recognize everyday values quickly.
+`copying`         Intern values, and record which of them a step reads.
 `construction`    What `System` works out once: peers, fault budgets, and the effect of a crash.
 `guard`           Refuse code whose result depends on anything but the state.
 `threads`         Turn generator functions into functions that resume from a snapshot.
 `declarations`    Read fields and actions from a class.
 `state`           Snapshots: the canonical, hashable form of any value.
-`runtime`         Rewritten bytecode, and the stand-ins for sets that it uses.
+`runtime`         Rewritten bytecode, and sets whose iteration order the checker controls.
 `inspection`      Read bytecode, and tell the model's code from that of libraries.
 ================  ==========================================================================================
 
@@ -27,10 +27,9 @@ These terms are used throughout the package:
                     is to build a new value from one.
     run, attempt    One call of a step or a property, with one iteration order for each set.
     choice point    A place in a run where the order of a set is decided. A *plan* decides all of them.
-    slow path    The way to run a step that thaws every field, and can explain every error.
-    fast path     The faster way, which handles only the usual outcomes. Otherwise it takes a *detour*
-                    to the slow path.
-    cell, part      A cell stands for one distinct value. A part is a cell, an int, a string or None.
-    leaf, outline   An outline is the class and the keys of a container. Any other value is a leaf.
+    slow path       The way to run a step that thaws every field, and can explain every error.
+    fast path       The memoized way, which handles only the usual outcomes and otherwise falls back.
+    handle          The identifier of an interned value. An int, a string or None is its own handle.
+    shape, leaf     The shape of a container is its class and keys. Any other value is a leaf.
     wired field     A field that `System` fills in with other processes, because of its annotation.
 """

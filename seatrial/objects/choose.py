@@ -1,7 +1,7 @@
 """Nondeterministic choice inside a step. The step is run once for each sequence of choices.
 
-The first run that reaches a call of `choose` freezes and sorts all its options, and notes where each of them
-is. Every further run takes one option from its place, and only confirms the snapshot of that option.
+The first run that reaches a call of `choose` takes snapshots of all its options, sorts them, and notes the
+position of each. Every further run takes one option from its position, and only confirms its snapshot.
 """
 
 import marshal
@@ -41,12 +41,15 @@ _SEQUENCES = frozenset({list, tuple, range, str})
 _SCALARS = frozenset({*PLAIN, bool})
 
 _Options = tuple[dict[Any, int], tuple[Any, ...], bool]
-"""The index of each option by its snapshot; the sorted snapshots; and whether none can be a constant."""
+"""The index of each option by its snapshot, the sorted snapshots, and whether all options are scalars."""
 
 
 @frozen(cache_hash=True)
 class EqualOption(Opaque):
-    """An option that equals `earlier` others, but is a separate mutable object."""
+    """The snapshot of an option of `choose` that equals others, but is a separate mutable object.
+
+    `earlier` is the number of such equal objects that come before it.
+    """
 
     value: Any
     earlier: int
@@ -56,10 +59,13 @@ class EqualOption(Opaque):
 
 
 class Pick(NamedTuple):
-    """The option that a run is to take.
+    """Identifies the option that a call of `choose` must return when its step is run again.
 
-    `place` is its index among the options, or its hash if they are a set. It is part of the key of a memoized
-    run, which has not read the other options. A *twin* is an equal option that is a separate mutable object.
+    Attributes:
+        snapshot: The snapshot of the option.
+        place: Its index among the options, or its hash if they are a set. This is part of the key of a
+            memoized run, which has not read the other options.
+        has_twin: Whether another option is equal, but is a separate mutable object.
     """
 
     snapshot: Any
@@ -69,14 +75,17 @@ class Pick(NamedTuple):
 
 @frozen
 class Options:
-    """The options of one call of `choose`, sorted by snapshot. Their places do not count in comparisons."""
+    """The options of one call of `choose`, as sorted snapshots and as a `Pick` for each.
+
+    Only the snapshots count in comparisons.
+    """
 
     snapshots: tuple[Any, ...]
     picks: tuple[Pick, ...] = field(eq=False)
 
 
 class _Lookup:
-    """Collects the members of a set that have a given hash, when it is looked up in that set."""
+    """A probe with a given hash: ``probe in some_set`` collects the members with that hash in `members`."""
 
     def __init__(self, code: int) -> None:
         self._code = code
@@ -148,10 +157,10 @@ def choose(options: Iterable[T]) -> T:
 
 
 def _at_place(items: Any, pick: Pick) -> list[Any]:
-    """Return a list with the picked option if it is certain to be at its place, and otherwise an empty list.
+    """Look for the option `pick` at its recorded index or hash in `items`, without reading the others.
 
-    Options move if the code builds them from a set in another order. A twin could then take a place
-    unnoticed, as it could in a set that hashes its members by address.
+    Return a list with that option, or an empty list if it may have moved. Options move if the code builds
+    them from a set in another order, and an equal but separate object could then take its position unnoticed.
     """
     is_set = isinstance(items, _SETS)
     if pick.has_twin and (is_set or (current.attempt and current.attempt.plan)):
@@ -168,7 +177,10 @@ def _at_place(items: Any, pick: Pick) -> list[Any]:
 
 
 def _cached_options(items: list[Any]) -> _Options:
-    """Return `_options`, from a cache if possible."""
+    """Return the index of each option by its snapshot, the sorted snapshots, and whether all are scalars.
+
+    This is a cached version of `_options`.
+    """
     try:
         known = _built_in_options(marshal.dumps(items, 2)) if len(items) <= _MAX_CACHED else None
     except ValueError:  # an option is not made of built-in types
@@ -192,9 +204,9 @@ def _options(items: Sequence[Any]) -> _Options:
 
 @lru_cache(512)
 def _built_in_options(data: bytes) -> _Options | None:
-    """Return `_options` for options that were serialized with `marshal`, which is a fast, exact key.
+    """Return the result of `_options` for a list of options that was serialized with `marshal`.
 
-    The result is None if an option is mutable, or if two are equal.
+    The bytes are a fast, exact cache key. The result is None if an option is mutable, or if two are equal.
     """
     items = marshal.loads(data)  # noqa: S302  # from `choose`
     try:
@@ -204,7 +216,7 @@ def _built_in_options(data: bytes) -> _Options | None:
 
 
 def _snapshots(items: Sequence[Any]) -> list[Any]:
-    """Return the value by which traces identify each option."""
+    """Return the snapshot of each option of `choose`. Equal but separate mutable objects differ in it."""
     snapshots, twins = [], dict[Any, dict[int, int]]()
     for item in items:
         freezer = Freezer(message=True)

@@ -163,7 +163,7 @@ def linearizable(specification: Callable[[], Any]) -> Callable[[History], bool |
 
 
 def with_own_defaults(instance: Any) -> Any:
-    """Give an instance its own copies of the containers in the body of its class."""
+    """Give an instance its own copies of the lists, sets and dicts in its class body, and return it."""
     own = getattr(instance, "__dict__", {})
     for base in user_bases(type(instance)):
         for name in vars(base).keys() - own.keys():
@@ -192,7 +192,10 @@ def check_call(instance: Any, operation: Operation) -> None:
 
 
 def _explain(operations: list[Operation], initial: Any) -> str | None:
-    """Return None if the operations are linearizable from this instance, and otherwise the reason."""
+    """Return why the operations are not linearizable, or None if they are.
+
+    `initial` is an instance of the sequential specification, in its initial state.
+    """
     for operation in operations:
         check_call(initial, operation)
     processes: dict[str, Any] = {}
@@ -207,7 +210,7 @@ def _explain(operations: list[Operation], initial: Any) -> str | None:
 
 
 def _freeze(instance: Any, processes: dict[str, Any]) -> Any:
-    """Return the snapshot of a specification, and add the processes that it refers to."""
+    """Return the snapshot of a specification object. Processes that it refers to are added to `processes`."""
     freezer = Freezer(keeps_order=True)
     snapshot = freezer.freeze(instance, type(instance).__name__)
     processes.update(freezer.processes)

@@ -39,7 +39,10 @@ from seatrial.support.annotations import signature
 
 @frozen(cache_hash=True)
 class Call:
-    """The payload of a message: a method, its arguments by name, and a sequence number on an ordered link."""
+    """The payload of a message: the name of a method, and the snapshots of its arguments by name.
+
+    `number` is a sequence number, which only the ordered links of traces from release 0.1 use.
+    """
 
     method: str
     arguments: tuple[tuple[str, Any], ...] = ()
@@ -52,11 +55,14 @@ class Call:
 POSITIONAL = (Parameter.POSITIONAL_ONLY, Parameter.POSITIONAL_OR_KEYWORD)
 
 UNBOUND = ("*", "**")
-"""The names under which a message holds arguments that only the handler's decorator can interpret."""
+"""The keys for a message's ``*args`` and ``**kwargs`` if they do not fit a decorated handler's signature."""
 
 
 class Handler:
-    """Converts between the arguments of a call and the named arguments of a message."""
+    """Turns calls of one method of a process class into messages, and a message's arguments back into a call.
+
+    ``send(process, *args, **kwargs)`` adds the message to the running step's outbox.
+    """
 
     def __init__(self, cls: type, name: str) -> None:
         self._name = name
@@ -154,15 +160,14 @@ def _is_comparing() -> bool:
 
 
 class Reference:
-    """Attribute access to a process from outside: methods send messages, and fields are private.
+    """Controls how others see a process: its methods send messages, and its fields are private.
 
     Args:
         process: The instance that was passed to `System`.
         fields: All its fields, with their initial values.
         constants: The immutable fields that no method assigns. Others may read those that are named in upper
             case or `Final`, and comparison methods may read all.
-        handlers: The methods that can be sent.
-
+        handlers: The names of the methods that other processes can call.
     """
 
     def __init__(
@@ -181,21 +186,22 @@ class Reference:
         self._initial = vars(process)
         self._sealed = SealedFields(fields, self._check_raw_read)
         self.detached: Participant = object.__new__(cls)
-        """An instance that remains a reference even during the process's own step."""
+        """A second instance for this process, on which calls send messages even during its own step."""
         object.__setattr__(self.detached, "name_", self._name)
         set_role(self.detached, REFERENCE, partial(self._get, self.detached), self._set)
         set_fields(self.detached, self._sealed)
         self.attach()
 
     def attach(self) -> None:
-        """Make the process itself act as a reference: calls send messages, and fields are private."""
+        """Make the process behave as others see it: method calls send messages, and fields are private."""
         set_fields(self._process, self._sealed)
         set_role(self._process, REFERENCE, self._get_original, self._set)
 
     def _check_raw_read(self, name: str) -> None:
-        """Apply the privacy rules to a read of a field that bypasses attribute access.
+        """Raise ModelError if a private field is read without attribute access, as through ``__dict__``.
 
-        They apply only while a step or a property runs. Other code may see the initial values.
+        This applies only while a step or a property runs, and not to public constants. Other code may see the
+        initial values.
         """
         if (attempt := running_attempt()) and not attempt.is_setup:
             self._get_field(name)
@@ -244,11 +250,14 @@ class Reference:
         raise ModelError(f"{self._name}.{name} is read by another process; {remedy}")
 
     def is_watched(self, name: str) -> bool:
-        """Return whether a field counts as a constant, so that a change must be passed to `note_change`."""
+        """Return whether a field is assumed to be constant, so that `note_change` must hear of a change."""
         return name in self.constants and (name not in self._changed or name in self.read)
 
     def note_change(self, name: str) -> None:
-        """Record that a supposed constant was changed, for example by `setattr`."""
+        """Record that a field that was assumed to be constant has changed, for example by `setattr`.
+
+        Raises ModelError if another process has read it.
+        """
         self._changed.add(name)
         self._check_constant(name)
 

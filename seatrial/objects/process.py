@@ -44,7 +44,7 @@ class StepDisabled(BaseException):
 
 
 class Unreadable(BaseException):
-    """Raised when the ``__str__`` or ``__repr__`` of another process needs more than its constants."""
+    """Raised when the ``__str__`` or ``__repr__`` of another process reads one of its private fields."""
 
 
 class _Step(threading.local):
@@ -54,9 +54,9 @@ class _Step(threading.local):
     references: Mapping[str, Any]
     is_disabled = False
     choices: list[Any]
-    """The `Pick` of each remaining call of `choose`, last first."""
+    """The option that each remaining call of `choose` must return, last first."""
     options: list[Any]
-    """The `Options` of each call of `choose` that came after those, and took its first option."""
+    """The `Options` of each call of `choose` after `choices` ran out. Such a call returns the first."""
     is_formatting = False
 
 
@@ -131,8 +131,9 @@ NEW, ACTING, REFERENCE, VIEW = "new", "acting", "reference", "view"
 class Participant(Named):
     """The common base of processes and shared objects.
 
-    Attribute access depends on the role of the instance, and goes through its `reader_` and `writer_`. During
-    its own step these are the methods of `object`, so no Python code runs.
+    Attribute access depends on the instance's *role*: under construction, in its own step, seen by another
+    process, or given to a property. It goes through the functions in `reader_` and `writer_`. During the
+    instance's own step these are the methods of `object`, so no Python code runs.
     """
 
     __slots__ = ("defaults_", "is_stopped", "reader_", "role_", "writer_")
@@ -199,7 +200,7 @@ class Participant(Named):
     __str__ = __repr__
 
     def __eq__(self, other: object) -> bool:
-        """Compare by name, or by fields for the same process before and after a step."""
+        """Compare processes by name. A property's two copies of one process are compared by fields."""
         if self is other:
             return True
         if role_of(self) is NEW:
@@ -240,7 +241,10 @@ set_reader, _set_writer, _set_role = _reader.__set__, _writer.__set__, _role.__s
 def set_role(
     process: Participant, role: str, reader: Callable[[str], Any], writer: Callable[[str, Any], None]
 ) -> None:
-    """Set the role of an instance and the functions that access its attributes."""
+    """Route the attribute reads and writes of a process through `reader` and `writer`, and record its role.
+
+    The role is `NEW`, `ACTING`, `REFERENCE` or `VIEW`.
+    """
     _set_role(process, role)
     set_reader(process, reader)
     _set_writer(process, writer)
@@ -251,7 +255,11 @@ def _process_name(value: object) -> str:
 
 
 def _copy(process: Participant, copy_fields: Callable[[Any], Any], memo: dict[int, Any] | None = None) -> Any:
-    """Copy a process that is not in a system yet. Afterwards it keeps its identity, as a class does."""
+    """Implement ``copy`` and ``deepcopy`` for a process. `copy_fields` copies its ``__dict__``.
+
+    Only a process that is not in a system yet is copied. Any other is returned itself, as a class would be,
+    except that copying ``self`` or a shared object directly raises ModelError.
+    """
     if role_of(process) is not NEW:
         if role_of(process) is not REFERENCE and _is_copied_for_its_fields(process):
             raise ModelError(f"{name_of(process)} itself cannot be copied; copy the fields that you need")
@@ -281,13 +289,17 @@ def _is_copied_for_its_fields(process: Participant) -> bool:
 
 
 def mutant_base(mutant: type) -> type:
-    """Return the class that a mutant replaces."""
+    """Return the process class that a mutant, which is a subclass with a deliberate bug, replaces."""
     return next((base for base in mutant.__bases__ if issubclass(base, Participant)), mutant.__bases__[0])
 
 
 @cache
 def _with_mutant(cls: Any, mutant: Any) -> Any:
-    """Return the class to instantiate. A subclass of the mutated class inherits from the mutant too."""
+    """Return the class to instantiate in place of `cls` while a system is built with a mutant, or with None.
+
+    That is the mutant for its own base class. A subclass of that base gets a new class that also inherits
+    from the mutant. Any other class is returned unchanged.
+    """
     if mutant is None or issubclass(cls, mutant):
         return cls
     if cls in mutant.__bases__:
@@ -307,7 +319,7 @@ def _has_own_constructor(cls: type) -> bool:
 
 @cache
 def _has_mixin_constructor(cls: type) -> bool:
-    """Return whether a base that follows `Participant` has its own ``__init__``."""
+    """Return whether a base that follows `Participant` in the MRO has a hand-written ``__init__``."""
     bases = cls.__mro__
     return any(map(_has_own_constructor, bases[bases.index(Named) :]))
 
@@ -352,7 +364,7 @@ def _inject(cls: type, name: str, value: object) -> None:
 
 
 def _user_namespace(cls: type) -> dict[str, Any]:
-    """Return the namespace of a class without injected methods, which must not hide those of a mutant."""
+    """Return ``vars(cls)`` as the user wrote it, without the methods that seatrial has added or replaced."""
     namespace = vars(cls) | _replaced.get(cls, {})
     return {name: value for name, value in namespace.items() if value is not MISSING}
 
@@ -362,7 +374,11 @@ def _constructor_provider(bases: tuple[type, ...]) -> Any:
 
 
 def _inherited_constructor(cls: type) -> Callable[..., None]:
-    """Return an ``__init__`` that skips that of a dataclass base, which lacks the fields of this class."""
+    """Return an ``__init__`` for a process class that defines none.
+
+    It calls the nearest inherited one if that is hand-written. One that a dataclass generated lacks the
+    fields of this class, so `Participant.__init__` is called instead.
+    """
 
     def construct(process: Participant, /, *args: Any, **kwargs: Any) -> None:
         bases = type(process).__mro__
@@ -382,7 +398,10 @@ def _ordering(compare: Callable[[str, str], bool]) -> Callable[[Participant, obj
 
 
 ORDERINGS = {name: _ordering(getattr(str, name)) for name in ("__lt__", "__le__", "__gt__", "__ge__")}
-"""The default order. It is added late, because `functools.total_ordering` would build on it."""
+"""The comparison methods that order processes by name. A class gets them only when it is first instantiated.
+
+`functools.total_ordering` would otherwise build on them.
+"""
 
 
 def _has_own_order(cls: type) -> bool:
@@ -390,7 +409,11 @@ def _has_own_order(cls: type) -> bool:
 
 
 def _adapt_special_methods(cls: type) -> None:
-    """Let the user's special methods take precedence over those of `Participant`, but respect roles."""
+    """Install a process class's comparison, formatting and attribute-access methods.
+
+    The user's own take precedence over those of `Participant`. They are wrapped where necessary, so that they
+    cannot expose the fields to another process.
+    """
     written = {name: value for base in user_bases(cls) for name, value in _user_namespace(base).items()}
     for name in written.keys() & {"__eq__", "__hash__", "__repr__", "__str__", *ORDERINGS}:
         _inject(cls, name, written[name])  # it may be in a mixin that follows Process
@@ -406,9 +429,10 @@ def _adapt_special_methods(cls: type) -> None:
 
 
 def _with_roles(method: Any, slot: Any) -> Any:
-    """Wrap a user's ``__getattribute__`` or ``__setattr__``, so that it respects the role of the instance.
+    """Wrap a user's ``__getattribute__`` or ``__setattr__``, so that other processes cannot reach the fields.
 
-    The user's method could otherwise bypass `Participant` by calling `object` directly.
+    The user's method could otherwise bypass `Participant` by calling `object` directly. `slot` is the
+    descriptor of the process's `reader_` or `writer_`.
     """
 
     @wraps(method)
@@ -424,9 +448,9 @@ def _with_roles(method: Any, slot: Any) -> Any:
 
 
 def _named_when_remote(method: Any) -> Any:
-    """Wrap a user's ``__str__`` or ``__repr__``, to give the process's name if it needs private fields.
+    """Wrap a user's ``__str__`` or ``__repr__``, so that another process can always format this one.
 
-    Logging another process is then never refused.
+    If the method reads a private field on behalf of another process, the wrapper returns the name instead.
     """
 
     @wraps(method)

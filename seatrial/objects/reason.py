@@ -19,7 +19,10 @@ _reading = _Reading()
 
 
 class Reason(str):
-    """Why a history is not linearizable. It is false, except in the second run of `under_both_readings`."""
+    """A string that says why a history is not linearizable, and is false as a condition.
+
+    It is true only while `under_both_readings` evaluates a property for the second time.
+    """
 
     __slots__ = ()
 
@@ -35,10 +38,11 @@ def was_tested() -> bool:
 
 
 def under_both_readings(evaluate: Callable[[], tuple[bool, str]]) -> tuple[bool, str]:
-    """Evaluate a property, and return whether it is satisfied and its message.
+    """Evaluate a property so that a `Reason` fails it, whether the code takes that as false or as a message.
 
-    If it passes after testing the truth of a `Reason`, it is evaluated again with every `Reason` true, and
-    must pass again. The message defaults to the last `Reason` that it tested.
+    Return whether it is satisfied, and its message. If it passes after testing the truth of a `Reason`, it is
+    evaluated again with every `Reason` true, and must pass again. The message defaults to the last one
+    tested.
     """
     _reading.is_tested = False
     is_satisfied, message = evaluate()

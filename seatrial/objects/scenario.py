@@ -53,7 +53,7 @@ from seatrial.support.text import Identifier, say
 F = TypeVar("F", bound=PropertyFunction)
 
 _OMITTED: Any = object()
-"""The argument of a decorator that is written with parentheses."""
+"""The default for the function that a decorator takes, which shows that it was written with parentheses."""
 
 
 class Scenario:
@@ -261,7 +261,7 @@ def _locating(make: Callable[..., System]) -> Iterator[None]:
 
 
 def _functions_of(source: Scenario) -> list[PropertyFunction]:
-    """Return the functions of a scenario's properties and triggers."""
+    """Return the property functions of a scenario, and their ``after=`` conditions."""
     pairs = ((definition.function, definition.after) for definition in source.definitions)
     return [function for pair in pairs for function in pair if function is not None]
 
@@ -307,7 +307,10 @@ def _parameter(given: Any, enables: Collection[str], wide: int) -> Parameter:
 
 
 def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mapping[str, Any]) -> CoreScenario:
-    """Compile a scenario for some parameter values, on which the bindings of its properties depend."""
+    """Return the engines' form of a scenario, with its properties bound to the processes for some `values`.
+
+    The values of the parameters matter because they decide which processes exist.
+    """
     require_tested_python("checking a Python model rewrites its bytecode")
     system, arguments = source.system(values), source.arguments(values)
     properties = [prop for definition in source.definitions for prop in definition.compile(system, arguments)]
@@ -364,9 +367,10 @@ class _Compiled(CoreScenario):
         return super().not_required(values).union(self.impossible_kinds, self.peerless_kinds, unexpected)
 
     def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
-        """Return the witnesses and action kinds whose absence does not make the verdict vacuous.
+        """Return the `sometimes` properties and action kinds that need not occur for the verdict "holds".
 
-        A lack of peers or handlers is no excuse if the model takes no step at all.
+        `values` has the parameters, and `taken` the number of steps of each kind. A kind that lacks a peer or
+        a handler is normally excused, but not if the model takes no step at all.
         """
         steps = (*self.action_kinds, "deliver") if self.action_kinds else taken
         if any(taken.get(kind) for kind in steps):
@@ -421,7 +425,7 @@ class _Compiled(CoreScenario):
         return _compile(self.source, self.parameters, values)
 
     def prepare_for(self, added: Sequence[object]) -> None:
-        """Register added properties, so that the next build includes them in its analysis.
+        """Register the properties added to a check, so that the next build of the system analyzes them.
 
         A property may observe the order of attributes, which must then be part of the state.
         """

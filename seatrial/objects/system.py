@@ -52,19 +52,26 @@ from seatrial.objects.state.values import At, Unset, get_fields, set_fields
 from seatrial.objects.threads.thread import DONE, link_threads
 
 Read = tuple[Any, Any]
-"""The key of a local state, such as the name of its process, and an attribute."""
+"""An attribute read by a property: the key of the process, such as its name, and the attribute's name."""
 
 _HOOKS = frozenset({"__getattribute__", "__setattr__", "__delattr__"})
 MAILBOX = ProcessId("in flight")
-"""See `seatrial.objects.steps.anonymous`. The name has a space, so that no process can have it."""
+"""The name of the pseudo-process that records anonymous messages. No process's name can have a space."""
 
 
 @frozen(cache_hash=True)
 class State:
-    """The frozen state of a process. A subclass adds the fields of the process.
+    """The immutable, hashable state of a process. A generated subclass adds a snapshot of each field.
 
-    Names that end in an underscore are seatrial's. `place_` is the name of the process. See
-    `seatrial.objects.steps.links` for `links_`, and `seatrial.objects.state.borrowed` for `borrowed_`.
+    Names that end in an underscore are seatrial's.
+
+    Attributes:
+        place_: The name of the process.
+        is_stopped_: Whether it has stopped permanently.
+        links_: The messages in flight that it has sent, if the system records them.
+        borrowed_: The numbers of the objects in its snapshots that also exist outside the state.
+        system_: Its system.
+        has_aliases_: Whether its fields refer to one mutable object more than once.
     """
 
     names_: ClassVar[tuple[str, ...]] = ()
@@ -103,9 +110,10 @@ def _state_class(name: str, fields: tuple[str, ...]) -> type[State]:
 
 @cache
 def _reordered_class(base: type[State]) -> Callable[..., State]:
-    """Return the class of the states in which a step has changed the order of the fields.
+    """Return a subclass of a state class that also stores the order of the process's ``__dict__``.
 
-    They set `has_aliases_`, so that nothing is memoized by single fields.
+    It is for the states in which a step has changed that order. They set `has_aliases_`, so that nothing is
+    memoized by single fields.
     """
     return attrs.make_class(
         base.__name__, ["field_order_"], (base,), frozen=True, cache_hash=True, slots=True
@@ -113,7 +121,7 @@ def _reordered_class(base: type[State]) -> Callable[..., State]:
 
 
 def value_of(state: Any, field: str) -> Any:
-    """Return the frozen value of a field for display, with aliases of other fields expanded."""
+    """Return the snapshot of one field of a state, without back-references to objects in other fields."""
     if not state.has_aliases_ or field not in state.names_:
         return getattr(state, field)
     return Freezer().freeze(getattr(state.system_.thaw([state])[state.place_], field))
@@ -206,7 +214,7 @@ class System:
             bool, switches.values()
         )
         self.records_messages = self.ordered
-        """Whether each state has its process's messages in flight; see `seatrial.objects.steps.links`."""
+        """Whether each process's state records the messages in flight that it has sent, in `links_`."""
 
         self.groups: dict[str, tuple[str, ...]] = {}
         self.participants: dict[str, Participant] = {}
@@ -230,9 +238,9 @@ class System:
         link_threads(self.participants.values(), Shared, self.survey)
         self.scope = SCOPE.get()
         self.wired_peers: dict[str, dict[str, list[str]]] = {name: {} for name in self.participants}
-        """The processes that each field was filled in with."""
+        """By process and field, the names of the processes that the field got because of its annotation."""
         self.wired = {name: self._fill_fields(name) for name in self.participants}
-        """Snapshots of the fields that were filled in and never change. States leave them out."""
+        """By process, the snapshots of those fields that no method changes. States leave them out."""
         self.shared_objects = {name: self._shared_by(name) for name in self.participants}
         """The shared objects that each process can reach."""
         self._aliased_fields = self._find_aliased_fields()
@@ -256,13 +264,13 @@ class System:
         self.arguments: list[object] = []
         """The values that actions get as arguments."""
         self.copiers: dict[bool, Any] = {}
-        """See `seatrial.objects.copying.copier.copiers_of`."""
+        """The cached results of `seatrial.objects.copying.copier.copiers_of`."""
         self.received = set[tuple[type, str]]()
         """The class and method of each handler that has run."""
 
     @property
     def mailbox(self) -> ProcessId | None:
-        """The pseudo-process that records the messages in flight in place of their senders, if one does."""
+        """The name of the pseudo-process that records anonymous messages, or None if there is none."""
         return MAILBOX if self.anonymous_messages and self.records_messages else None
 
     # Construction
@@ -296,7 +304,7 @@ class System:
             self.participants[name] = process
 
     def _owners(self) -> dict[str, list[str]]:
-        """Return the processes that each name of a process, list or class stands for."""
+        """Map each name of a process, list or class to the names of its processes, without shared objects."""
         owners: dict[str, list[str]] = {}
         for name, cls in self.classes.items():
             if not issubclass(cls, Shared):
@@ -307,9 +315,9 @@ class System:
         return owners | groups
 
     def _fill_fields(self, name: str) -> dict[str, Any]:
-        """Give every field of a process its default, or the processes that its annotation asks for.
+        """Give each unset field of a process its default, or else the processes that its annotation asks for.
 
-        Return the snapshots of the fields of the second kind that no method changes.
+        Return the snapshots of the fields that got processes, and that no method changes.
         """
         process = self.participants[name]
         values, usage, wired = vars(process), usage_of(type(process)), {}
@@ -413,11 +421,14 @@ class System:
     # Steps
 
     def roots(self) -> list[object]:
-        """Return everything from which the steps can get values, for a `Proof`."""
+        """Return the processes and the actions' arguments, from which the static check of purity starts."""
         return [*self.participants.values(), *self.arguments]
 
     def switches(self, name: str) -> tuple[Callable[[], None], Callable[[], None]]:
-        """Return a function that lets a process act, and one that turns it back into a reference."""
+        """Return two functions: one opens a process's fields for its step, and one makes them private.
+
+        After the second, calls of the process's methods send messages.
+        """
         process = self.participants[name]
 
         def activate() -> None:
@@ -428,7 +439,10 @@ class System:
         return activate, self._references[name].attach
 
     def load(self, process: Participant, state: State, processes: Mapping[str, Participant]) -> None:
-        """Thaw every field of a state into a process. `processes` are the objects that fields refer to."""
+        """Set every field of the object `process` to a new copy of its value in `state`.
+
+        `processes` has, by name, the objects to use where a field refers to a process.
+        """
         name, values = state.place_, {}
         SCOPE.set(self.scope)
         thawer = Thawer(processes.__getitem__)
@@ -449,9 +463,11 @@ class System:
         object.__setattr__(process, "is_stopped", state.is_stopped_)
 
     def freeze(self, process: Participant, before: State, others: dict[str, Freezer] | None = None) -> State:
-        """Return the state of a process that was loaded from `before`. Raises ModelError if it has none.
+        """Return the current state of a process whose fields were loaded from `before`.
 
-        `others` collects the freezers of one step, whose processes must not share a mutable object.
+        Raises ModelError if a field was added or deleted, or holds a value that cannot be part of a state.
+        After a step, `others` collects the `Freezer` of each participant, to check that they share no mutable
+        object.
         """
         name, values = before.place_, get_fields(process)
         if self.optional[name]:
@@ -507,7 +523,10 @@ class System:
                 )
 
     def _holder(self, name: str, objects: set[int]) -> str:
-        """Name the field or variable through which an acting process reaches one of some objects, by id."""
+        """Return ``"process.field"`` for the field that contains an object with one of these ids, for errors.
+
+        If no visible field does, return only the name of the process.
+        """
         for field, value in get_fields(self.participants[name]).items():
             freezer = Freezer()
             freezer.freeze(value)
@@ -528,20 +547,23 @@ class System:
         return ModelError(f"{name} deletes {deleted}; assign None instead")
 
     def has_plain_fields(self, name: str) -> bool:
-        """Return whether the fields of a process are plain items of its instance dictionary."""
+        """Return whether a process's fields are plain ``__dict__`` items, with no descriptors or hooks."""
         cls, fields = self.classes[name], (*self.start[name].names_, *self.wired[name])
         return not any(hasattr(type(class_attribute(cls, field)), "__set__") for field in fields) and all(
             _HOOKS.isdisjoint(vars(base)) for base in user_bases(cls)
         )
 
     def sends_key(self, sends: Sequence[Message]) -> Hashable:
-        """Return a value that is equal if the messages of two steps have the same effect."""
+        """Return a key for comparing the messages that two steps send, ignoring any irrelevant order."""
         if self.ordered:
             return tuple(sorted(sends, key=attrgetter("destination")))
         return frozenset(Counter(sends).items())
 
     def is_watched(self, name: str, field: str) -> bool:
-        """Return whether a change to a field has to go through `freeze` and `check_private`."""
+        """Return whether a field is assumed never to change, so that a change to it needs extra checks.
+
+        Those checks are in `freeze` and `check_private`.
+        """
         return (
             field in self.wired[name]
             or field in self._aliased_fields[name]
@@ -553,7 +575,7 @@ class System:
         return sum(len(reference.read) for reference in self._references.values())
 
     def check_private(self, before: State, after: State) -> None:
-        """Raise ModelError if a step changed something that another process can see."""
+        """Raise ModelError if a step changed a field that another process has read or has an alias of."""
         name = before.place_
         for field, other in self._aliased_fields[name].items():
             if value_of(before, field) != value_of(after, field):
@@ -576,14 +598,14 @@ class System:
         reads: list[Read] | None = None,
         keys: Mapping[str, Hashable] | None = None,
     ) -> dict[str, Any]:
-        """Return new processes with the given states, by name, for reading.
+        """Build a new process object from each state, for a property to read, and return them by name.
 
         Args:
             states: At most one state per process.
-            linked: Whether fields that refer to these processes hold the new objects, not references.
-            reads: A list to which each attribute access is appended.
-            keys: What stands for each process in `reads`. By default, its name.
-
+            linked: Whether a field that refers to one of these processes holds its new object. Otherwise it
+                holds a reference whose fields are private.
+            reads: A list to which (key, attribute) is appended for each attribute that is read.
+            keys: The key of each process in `reads`. By default, it is the name.
         """
         by_name: dict[str, State] = {state.place_: state for state in states}
         views = {
@@ -603,13 +625,16 @@ _bind_reader, _bind_writer = vars(object)["__getattribute__"].__get__, vars(obje
 
 @per_check
 def thread_labels(cls: type) -> frozenset[str]:
-    """Return the ``yield`` labels of the thread of a class and of its bases."""
+    """Return every value that ``at`` can have in a class's thread: its ``yield`` labels, and "done".
+
+    The set is empty if neither the class nor a base has a thread.
+    """
     threads = [value for base in cls.__mro__ for value in vars(base).values() if hasattr(value, "stops")]
     return frozenset(position for thread in threads for position in (*thread.stops, DONE))
 
 
 def as_position(cls: type, at: Any) -> Any:
-    """Return a thread's label as an `At`, which refuses comparison with an unknown label.
+    """Wrap the value of a process's ``at`` field in an `At`, which raises if compared with an unknown label.
 
     The value is returned unchanged if the class has no thread.
     """
@@ -626,7 +651,10 @@ def _position(cls: type, at: str) -> str:
 
 
 def _view(cls: type, name: str, reads: list[Read] | None, key: Hashable) -> Participant:
-    """Return an instance of a process class without fields, which appends each attribute read to `reads`."""
+    """Return an instance of a process class for a property to read. The caller loads its fields.
+
+    Each attribute that is read is appended to `reads`, as (key, attribute).
+    """
     view: Participant = object.__new__(cls)
     target = weakref.ref(view)  # a cycle would leave every view to the garbage collector
 

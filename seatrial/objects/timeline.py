@@ -9,7 +9,10 @@ from seatrial.objects.system import State
 
 
 def timelines(run: Sequence[tuple[Any, ...]]) -> list[str]:
-    """Return the lines that show each history of a run, which has the local states after each step."""
+    """Return lines of text that draw the operations of each `History` in a run as a timeline.
+
+    `run` has the local states of all processes after each step.
+    """
     by_name: dict[str, list[tuple[int, State]]] = {}
     for step, local_states in enumerate(run):
         for state in local_states:

@@ -1,4 +1,4 @@
-"""Find the action kinds that a model cannot be expected to take, so that their absence is not vacuous.
+"""Find the action kinds that a model cannot be expected to take, so that their absence is no cause for alarm.
 
 Any public method can handle a message, so only the code that mentions it tells a handler from a helper. These
 estimates decide between "holds" and "vacuous"; they never change what is explored.
@@ -25,7 +25,10 @@ _CONTAINER_METHODS = {name for cls in (list, dict, set, deque) for name in dir(c
 
 
 def kinds_without_arguments(system: System) -> list[str]:
-    """Return the action kinds that no process can take, such as those that need a peer where it has none."""
+    """Return the names of the actions that can never run, because a parameter has no possible value.
+
+    An example is a parameter that is annotated with a process class of which there is no other instance.
+    """
     names = kind_names(system)
     possible = {
         names[cls, method]
@@ -37,7 +40,7 @@ def kinds_without_arguments(system: System) -> list[str]:
 
 
 def kinds_without_peers(system: System) -> set[str]:
-    """Return the action kinds that, in every process, use a field for which `System` found no process."""
+    """Return the names of the actions that, in every process, read a peer field that `System` left empty."""
     names, kinds = kind_names(system), defaultdict[str, list[bool]](list)
     for name, cls in system.classes.items():
         empty = {field for field, peers in system.wired_peers[name].items() if not peers}
@@ -49,7 +52,10 @@ def kinds_without_peers(system: System) -> set[str]:
 
 
 def expects_messages(system: System, observers: Iterable[Callable[..., object]]) -> bool:
-    """Return whether some method looks like a message handler. `observers` are the properties."""
+    """Guess whether a model is meant to send messages: whether a method looks like a message handler.
+
+    `observers` are the scenario function and the properties. A method that only they call is not a handler.
+    """
     classes = set(system.classes.values())
     methods = {function for cls in classes for _, function in functions_of(cls)}
     impossible = kinds_without_arguments(system)
@@ -90,7 +96,7 @@ def _names_in(functions: Iterable[FunctionType]) -> set[str]:
 
 
 def _results(method: Callable[..., object]) -> set[str]:
-    """Return how a method computes its results other than None, as `Instruction.family` names."""
+    """Return the opcode families, such as "call" or "load", that compute a method's non-None results."""
     function = unwrap(method)
     results = results_of(function.__code__) if isinstance(function, FunctionType) else []
     return {op.family for op in results if op.kind is not Op.CONSTANT or op.value is not None}

@@ -1,1 +1,1 @@
-"""What `System` works out once: the peers in `wiring`, the fault `budgets`, and what a `crash` resets."""
+"""What `System` computes once: the fields that refer to peers, the fault budgets, and what a crash resets."""

@@ -25,9 +25,9 @@ class Surroundings(Environment):
 
 @frozen(cache_hash=True)
 class SurroundingsWithGroups(Surroundings):
-    """The fault counters of a system that has budgets for groups of processes.
+    """The fault counters of a system that limits crashes or stops per process, list or class.
 
-    `spent` is sorted, and has the name of a group's budget once for each fault that was counted against it.
+    `spent` is sorted, and has the name of such a limit once for each fault that was counted against it.
     """
 
     spent: tuple[str, ...] = ()
@@ -35,7 +35,7 @@ class SurroundingsWithGroups(Surroundings):
 
 @frozen(cache_hash=True)
 class SpendGroups(Spend):
-    """The event that counts a fault against the budgets of the named groups."""
+    """The event that counts a crash or a stop against the limits of some processes, lists or classes."""
 
     names: tuple[str, ...]
 
@@ -60,10 +60,10 @@ def check_budget(fault: str, budget: object) -> None:
 
 
 class Budgets:
-    """The fault budgets of a system.
+    """The limits on how often each fault may occur in a run, and the counting of faults against them.
 
     Args:
-        given: The budget of each fault, as passed to `System`.
+        given: The limit on each fault, as passed to `System`.
         owners: The processes that each name of a process, list or class stands for.
 
     Attributes:
@@ -98,7 +98,7 @@ class Budgets:
         return min((group.limit for group in self._groups_of(fault, process)), default=0) > 0
 
     def spend(self, fault: str, process: str = "") -> Spend:
-        """Return the event that counts a fault."""
+        """Return the event that adds one to the counters of a fault, including those for `process`."""
         if fault not in self._groups:
             return Spend(fault)
         groups = self._groups_of(fault, process)
@@ -109,11 +109,14 @@ class Budgets:
         return tuple(group.name for fault in self._groups for group in self._groups_of(fault, process))
 
     def initial(self) -> Surroundings:
-        """Return the initial state of the environment."""
+        """Return the initial state of the pseudo-process that counts faults."""
         return SurroundingsWithGroups() if self._groups else Surroundings()
 
     def react(self, environment: Any, event: Event) -> Outcome | None:
-        """Apply an event to the environment. Faults without a limit are not counted, to keep it finite."""
+        """Return the outcome of an event at the pseudo-process that counts faults, or None if it is disabled.
+
+        Faults without a limit are not counted, so that the number of states stays finite.
+        """
         if isinstance(event, SpendGroups):
             return Outcome(evolve(environment, spent=tuple(sorted(environment.spent + event.names))))
         outcome = faults.react(environment, event)
@@ -122,7 +125,7 @@ class Budgets:
         return Outcome(evolve(outcome.local, **self._uncounted))
 
     def bounds(self) -> Iterator[Bound]:
-        """Yield the bounds that enforce the budgets."""
+        """Yield the search bounds that prune the states in which a fault has occurred too often."""
         for fault, total in self.totals.items():
             if fault in self._groups:
                 yield from (_bound(group) for group in self._groups[fault] if 0 < group.limit < inf)

@@ -157,7 +157,11 @@ class Reset:
         self._has_aliases = freezer.has_aliases
 
     def apply(self, process: Participant, thawer: Thawer) -> None:
-        """Reset a process. References into `Durable` fields lead to the surviving objects."""
+        """Reset the fields of a process that are not `Durable`.
+
+        If an initial value referred to an object in a `Durable` field, the new value refers to the surviving
+        one.
+        """
         values = vars(process)
         kept = {name: value for name, value in values.items() if name in self._names}
         if self._has_aliases:

@@ -1,7 +1,9 @@
-"""Copy and recognize states without thawing and freezing them.
+"""Copy and compare the states of processes quickly, by interning their values.
 
-`cells` gives each distinct value one object, which can build a copy. `copier` keeps a state as a list of
-cells, one for each field, and turns changed cells back into a state. A state with aliases has no cells.
-`footprint` loads the fields that a step uses, `tracking` single leaves of a field, and `_sets` the members of
-a large set.
+`interning` keeps one canonical object for each distinct value, which can build a copy of it. `copier` holds a
+state as one such object per field, and builds the next state from the changed ones. A state in which two
+references lead to one mutable object cannot be interned.
+
+The other modules record what a step reads, so that it can be memoized: `footprint` by fields, `tracking` by
+the items of containers, and `_sets` by the members of a large set.
 """

@@ -1,8 +1,8 @@
-"""Record which members of a large set a run depends on, for the leaf search.
+"""Record which members of a large set a step or a property depends on, so that it can be memoized by them.
 
 Each possible member has a bit, so a set is an integer, and a read is a mask. The model gets a `Proxy` of the
-real set. Testing, adding or removing a member reads its bit. A simple loop, here called a *scan*, reads all
-bits except those of the members that it has skipped. Any other use reads all bits.
+real set. Testing, adding or removing a member reads its bit. A loop whose iterations are independent, here
+called a *scan*, reads all bits except those of the members that it has skipped. Any other use reads all bits.
 """
 
 import sys
@@ -20,7 +20,13 @@ ALL_BITS = -1
 
 
 class SetRead(NamedTuple):
-    """A read of the bits in `mask`. `scan` counts the run's scans of this set from 1, and is otherwise 0."""
+    """A record that a run depends on some members of a set, which is stored as a bit mask.
+
+    Attributes:
+        column: The first column of that set in a state's row.
+        mask: The bits of the members whose presence matters.
+        scan: For a read by a loop, its number among the run's loops over this set, from 1. Otherwise 0.
+    """
 
     column: int
     mask: int
@@ -42,9 +48,10 @@ class Bits(dict[int, int]):
 
 
 class TrackedSet:
-    """A large set in a field during one run, which records the members that the run depends on.
+    """A copy of a set-valued field for one run of model code, which records the members that it depends on.
 
-    It has the interface of `seatrial.objects.copying.tracking.Node`.
+    The model gets the proxy `value`, and each read is passed to `record`. The class has the interface of
+    `seatrial.objects.copying.tracking.Node`.
     """
 
     def __init__(
@@ -61,9 +68,10 @@ class TrackedSet:
         self.value = self.proxy(self.real)
 
     def proxy(self, real: Any) -> Proxy:
-        """Return a tracking proxy for the field's set, or for a set that was derived from it.
+        """Return a proxy for the set `real`, which records its reads as reads of this field.
 
-        A derived set must differ from the field only in members whose reads are recorded.
+        `real` is the field's set or one derived from it, as by ``|``. It must differ from the field only in
+        members that are already recorded as read.
         """
         cls = _SetProxy if isinstance(real, set) else _FrozenSetProxy
         return cls(_Version(self, real))
@@ -87,7 +95,7 @@ class TrackedSet:
             self._record(SetRead(self.bits.column, mask, scan))
 
     def change_to(self, value: Any) -> list[Handle]:
-        """Return a list with the cell of the field's new value, or an empty list if it is unchanged.
+        """Return a list with the handle of the field's value after the run, or an empty list if it is equal.
 
         The new set differs from the old one only in members that are recorded as read.
         """
@@ -99,7 +107,10 @@ class TrackedSet:
 
 
 class _Version:
-    """The target of a proxy: the field's set, or one that an operator has derived from it."""
+    """The object behind a set's proxy: the `real` set, and the `field` that records its reads.
+
+    `real` is that field's own set, or one that an operator such as ``|`` has derived from it.
+    """
 
     def __init__(self, field: TrackedSet, real: Any) -> None:
         self.field = field
@@ -111,11 +122,11 @@ class _Version:
 
     @property
     def items(self) -> Any:
-        """The set for `seatrial.objects.runtime.sets.members`."""
+        """The real set. Getting it records a read of all members."""
         return self.open()
 
     def refuse(self) -> Any:
-        """Mark the run to be repeated without this proxy, and return the real set.
+        """Mark the current run to be discarded and repeated without proxies, and return the real set.
 
         This is for operations in which C code would treat the real set differently from a proxy.
         """
@@ -125,7 +136,7 @@ class _Version:
 
 
 class _Scan:
-    """Records which members have no effect on one loop over a large set.
+    """Observes one loop over a tracked set, and records a read of all members but those without effect.
 
     It implements `seatrial.objects.runtime.attempt.Scan`.
     """
@@ -180,7 +191,9 @@ class _FrozenSetMethods(Proxy):
         return iterator
 
     def __ror__(self, _other: object) -> Any:
-        """Give up tracking for an operator whose right operand is the proxy.
+        """Handle ``other
+
+        proxy`` and the like by marking the run to be repeated without proxies.
 
         Python calls this for ``other |= self`` too, and would then leave `other` unchanged.
         """
@@ -194,7 +207,10 @@ class _SetMethods(_FrozenSetMethods):
 
 
 def _with_members(name: str, *, takes_one: bool = False) -> Callable[..., Any]:
-    """Return a proxy's version of a set method such as ``add``, which reads only the members passed."""
+    """Return a proxy's version of a set method such as ``add``, which records only its operands as read.
+
+    With `takes_one`, the argument is a member. Otherwise each argument is a collection of members.
+    """
 
     def method(proxy: Proxy, /, *args: Any) -> Any:
         target = target_of(proxy)

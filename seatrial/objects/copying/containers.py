@@ -1,7 +1,7 @@
-"""The proxies of lists, dicts and instances, which read their items one by one.
+"""Proxies for lists, dicts and instances, which load their items one by one so that reads can be recorded.
 
-The target of each has `items`, a real container with the right keys, and the methods of
-`seatrial.objects.copying.tracking.Node`. Any method that is not written here gets all items.
+Each proxy wraps a *target*, which has `items`, a real container with the right keys, and the methods of
+`seatrial.objects.copying.tracking.Node`. A method that is not defined here loads all items.
 """
 
 from collections.abc import Collection, Iterator
@@ -15,7 +15,7 @@ from seatrial.objects.state.scope import per_check
 
 
 class _Unread:
-    """The target of the placeholder for an unread item. Using it raises TypeError.
+    """The object behind `UNREAD`, the placeholder for an item that is not loaded. Using it raises TypeError.
 
     A copy or a snapshot can reach a placeholder through a view of its dict's keys.
     """
@@ -29,7 +29,7 @@ _ABSENT = object()
 
 
 def allocate(cls: type, subscripts: Collection[Any]) -> tuple[Any, Any]:
-    """Return a new container of a class with a placeholder at each key, and the storage of its items.
+    """Return a new container of a class with the placeholder `UNREAD` at each key, and its item storage.
 
     The storage is the container itself, or the ``__dict__`` of an instance. A tuple is represented by a list.
     """
@@ -140,7 +140,7 @@ class _DictMethods(Proxy):
 
 
 class _UnorderedMethods(_DictMethods):
-    """The proxy of an `UnorderedDict`. Iterating over it is a choice point, as for the real dict."""
+    """The proxy of an `UnorderedDict`. As for the real dict, the checker chooses the iteration order."""
 
     __slots__ = ()
     __iter__ = UnorderedDict.__iter__
@@ -149,7 +149,7 @@ class _UnorderedMethods(_DictMethods):
 
 
 class _View:
-    """The values or the items of a dict."""
+    """The object behind the proxy of ``dict.items()`` (with `has_keys`) or of ``dict.values()``."""
 
     def __init__(self, node: Any, *, has_keys: bool) -> None:
         self.node = node
@@ -174,7 +174,7 @@ class _ViewMethods(Proxy):
 
 
 class _InstanceMethods(Proxy):
-    """The proxy of an instance, which reads attributes one by one. Calling a method reads them all."""
+    """The proxy of an instance, which loads attributes one by one. Calling a method loads them all."""
 
     __slots__ = ()
 

@@ -1,4 +1,4 @@
-"""Copy the fields of a state into its process, and find the state that a step leaves, with cells."""
+"""Copy the fields of a state into its process before a step, and build the next state afterwards."""
 
 from collections.abc import Sequence
 from typing import Any
@@ -9,20 +9,20 @@ from seatrial.objects.state.values import Unset, get_fields
 from seatrial.objects.system import State, System, is_stopped
 
 MAX_INTERNED_STATES = 1 << 18
-"""How many states of one process keep their `InternedState`. Finding one again takes a lookup for each field."""
+"""The size of each process's cache of `InternedState`. A miss costs a lookup for each field."""
 
 Selection = dict[str, int]
 """The index of each of some fields, by name."""
 
 Changes = list[tuple[int, Any]]
-"""The index of each field that a step changed, with its new part or an `Edit`."""
+"""The index of each field that a step changed, with the handle of its new value or an `Edit`."""
 
 InternedState = tuple[State, tuple[Handle, ...], State]
-"""A state, the part for each of its fields, and the one object that stands for all equal states."""
+"""A state, the handle of each of its fields, and the canonical object among all equal states."""
 
 
 class Copier:
-    """Loads the fields of one process from cells before a step, and builds its next state afterwards."""
+    """Loads one process's fields from interned values before a step, and builds its next state afterwards."""
 
     def __init__(self, system: System, name: str, interner: Interner) -> None:
         self.process = system.participants[name]
@@ -34,19 +34,20 @@ class Copier:
         self.optional = system.optional[name]
         self._watched = {field for field in self.everything if system.is_watched(name, field)}
         self.interned_states: dict[int, InternedState] = {}
-        """By the id of the state."""
+        """The cached results of `interned_state`, by the id of the state."""
         self._successors: dict[tuple[Any, ...], State] = {}
         self._states: dict[State, State] = {}
 
     def forget(self) -> None:
-        """Drop everything that refers to cells."""
+        """Clear all caches, which are invalid once the intern table has been emptied."""
         for table in (self.interned_states, self._successors, self._states):
             table.clear()
 
     def interned_state(self, state: State) -> InternedState:
-        """Return a state's `InternedState`, which has a part for each field.
+        """Intern the fields of a state. Return the state, their handles and the canonical equal state.
 
-        Raises NotInternableError if the state has aliases or borrowed objects, or if the process has stopped.
+        Raises NotInternableError if the process has stopped, or if the state refers to a mutable object twice
+        or to one that also exists outside it.
         """
         if interned_state := self.interned_states.get(id(state)):
             return interned_state
@@ -62,20 +63,23 @@ class Copier:
         return interned_state
 
     def can_track(self, field: str) -> bool:
-        """Return whether a field may be loaded item by item. That gains nothing if it never changes."""
+        """Return whether a field may be loaded as a proxy that records the reads of single items.
+
+        That is false for a field that is expected never to change.
+        """
         return self.everything[field] < self._size and field not in self._watched
 
     def check_dictionary(self, values: dict[str, Any]) -> None:
-        """Raise NotInternableError if a step has reordered the ``__dict__`` of the process observably.
+        """Raise NotInternableError if a step has reordered the process's ``__dict__`` and the model can tell.
 
-        This also makes `Interner.end` raise that error if the step has stored the dictionary in a field.
+        `values` is that dict. `Interner.end` will also raise if the step has stored it in a field.
         """
         self.interner.reserve(values)
         if self._system.is_reordered(self._name, values):
             raise NotInternableError
 
     def fill(self, values: dict[str, Any], handles: Sequence[Handle], selection: Selection) -> None:
-        """Put a copy of each selected field into the dict `values`, given the parts of all fields."""
+        """Put a copy of each field in `selection` into the dict `values`, given the handles of all fields."""
         for name, index in selection.items():
             handle = handles[index]
             values[name] = (
@@ -90,10 +94,11 @@ class Copier:
                 del values[name]
 
     def changes(self, handles: Sequence[Handle], selection: Selection, others: int) -> Changes:
-        """Return the index and the new part of each selected field that a step has changed.
+        """Compare the process's fields in `selection` with their `handles` from before a step.
 
-        `others` is the number of further fields that the process should have loaded. Raises NotInternableError or
-        KeyError if the step needs the slow path, for example because it has added or deleted a field.
+        Return the index and the new handle of each that differs. `others` is the number of fields that are
+        loaded but not in `selection`. Raises NotInternableError or KeyError if the step did something
+        unusual, such as adding or deleting a field.
         """
         values, recognize, changes = get_fields(self.process), self.interner.recognize, []
         if self.optional:
@@ -110,9 +115,9 @@ class Copier:
         return changes
 
     def successor(self, interned_state: InternedState, changes: Changes) -> State:
-        """Return the state that results from applying changes to the state of an image.
+        """Return the state that results from applying changes of fields to a state.
 
-        If nothing differs, the result is that state itself.
+        If nothing differs, the result is the original state object.
         """
         before, old_handles, canonical = interned_state
         handles = [*old_handles, before.links_]
@@ -122,7 +127,7 @@ class Copier:
         if state is None:
             snapshots = self.interner.snapshots_of(handles[: self._size])
             new = type(before)(before.place_, False, before.links_, (), self._system, False, *snapshots)  # noqa: FBT003  # a record
-            # Instances have different cells if their attributes were created in a different order.
+            # Instances have different handles if their attributes were created in a different order.
             state = self._successors[key] = self._states.setdefault(new, new)
             if state is new:
                 self._remember((new, key[:-1], new))
@@ -130,16 +135,19 @@ class Copier:
 
 
 class Copiers:
-    """The cells of a system, and a `Copier` for each process. See `Interner` for `shares`."""
+    """The intern table of a system, and a `Copier` for each of its processes.
+
+    `shares` says whether copies may share immutable values.
+    """
 
     def __init__(self, system: System, *, shares: bool) -> None:
         self.interner = Interner(system.scope, shares=shares)
         self.of = {name: Copier(system, name, self.interner) for name in system.participants}
         self.generation = 0
-        """How often the cells were forgotten."""
+        """How often the intern table has been emptied. Handles from an earlier generation are invalid."""
 
     def trim(self) -> None:
-        """Forget all cells and images if there are too many. Call this only between calls of the model."""
+        """Empty the intern table and the caches if the table is full. Do not call this during a step."""
         if self.interner.trim():
             self.generation += 1
             for copier in self.of.values():
@@ -147,7 +155,10 @@ class Copiers:
 
 
 def copiers_of(system: System, *, shares: bool) -> Copiers:
-    """Return the copiers of a system, which its steps and properties have in common."""
+    """Return the `Copiers` of a system, and create them on first use. Steps and properties use the same.
+
+    `shares` says whether copies may share immutable values.
+    """
     if shares not in system.copiers:
         system.copiers[shares] = Copiers(system, shares=shares)
     return system.copiers[shares]  # type: ignore[no-any-return]

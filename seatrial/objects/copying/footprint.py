@@ -1,4 +1,4 @@
-"""Load the fields and leaves that a step uses, and memoize the step by their values.
+"""Load only the fields and items that a step uses, and memoize the step by their values.
 
 A step is deterministic, so it does the same in every state that agrees on the values that it read. `Fields`
 records those reads by loading each field on first use. `StepMemo` stores the runs in a decision tree.
@@ -22,30 +22,32 @@ from seatrial.objects.system import set_stopped
 
 MAX_REFUSALS = 4
 MAX_STREAK = 200
-"""An event is no longer tracked after so many refusals, or so many runs in a row that read every leaf."""
+"""Tracking single items is given up for an event after so many consecutive runs that read every item.
+
+It is also given up after `MAX_REFUSALS` runs that failed because of a proxy.
+"""
 
 _NO_SETS: Mapping[int, Bits] = {}
 
 Handles = Sequence[Handle]
 
 _Gap = tuple[dict[Hashable, Any], Hashable, int]
-"""Where a path ends: the children of a node, the value that they lack, and the length of the path."""
+"""A missing branch of the tree: the children of a node, the key that they lack, and the node's depth."""
 
 
 class Fields(dict[str, Any]):
     """The ``__dict__`` of a process during its step, which loads each field on first use.
 
-    Its ``__getitem__`` serves as the attribute reader of the process, so a loaded field is read in C.
-
-    The model never sees it: a step that uses all fields, as with ``vars``, gets a plain dict instead.
+    Its ``__getitem__`` serves as the attribute reader of the process, so a loaded field is read in C. The
+    model never sees it: a step that uses all fields, as with ``vars``, gets a plain dict instead.
 
     Attributes:
         installed: The instance dictionary of this run: this object, or that plain dict.
-        offset: The index of its first part among those of all processes of the step.
+        offset: The index of its first field among the fields of all processes of the step.
         selection: The fields that are loaded whole.
-        tracks: Whether to load other fields leaf by leaf.
-        nodes: The fields that this run has loaded so.
-        large_sets: The sets to load member by member, by their index among all parts.
+        tracks: Whether to load the other fields as proxies, which record the reads of single items.
+        nodes: The fields that this run has loaded as proxies.
+        large_sets: The sets whose reads are recorded by member, by their index among all fields of the step.
     """
 
     __slots__ = (
@@ -74,9 +76,9 @@ class Fields(dict[str, Any]):
         self.nodes: dict[str, Node | TrackedSet] = {}
 
     def install(self, handles: Handles) -> bool:
-        """Prepare the process for a run, with copies of the selected fields.
+        """Set up the process's ``__dict__`` for a run, given the handle of each field's value.
 
-        Return whether other fields remain to be loaded on first use.
+        Only the fields in `selection` are copied now. Return whether others remain to be loaded on first use.
         """
         copier = self.copier
         is_partial = len(self.selection) < len(copier.everything)
@@ -100,7 +102,7 @@ class Fields(dict[str, Any]):
         return self.read_all(name)
 
     def _install_plain_dict(self) -> None:
-        """Load all fields, and move them to a dict in the order in which Python would have them."""
+        """Load all fields, and replace the process's ``__dict__`` with a plain dict in their usual order."""
         self.select(*self.copier.everything)
         self.installed = {name: self.pop(name) for name in self.copier.everything if name in self}
         self.installed.update(self)  # attributes that are not fields
@@ -138,9 +140,9 @@ class Fields(dict[str, Any]):
                     self.copier.fill(self, self.handles, {name: index})
 
     def changes(self) -> Changes:
-        """Return the index and the new part or `Edit` of each field that the run has changed.
+        """Return the index of each field that the run has changed, with its new handle or an `Edit`.
 
-        Raises NotInternableError or KeyError if the step needs the slow path.
+        Raises NotInternableError or KeyError if the step did something unusual, such as adding a field.
         """
         if self.installed is not self:
             self.copier.check_dictionary(self.installed)
@@ -155,10 +157,11 @@ class Fields(dict[str, Any]):
 
 
 class StepMemo:
-    """The runs of the step for one event, in a decision tree over the values that they used.
+    """Memoizes the step for one event, in a decision tree that branches on the values that it has read.
 
-    A node is a list of a `Read` and its children by value. The path to a run has all reads of that run, in
-    any order that puts an outline before its items. So the run is valid for every state that reaches it.
+    An inner node is a list of a `Read` and its children by value, and a leaf is the result of a run. The path
+    to a leaf has all reads of that run, with a container's shape before its items. So the result is valid for
+    every state that reaches it.
     """
 
     def __init__(self, fields: Sequence[Fields], is_lazy: Sequence[bool], *, can_track: bool) -> None:
@@ -167,13 +170,16 @@ class StepMemo:
         self._roots: dict[Hashable, Any] = {}
         self._reads: Reads = {}
         self.refusals = 0 if can_track else MAX_REFUSALS
-        """The runs that failed only when tracked, since a function such as ``heappush`` refuses a proxy."""
+        """How many runs failed only with proxies, which a C function such as ``heappush`` rejects."""
         self.unstored_refusals = self.refusals
-        """The runs that failed after `begin_unstored`."""
+        """How many runs that were prepared by `begin_unstored` have failed."""
         self._streak = 0
 
     def get(self, handles: Handles, choices: Hashable) -> Any:
-        """Return the stored run with these choices that applies to a state's parts, or None."""
+        """Return the memoized result for a state and the results of `choose`, or None on a miss.
+
+        The state is given as the handle of each field.
+        """
         node = self._roots.get(choices)
         while type(node) is list:
             read, children = node
@@ -181,7 +187,7 @@ class StepMemo:
         return node
 
     def reads_of(self, handles: Handles, choices: Hashable) -> list[Read]:
-        """Return the reads on the path to the run that `get` returns for the same arguments."""
+        """Return the fields and items that the memoized result of ``get(handles, choices)`` depends on."""
         reads = []
         node = self._roots[choices]
         while type(node) is list:
@@ -191,7 +197,10 @@ class StepMemo:
         return reads
 
     def _value(self, handles: Handles, read: Read) -> Any:
-        """Return what a read finds in a state: a part, or the outline of a container."""
+        """Look up the field or item that `read` names in a state, which is given as a handle per field.
+
+        Return its handle or, for a container that is read item by item, its `ContainerShape`.
+        """
         index, path = read
         handle = handles[index]
         if path is None:
@@ -208,16 +217,16 @@ class StepMemo:
         return self.refusals < MAX_REFUSALS and self._streak < MAX_STREAK
 
     def trim(self) -> None:
-        """Forget all runs at the moment when tracking items is given up, because their paths are long."""
+        """Clear the tree once, when recording single items is given up, because those paths are long."""
         if self._streak == MAX_STREAK:
             self._streak += 1
             self._roots.clear()
 
     def begin(self, handles: Handles, choices: Hashable, *, tracks: bool) -> _Gap:
-        """Prepare the fields for a run that is not stored yet, and return its place in the tree for `add`.
+        """Prepare to record the reads of a run after a miss, and return the place in the tree for `add`.
 
-        The reads on the path to that place count as reads of the run. With `tracks`, containers are loaded
-        item by item.
+        The reads on the path to that place count as reads of the run. With `tracks`, the items of containers
+        are recorded one by one, and otherwise whole fields.
         """
         reads = self._reads = {}
         children = self._roots
@@ -241,14 +250,18 @@ class StepMemo:
         return gap
 
     def begin_unstored(self, handles: Handles, large_sets: Mapping[int, Bits]) -> Iterable[Read | SetRead]:
-        """Prepare the fields for a run that the caller stores. Return the collection of its future reads."""
+        """Prepare to record the reads of a run that will not be memoized here.
+
+        Return a collection that is filled with those reads during the run. The reads of `large_sets`, which
+        are given by field index, are recorded by member.
+        """
         self.begin(handles, None, tracks=True)
         for fields, _ in self._members:
             fields.large_sets = large_sets
         return self._reads
 
     def add(self, handles: Handles, gap: _Gap, run: tuple[Any, ...]) -> int:
-        """Store a run at the place that `begin` returned, below a node for each new read.
+        """Store the result of a run at the place that `begin` returned, below a node for each new read.
 
         Return the number of entries that were added to the tree.
         """

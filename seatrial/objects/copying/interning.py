@@ -1,12 +1,13 @@
-"""Copy and recognize everyday values without a snapshot.
+"""Intern the values in a state, so that comparing and copying them needs no snapshot.
 
 A `Freezer` handles any value, and is slow. Most states consist of numbers, strings, containers and simple
-instances, and a step leaves most of their parts as they were. So each distinct value of that kind gets one
-`InternedValue`, which is found by the cells of its parts, and which has a function that builds a copy. Values with the
-same cell have the same snapshot, so that is taken only once.
+instances, and a step leaves most of them as they were. So each distinct value of that kind gets one
+`InternedValue`, which is looked up by the handles of its items, and which has a function that builds a copy.
+Values that are interned as the same object have the same snapshot, so that is taken only once.
 
-Any other object gets a cell by its snapshot, and is thawed for each copy. Cells do not record aliases, so a
-state that has any raises `NotInternableError`, and the caller uses a `Freezer` for all of it.
+Any other object is interned by its snapshot, and is rebuilt from that for each copy. Interning does not
+record aliases, so a state that has any raises `NotInternableError`, and the caller uses a `Freezer` for all
+of it.
 """
 
 from collections import Counter, defaultdict, deque
@@ -32,20 +33,23 @@ from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.values import Dict, Tuple, Unordered
 
 MAX_INTERNED = 1 << 19
-"""The number of cells, of about 500 bytes each, at which all are forgotten."""
+"""The number of interned values, of about 500 bytes each, at which all are forgotten."""
 
 Build = Callable[[], Any]
 
 Handle = Any
-"""A `InternedValue`, or a value whose type is in `PLAIN`."""
+"""The hashable identifier of a value: its `InternedValue` or, for an int, a string or None, the value.
+
+Two values have equal handles only if they have the same types and contents.
+"""
 
 
 class NotInternableError(Exception):
-    """A value needs a snapshot."""
+    """A value cannot be interned, for example because it has an alias. The caller must use a snapshot."""
 
 
 class InternedValue:
-    """The one object that stands for all equal values of the same types. It can build copies of them.
+    """The one canonical object for all values with the same types and contents. It can build copies of them.
 
     `build` returns a new copy. If it is None, the value is immutable, and `value` serves as every copy.
     """
@@ -55,12 +59,12 @@ class InternedValue:
     def __init__(self, build: Build | None, value: Any = None) -> None:
         self.build, self.value = build, value
         self.key: tuple[Any, ...] = (None,)
-        """The function that created the cell, and its arguments."""
+        """Its key in the `Interner`: the function that created it, followed by that function's arguments."""
         self.snapshot: Any = None
         self.shape: Any = None
-        """Once `Interner.is_container` was called: the `ContainerShape` of a container, or else the cell itself."""
+        """Set by `Interner.is_container`: the `ContainerShape` of a container, or else this object."""
         self.items: Mapping[Handle, Handle] = _NO_ITEMS
-        """The part for each key of that outline."""
+        """For a container, the handle of each item, by the handle of its key."""
 
 
 _NO_ITEMS: Mapping[Handle, Handle] = {}
@@ -71,9 +75,9 @@ class ContainerShape:
     """The shape of a list, tuple, dict or instance: its class and keys, without its items.
 
     Attributes:
-        make: The function in the `InternedValue.key` of such a container.
-        cls: Its class.
-        keys: The parts of its indexes, keys or attribute names.
+        make: The function that creates the `InternedValue` of such a container.
+        cls: The class of the container.
+        keys: The handles of its indexes, keys or attribute names.
     """
 
     make: Any
@@ -81,12 +85,15 @@ class ContainerShape:
     keys: tuple[Handle, ...]
 
     def subscripts(self) -> dict[Any, tuple[Any, Handle]]:
-        """Return a new dict that maps each key of the container to the pair of that key and its part."""
+        """Return a new dict ``{key: (key, handle of key)}``, with real values as the container's keys."""
         return {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
 
 
 class Edit(NamedTuple):
-    """A change within a container: its new outline, and a part or an edit for each item that differs."""
+    """A change within a container: its new class and keys, and the items that differ.
+
+    `changes` maps the handle of a key to the handle of the new item, or to a nested `Edit`.
+    """
 
     shape: ContainerShape
     changes: Mapping[Handle, Any]
@@ -104,34 +111,34 @@ class _Table(dict[Any, Any]):
 
 
 class Interner:
-    """The table of a system's cells, which converts between live values, cells and snapshots.
+    """The intern table of a system. It converts between live values, their handles and their snapshots.
 
     Args:
-        scope: The scope of the system.
-        shares: Whether copies may share immutable values. A model could notice with ``is``, or by changing
-            a frozen instance.
+        scope: The registry of the objects that keep their identity, such as classes and sentinels.
+        shares: Whether copies may share immutable values. A model could notice with ``is``, or by changing a
+            frozen instance.
     """
 
     def __init__(self, scope: Scope, *, shares: bool) -> None:
         self._constants, self._shares = scope.constants, shares
         self.named: Mapping[str, Any] = {}
-        """The object that a copy holds in place of each process."""
+        """By process name, the object that a copy of a value holds where the value refers to that process."""
         self._mutable_ids: list[int] = []
         self._freezer: Freezer | None = None
         self.recognize = _Table(self._recognizer)
-        """By type, the function that returns the cell of a value."""
+        """By type, the function that interns a value of that type and returns its `InternedValue`."""
         self._table = _Table(_create)
         self._shared: dict[int, InternedValue] = {}  # by the id of the value
         self._by_snapshot: dict[int, tuple[InternedValue, Any]] = {}  # the snapshot keeps its id in use
         self._shapes = _Table(lambda key: ContainerShape(*key))
         self._tuple = partial(self._immutable, tuple)
         self._containers: dict[Any, type] = {_list: list, _plain_dict: dict, _unordered_dict: UnorderedDict}
-        """The class of each function that creates cells which may be split into items."""
+        """The class of each container that may be split into items, by the function that interns it."""
         self._containers[self._tuple] = tuple
         self._booleans = {False: InternedValue(None, value=False), True: InternedValue(None, value=True)}
 
     def trim(self) -> bool:
-        """Forget all cells if there are too many. Return whether that happened."""
+        """Empty the table if it has more than `MAX_INTERNED` values. Return whether that happened."""
         is_full = len(self._table) + len(self._by_snapshot) > MAX_INTERNED
         if is_full:
             for table in (self._table, self._shared, self._by_snapshot, self._shapes):
@@ -139,21 +146,25 @@ class Interner:
         return is_full
 
     def handles(self, values: Iterable[Any]) -> list[Handle]:
-        """Return the cell of each live value. An int, a string or None stands for itself."""
+        """Intern each value, and return the handles. An int, a string or None is its own handle."""
         recognize = self.recognize
         return [value if type(value) in PLAIN else recognize[type(value)](value) for value in values]
 
     def begin(self) -> None:
-        """Start tracking aliases among the values that are converted to cells next; see `end`."""
+        """Start recording the mutable objects that are interned, so that `end` can find their aliases."""
         self._mutable_ids.clear()
         self._freezer = None
 
     def reserve(self, value: object) -> None:
-        """Count an object as already seen, so that `end` reports any occurrence of it as an alias."""
+        """Record an object as already seen, so that `end` raises if an interned value refers to it too."""
         self._mutable_ids.append(id(value))
 
     def end(self, external_ids: AbstractSet[int]) -> None:
-        """Raise NotInternableError if an object recognized since `begin` has an alias, or also exists outside."""
+        """Raise NotInternableError if a mutable object was interned twice since `begin`.
+
+        It is also raised for an object in `external_ids`, the ids of the objects that exist outside the
+        state.
+        """
         ids = self._mutable_ids
         if self._freezer is not None:
             if self._freezer.has_aliases:
@@ -163,7 +174,10 @@ class Interner:
             raise NotInternableError
 
     def of_snapshot(self, snapshot: Any) -> InternedValue:
-        """Return the cell of a snapshot that is not plain and has no aliases."""
+        """Intern the value that a snapshot describes, and return the result.
+
+        The snapshot must not be an int, a string or None, and must have no aliases.
+        """
         if id(snapshot) not in self._by_snapshot:
             value = self._thaw(snapshot)
             self.begin()
@@ -178,7 +192,7 @@ class Interner:
         return tuple([value if type(value) in PLAIN else of_snapshot(value) for value in snapshots])
 
     def snapshots_of(self, handles: Iterable[Handle]) -> tuple[Any, ...]:
-        """Return the snapshots of parts. Lists, tuples and dicts reuse those of their items."""
+        """Return the snapshot of the value behind each handle. Snapshots are cached, also those of items."""
         return tuple(
             [self._snapshot(handle) if type(handle) is InternedValue else handle for handle in handles]
         )
@@ -202,7 +216,10 @@ class Interner:
         return interned.snapshot
 
     def is_container(self, interned: InternedValue) -> bool:
-        """Return whether a cell's value can be split into items, and if so set its outline and items."""
+        """Return whether a value is a container whose items can be loaded one by one.
+
+        If it is, this also fills in ``interned.shape`` and ``interned.items``.
+        """
         if interned.shape is None:
             interned.shape = interned
             make, *handles = interned.key
@@ -217,9 +234,9 @@ class Interner:
         return interned.shape is not interned
 
     def keys_of(self, subscripts: Iterable[Any]) -> tuple[Handle, ...]:
-        """Return the parts of a container's keys. Raises NotInternableError unless they are all immutable.
+        """Intern the keys of a container, and return their handles.
 
-        A process counts as immutable.
+        Raises NotInternableError unless each key is immutable or is a process.
         """
         keys = tuple(self._immutable_handles(subscripts))
         if not all(_is_shared(key) or key.key[0] is Interner._reference for key in keys):
@@ -227,13 +244,13 @@ class Interner:
         return keys
 
     def with_keys(self, shape: ContainerShape, keys: tuple[Handle, ...]) -> ContainerShape:
-        """Return the outline of the same kind of container with other keys."""
+        """Return the shape of a container of the same class that has other keys, given by their handles."""
         if shape.cls is UnorderedDict:
             keys = tuple(sorted(keys, key=_order))
         return self._shapes[shape.make, shape.cls, keys]  # type: ignore[no-any-return]
 
     def join(self, shape: ContainerShape, items: Sequence[Handle]) -> InternedValue:
-        """Return the cell of a container, given the part for each of its keys."""
+        """Return the interned container with a shape and these items, which are in the order of its keys."""
         key: tuple[Any, ...]
         if shape.cls is list or shape.cls is tuple:
             key = tuple(items)
@@ -250,18 +267,18 @@ class Interner:
         return interned
 
     def members_of(self, interned: InternedValue) -> tuple[type, frozenset[Handle]] | None:
-        """Return the class and the members of a set or a frozenset. For any other value, return None."""
+        """Return the class and the members' handles of an interned set or frozenset, or else None."""
         if interned.key[0] is _set:
             return set, interned.key[1]
         return (frozenset, interned.key[1]) if interned.key[0] == self._frozenset else None
 
     def set_of(self, cls: type, members: Iterable[Handle]) -> InternedValue:
-        """Return the cell of a set or a frozenset."""
+        """Return the interned set or frozenset, according to `cls`, whose members have these handles."""
         interned: InternedValue = self._table[_set if cls is set else self._frozenset, frozenset(members)]
         return interned
 
     def edited(self, interned: InternedValue, edit: Edit) -> InternedValue:
-        """Return the cell of a container after an edit."""
+        """Return the interned container that results from applying an edit to another."""
         self.is_container(interned)
         items = {**interned.items}
         for key, change in edit.changes.items():
@@ -272,7 +289,7 @@ class Interner:
         return Thawer(self.named.__getitem__).thaw(snapshot)
 
     def _other(self, value: Any) -> InternedValue:
-        """Return the cell of a value of any type, by the slow way of taking its snapshot."""
+        """Intern a value of any type by taking its snapshot. This is the slow fallback for unusual types."""
         self._freezer = self._freezer or Freezer()
         snapshot = self._freezer.freeze(value)
         return self._table[Interner._opaque, self, snapshot]  # type: ignore[no-any-return]
@@ -280,10 +297,10 @@ class Interner:
     def _opaque(self, snapshot: Any) -> InternedValue:
         return InternedValue(partial(self._thaw, snapshot))
 
-    # Recognizing values. These run for every part of every successor, so each is a closure over what it uses.
+    # Interning values. These run for every item of every successor, so each is a closure over what it uses.
 
     def _recognizer(self, cls: Any) -> Callable[[Any], InternedValue]:  # noqa: C901, PLR0911, PLR0912  # one case per type
-        """Return the function that finds the cell of a live value of a class."""
+        """Return a function that interns an instance of a class, and returns its `InternedValue`."""
         table, handles = self._table, self.handles
         if cls is bool:
             return self._booleans.__getitem__
@@ -406,7 +423,11 @@ class Interner:
         return of_dict
 
     def _if_not_shared(self, recognize: Callable[[Any], InternedValue]) -> Callable[[Any], InternedValue]:
-        """Wrap the function that finds an immutable value's cell, to first look the value up by its id."""
+        """Wrap a function that interns an immutable value, to skip it for a value that the table has built.
+
+        Such a value is found by its id. A sentinel, which must keep its identity, is interned by its
+        snapshot.
+        """
         shared, constants = self._shared, self._constants
 
         def of_immutable(value: Any) -> InternedValue:
@@ -415,9 +436,9 @@ class Interner:
         return of_immutable
 
     def _immutable_handles(self, values: Iterable[Any]) -> list[Handle]:
-        """Return the parts of dict keys or set members.
+        """Intern dict keys or set members, and return their handles.
 
-        Raises NotInternableError if one contains a mutable object, or if two have the same part.
+        Raises NotInternableError if one contains a mutable object, or if two have the same handle.
         """
         count, handles = self._count_objects(), self.handles(values)
         if self._count_objects() > count or len({*handles}) < len(handles):
@@ -440,7 +461,7 @@ class Interner:
             self._shared[id(value)] = InternedValue(None, value)
         return self._shared[id(value)]
 
-    # Creating cells from their parts
+    # Creating interned values from the handles of their items
 
     def _reference(self, name: str) -> InternedValue:
         return InternedValue(lambda: self.named[name])
@@ -449,7 +470,10 @@ class Interner:
         return self._share(_builder(finish, handles), handles)
 
     def _share(self, build: Build, handles: Sequence[Handle]) -> InternedValue:
-        """Return a cell for an immutable value, which is built only once if all copies may share it."""
+        """Return a new `InternedValue` for the immutable value that `build` creates from some items.
+
+        If sharing is allowed and the items (`handles`) are immutable too, the value is built once and reused.
+        """
         if not self._shares or not all(map(_is_shared, handles)):
             return InternedValue(build)
         interned = InternedValue(None, build())
@@ -485,8 +509,8 @@ def _create(key: tuple[Any, ...]) -> InternedValue:
 def _can_be_shared(cls: Any, layout: Layout) -> bool:
     """Return whether all states may share one instance of a class, instead of getting copies.
 
-    Proven code must be unable to change the instance or to tell it from an equal one. A subclass of a frozen
-    dataclass may assign other attributes, and a `cached_property` assigns its own.
+    That requires a frozen dataclass or attrs class that compares by value. An undecorated subclass may assign
+    other attributes, and a `cached_property` assigns its own, so neither qualifies.
     """
     is_generated = "__dataclass_params__" in vars(cls) or "__attrs_attrs__" in vars(cls)
     members = [value for base in cls.__mro__ for value in vars(base).values()]
@@ -499,7 +523,10 @@ def _can_be_shared(cls: Any, layout: Layout) -> bool:
 
 
 def _has_plain_attributes(cls: type) -> bool:
-    """Return whether a class has no operator, and its instances' attributes are just their dictionaries."""
+    """Return whether instances of a class are just their ``__dict__``, so that a proxy can imitate them.
+
+    The class must have no metaclass, no special methods of the user, and no data descriptors but properties.
+    """
     members = {name: value for base in reversed(cls.__mro__[:-1]) for name, value in vars(base).items()}
     setters = (value for name, value in members.items() if name not in {"__dict__", "__weakref__"})
     return (
@@ -512,7 +539,7 @@ def _has_plain_attributes(cls: type) -> bool:
 
 
 def _items_in(cls: type, handles: Sequence[Handle]) -> Iterable[tuple[Handle, Handle]]:
-    """Return the keys and items of a container, given the arguments in its `InternedValue.key`."""
+    """Return the handles of a container's (key, item) pairs, from the arguments in `InternedValue.key`."""
     if cls is list or cls is tuple:
         return enumerate(handles)
     if cls is UnorderedDict:
@@ -523,7 +550,7 @@ def _items_in(cls: type, handles: Sequence[Handle]) -> Iterable[tuple[Handle, Ha
 
 
 def _has_magic(cls: type) -> bool:
-    """Return whether snapshots treat the instances of a class in a way of their own."""
+    """Return whether a class needs special handling: a process, a Pydantic model, or a class of seatrial."""
     return (
         issubclass(cls, Participant) or hasattr(cls, "__pydantic_fields_set__") or is_internal(cls.__module__)
     )
@@ -548,12 +575,12 @@ def _scalar(cls: Any, arguments: list[Any]) -> Any:
 
 
 def _is_shared(handle: Handle) -> bool:
-    """Return whether a part stands for an immutable value that needs no copying."""
+    """Return whether the value behind a handle is immutable and reused, so that it is never copied."""
     return type(handle) is not InternedValue or handle.build is None
 
 
 def copy_of(handle: Handle) -> Any:
-    """Return the live value for a part: a new copy if it is mutable, and otherwise the shared value."""
+    """Return the value behind a handle: a new copy if it is mutable, and otherwise the shared value."""
     return (
         handle
         if type(handle) is not InternedValue
@@ -572,7 +599,10 @@ def _order(handle: Handle) -> Any:
 
 
 def _container(handles: Sequence[Handle], keys: Sequence[Any] | None = None) -> Build:
-    """Return a function that builds a list of copies of some parts or, if they have `keys`, a dict."""
+    """Return a function that builds a list of copies of the values behind some handles.
+
+    With `keys`, the function builds a dict with those keys instead.
+    """
     values = [handle.value if type(handle) is InternedValue else handle for handle in handles]
     template: Any = values if keys is None else dict(zip(keys, values, strict=True))
     places = zip(range(len(handles)) if keys is None else keys, handles, strict=True)
@@ -593,9 +623,9 @@ def _container(handles: Sequence[Handle], keys: Sequence[Any] | None = None) -> 
 def _builder(
     finish: Callable[[Any], Any], handles: Sequence[Handle], keys: Sequence[Any] | None = None
 ) -> Build:
-    """Return a function that copies parts into a list or dict, and returns ``finish`` applied to that.
+    """Return a function that computes ``finish(items)``, where `items` has copies of the handles' values.
 
-    `finish` must neither keep nor change its argument, which may be reused.
+    `items` is a list or, with `keys`, a dict. `finish` must neither keep nor change it, as it may be reused.
     """
     build = _container(handles, keys)
     return partial(finish, build()) if all(map(_is_shared, handles)) else lambda: finish(build())
@@ -614,7 +644,10 @@ def _set(members: frozenset[Handle]) -> InternedValue:
 
 
 def _dict(cls: Any, factory: Handle, *handles: Handle) -> InternedValue:
-    """Return the cell of a mapping. `handles` are its keys, and then its values."""
+    """Return a new `InternedValue` for a mapping of a class. `handles` are its keys, and then its values.
+
+    `factory` is the handle of the ``default_factory`` of a `defaultdict`.
+    """
     size = len(handles) // 2
     finish = (lambda items: defaultdict(copy_of(factory), items)) if cls is defaultdict else cls
     if not all(map(_is_shared, handles[:size])):

@@ -1,8 +1,8 @@
-"""Load a value leaf by leaf, as a run uses it, and record what the run has read and changed.
+"""Load the items of a value as a run uses them, and record what the run has read and changed.
 
 The model gets a `Proxy` in place of each list, dict and instance. The container behind it holds placeholders
-until `Node.load` has recorded a read, so a run can depend only on what was recorded. `Proof` makes sure that
-the code cannot tell a proxy from its value.
+until `Node.load` has recorded a read, so a run can depend only on what was recorded. A static analysis
+(`Proof`) makes sure that the code cannot tell a proxy from its value.
 """
 
 from operator import is_
@@ -15,7 +15,7 @@ Path = tuple[Handle, ...]
 """The keys, indexes and attribute names that lead from a field to a value."""
 
 Read = tuple[int, Path | None]
-"""The index of a field, and a path to a leaf or to the `ContainerShape` of a container. None means all the field."""
+"""The index of a field, and the path to the value or container shape that was read, or None for all of it."""
 
 Reads = dict[Read, None]
 
@@ -26,9 +26,9 @@ class Node:
     """One container of the state during one run, whose items are loaded and recorded as they are read.
 
     Attributes:
-        value: What the model gets: a proxy or, for a tuple, a tuple of the loaded items.
-        items: The real list or dict, or the dictionary of the real instance.
-        unread: For each subscript whose item is still a placeholder, that subscript and its part.
+        value: The object that the model gets: a proxy or, for a tuple, a tuple of the loaded items.
+        items: The real list or dict, or the ``__dict__`` of the real instance.
+        unread: For each key whose item is still a placeholder, that key and its handle.
     """
 
     __slots__ = (
@@ -57,7 +57,7 @@ class Node:
         self.unread: dict[Any, tuple[Any, Handle]] = shape.subscripts()
         self._keys = [*self.unread]
         self._loaded: dict[Handle, Any] = {}
-        """By key, the `Node` of a container or the part of a leaf."""
+        """By the handle of each key that was read, the `Node` of a nested container or the item's handle."""
         self._real, self.items = allocate(cls, self._keys)
         self.value = tuple(self.open()) if cls is tuple else proxy_of(cls, self)
 
@@ -104,10 +104,10 @@ class Node:
         return len(self._loaded) == len(self._keys) and all(child.is_fully_read for child in children)
 
     def change_to(self, value: Any) -> list[Handle | Edit]:
-        """Compare the container's original cell with the value that is in its place after a run.
+        """Return how `value`, which is in this container's place after a run, differs from the original.
 
-        Return a list with the new part or an `Edit`, or an empty list if nothing changed. Raises NotInternableError
-        if the value has no cell.
+        The result is a list with an `Edit` or the handle of a replacement, or an empty list if nothing
+        changed. Raises NotInternableError if the value cannot be interned.
         """
         if value is not self.value:
             return self._interner.handles([value])

@@ -24,9 +24,10 @@ from seatrial.objects.state.values import Named
 
 
 def name_processes(cls: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> tuple[Any, dict[str, Any]]:
-    """Return the arguments of a constructor, with the processes among `args` moved to their keywords.
+    """Turn the positional arguments that are processes into keywords for the fields with a matching type.
 
-    If each of those also suits its positional parameter, the arguments stay as they are, with a warning.
+    Return the new arguments of the constructor of `cls`. If each such process would also suit the parameter
+    at its position, the arguments stay as they are, with a warning.
     """
     code = constructor_of(cls).__code__
     targets = [name for name in code.co_varnames[1 : code.co_argcount] if name not in kwargs]
@@ -75,7 +76,7 @@ def _is_annotated(cls: type, name: str, value: Any) -> bool:
 
 
 def _may_hold(cls: type, name: str, value: object) -> bool:
-    """Return whether a positional parameter may be meant for a process, or for a collection of them."""
+    """Guess whether `value`, a process or a collection of them, may be meant for the parameter `name`."""
     if name not in fields_of(cls) or _is_annotated(cls, name, value):
         return True
     default = defaults_of(cls).get(name)

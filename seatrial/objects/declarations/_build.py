@@ -1,4 +1,4 @@
-"""The record of one call of a scenario function, which the review reads."""
+"""The record of one call of a scenario function, for finding declarations that have no effect."""
 
 from collections.abc import Mapping
 from contextvars import ContextVar
@@ -8,15 +8,15 @@ from seatrial.core.errors import IgnoredDeclaration
 
 
 class Build(NamedTuple):
-    """A call of a scenario function."""
+    """The record of one call of a scenario function: its parameters, and what it did while it ran."""
 
     scenario: Any
     parameters: Mapping[str, Any]
     created: dict[int, tuple[Any, str]]
     """The processes that it has created, by id, each with its file and line."""
     ambiguous: list[IgnoredDeclaration]
-    """The positional arguments that may have been meant for another field."""
+    """A warning for each positional argument of a process that may have been meant for another field."""
 
 
 BUILD: ContextVar[Build | None] = ContextVar("build", default=None)
-"""The call that is running."""
+"""The record of the scenario function that is running now, or None."""

@@ -50,9 +50,9 @@ class _Definition(NamedTuple):
     scope: Scope
     location: str
     code: CodeType
-    """That of the module or function that defines the class."""
+    """The code of the module or function that defines the class."""
     neighbours: list[Any]
-    """Its `definitions_in_scope`, which include the class."""
+    """The process classes and the unused action decorators in that scope, including this class."""
 
 
 _definitions = WeakKeyDictionary[type, _Definition]()
@@ -63,7 +63,10 @@ class _GeneratedFields(dict[str, Any]):
 
 
 def declare(cls: Any, frame: FrameType) -> None:
-    """Record where a class is defined, and make the functions of `dataclasses` accept it."""
+    """Record where a new process class is defined, and make functions such as `dataclasses.fields` accept it.
+
+    `frame` is that of the ``class`` statement, or of a hook that the statement has called.
+    """
     while frame.f_back and (
         frame.f_code.co_name in {"__init_subclass__", "__new__"}
         or frame.f_globals.get("__name__") in {"dataclasses", "attr._make", "attr._next_gen", "types"}
@@ -94,7 +97,7 @@ def scope_of(cls: type) -> Scope:
 
 
 def class_location(cls: type) -> str:
-    """Return `` (file, line N)`` for the definition of a class. A helper class needs its source."""
+    """Return `` (file, line N)`` for the definition of a class, or "" if that is unknown."""
     if cls in _definitions:
         return _definitions[cls].location
     try:
@@ -104,7 +107,7 @@ def class_location(cls: type) -> str:
 
 
 def definition_of(cls: type) -> _Definition:
-    """Return where a process class is defined."""
+    """Return the record of where a process class is defined: its namespace, line and enclosing code."""
     return _definitions[cls]
 
 
@@ -114,7 +117,10 @@ def user_bases(cls: type) -> list[type]:
 
 
 def classes_by_name(classes: Iterable[type]) -> dict[str, type]:
-    """Return some classes and their bases by name. The user's hide seatrial's, and later ones earlier."""
+    """Return some classes and their bases by name.
+
+    If names clash, the user's class wins over seatrial's, and a later class over an earlier one.
+    """
     bases = [base for cls in classes for base in cls.__mro__]
     return {base.__name__: base for base in sorted(bases, key=lambda base: not is_internal(base.__module__))}
 
@@ -149,7 +155,7 @@ def _is_descriptor(value: object) -> bool:
 
 
 def _collect(cls: type) -> dict[str, DeclaredField]:
-    """Return the declarations in the order of the constructor's parameters, with dataclass pseudo-fields."""
+    """Return a class's declared fields by name, in constructor order, including `InitVar` and `KW_ONLY`."""
     fields: dict[str, DeclaredField] = {}
     constants = set(BOOKKEEPING)
     for base in user_bases(cls):
@@ -209,7 +215,7 @@ def may_be_wired(field: DeclaredField) -> bool:
 
 
 def is_left_to_system(cls: type, name: str, field: DeclaredField) -> bool:
-    """Return whether `System` fills in a field unless the constructor gets a value for it."""
+    """Return whether a field has a process type and no default, so that `System` may have to fill it in."""
     return field.options is None and class_attribute(cls, name) is UNKNOWN and may_be_wired(field)
 
 

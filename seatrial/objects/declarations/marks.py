@@ -19,7 +19,7 @@ M = TypeVar("M", bound=Callable[..., Iterator[str | None] | None])
 MAY, WILL, TIMEOUT, INITIALLY = "may", "will", "timeout", "initially"
 
 NOTHING: Any = None
-"""The argument of a decorator that was written with empty parentheses."""
+"""The default for the method that a decorator takes, which shows that it was written with parentheses."""
 
 VARIADIC = frozenset({Parameter.VAR_POSITIONAL, Parameter.VAR_KEYWORD})
 
@@ -32,7 +32,7 @@ _DEFINITIONS: dict[tuple[str, str], list[Any]] = defaultdict(list)
 
 
 class Mark(NamedTuple):
-    """One decorator such as `may` on one function. It is the same for the function and for its wrappers."""
+    """Identifies one use of a decorator such as `may`: its name, and the code of the innermost function."""
 
     mode: str
     code: CodeType
@@ -159,16 +159,16 @@ def _marked(method: Any, mode: str, *, strong: bool = False) -> Any:
 
 
 def definitions_in_scope(file: str, qualified_name: str) -> list[Any]:
-    """Return the list of unused marks and process classes of one function or module, oldest first.
+    """Return the registry of one module or function: its process classes and unused action decorators.
 
-    `qualified_name` is that of any definition there. The list has even the marks of functions that nothing
-    refers to any more.
+    The list is mutable, and in order of definition. `qualified_name` is that of any definition in that scope.
+    A `Mark` stays in it even if nothing refers to its function any more.
     """
     return _DEFINITIONS[file, qualified_name.rpartition("<locals>")[0]]
 
 
 def mark_of(marked: Any) -> Mark:
-    """Return the mark of a function that a decorator such as `may` has returned."""
+    """Return which decorator, such as `may`, has produced a function, and the code that it decorates."""
     functions = [layer for layer in _layers(marked, marked.__name__) if isinstance(layer, FunctionType)]
     return Mark(marked.does, original_code(functions[-1].__code__))
 
@@ -199,7 +199,7 @@ def _types_in(namespace: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def local_types_of(cls: type, name: str) -> Mapping[str, Any]:
-    """Return the types that the annotations of an action can name besides those of its module."""
+    """Return the types that are local to the class and functions around an action, for its annotations."""
     found = _types_in(vars(cls))
     for _, layer in marks_of(cls, name):
         found = _LOCAL_TYPES.get(layer, {}) | found
@@ -261,13 +261,16 @@ def marks_of(cls: type, name: str) -> list[tuple[type, Any]]:
 
 
 def marks_in_effect(*classes: type) -> set[Mark]:
-    """Return the mark of each action that some classes or their bases define; of several, the outermost."""
+    """Return a `Mark` for each method of some classes or their bases that has a decorator such as `may`.
+
+    If a method has several, only the outermost counts.
+    """
     bases = {base for cls in classes for base in cls.__mro__[:-1] if not is_internal(base.__module__)}
     return {mark_of(layer) for base in bases for name in vars(base) for _, layer in marks_of(base, name)[:1]}
 
 
 def mode_of(cls: type, name: str) -> str | None:
-    """Return ``"may"``, ``"will"``, ``"timeout"`` or ``"initially"`` for a marked method, and else None."""
+    """Return the name of a method's decorator ("may", "will", "timeout" or "initially"), or else None."""
     return next((_mode_of_layer(layer) for _, layer in marks_of(cls, name)), None)
 
 
@@ -278,7 +281,10 @@ def is_strong(cls: type, name: str) -> bool:
 
 @per_check
 def action_methods(cls: type) -> Mapping[str, Any]:
-    """Return the marked methods of a class by name, in the order in which they were first marked."""
+    """Return the methods of a class that have `may`, `will`, `timeout` or `initially`, by name.
+
+    They are in order of definition, with those of base classes first.
+    """
     names = (name for base in reversed(cls.__mro__[:-1]) for name in vars(base) if mode_of(base, name))
     return {name: getattr(cls, name) for name in names if mode_of(cls, name)}
 
@@ -289,7 +295,7 @@ def initial_methods(cls: type) -> list[str]:
 
 
 def step_methods(cls: type) -> list[str]:
-    """Return the names of the actions of a class: its marked methods, except the `initially` ones."""
+    """Return the names of the methods of a class that have `may`, `will` or `timeout`."""
     return [name for name in action_methods(cls) if mode_of(cls, name) != INITIALLY]
 
 

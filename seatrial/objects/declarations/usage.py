@@ -1,6 +1,6 @@
 """Find out from bytecode how the methods of a class use attributes.
 
-The results only decide what is supported. Each conclusion is checked again when a step runs.
+The results are estimates, which only decide what is supported. Each is checked again when a step runs.
 """
 
 from collections.abc import Iterator
@@ -25,7 +25,7 @@ class Usage(NamedTuple):
 
     assigned: set[str]
     mutated: set[str]
-    """Changed in place, or stored in another attribute."""
+    """The attributes that are changed in place, or whose value is stored in another attribute."""
     read_from_self: set[str]
     read_from_others: set[str]
 

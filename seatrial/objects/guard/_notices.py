@@ -1,4 +1,4 @@
-"""Tell the user which line keeps a model off the fast path, once that has cost many runs."""
+"""Tell the user which line of a model prevents an optimization, once that has cost many runs."""
 
 from collections import Counter
 
@@ -8,10 +8,10 @@ from seatrial.objects.runtime._budget import BUDGET
 from seatrial.support.cleanup import on_finish
 
 MAX_SLOW_RUNS = 20_000
-"""After so many runs without a proof, or without proxies, the notice is worth reading."""
+"""The number of runs after which the user is told what prevents the purity proof or the use of proxies."""
 
 MAX_EXTRA_ORDERS = 5000
-"""The same for the runs that only try another order of the set in one line."""
+"""The number of runs in other orders of one line's sets after which the user is told of that line."""
 
 _extra_orders: Counter[str] = Counter()
 _shown: set[str] = set()
@@ -23,7 +23,7 @@ on_finish(_shown.clear)
 def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
     """Count the extra runs that each line's sets cause, and warn once a line has caused many.
 
-    `choices` has the number of alternatives and the source location of each choice point of a run.
+    `choices` has the number of orders and the source location of each set that a run iterated over.
     """
     budget = BUDGET.get()
     for alternatives, where in choices:
@@ -42,7 +42,10 @@ def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
 
 
 def explain_slow_runs(proof: Proof) -> None:
-    """Warn of the line that prevents the proof of purity or the use of proxies, if there is one."""
+    """Warn of the line that keeps a model from being proved pure, or from being memoized by single items.
+
+    Nothing happens if there is no such line.
+    """
     obstacle = proof.obstacle()
     if obstacle is None:
         return

@@ -32,14 +32,18 @@ def evaluate(
     subject: str | None = None,
     is_setup: bool = False,
 ) -> T:
-    """Return ``attempt(call)``, which runs the model's code as ``call(function, *args, **kwargs)``.
+    """Run a model's code, check that it is deterministic and has no side effects, and return its result.
 
-    `attempt` must start from fresh objects, because it is repeated for other iteration orders of sets. The
-    results, passed through `key`, must be equal. `cache_key` identifies the evaluation, so that it times out
-    sooner when repeated. With `is_setup` the code may have side effects, but must give the same result twice.
-    `subject` names the method or property whose `OrderBudget` applies.
+    Raises ModelError with the file and line otherwise, also for a ModelError that the model caught.
 
-    Raises ModelError with the file and line, also for a ModelError that the model caught.
+    Args:
+        attempt: Gets a function `call`, runs the code as ``call(function, *args, **kwargs)``, and returns the
+            result. It must start from fresh objects, because it is repeated for other orders of sets.
+        key: Maps a result to the value that must be equal in all orders.
+        cache_key: Identifies the evaluation, so that it times out sooner when repeated.
+        subject: The name of the method or property, for the `OrderBudget`. None means no limit on orders.
+        is_setup: Whether the code builds the system. It may then have side effects, but must give the same
+            result twice.
     """
     evaluation = _Evaluation(attempt, cache_key, subject, is_setup=is_setup)
     try:
@@ -57,7 +61,7 @@ def evaluate(
 
 @lru_cache(maxsize=1024)
 def monitor_of(function: Callable[..., Any]) -> "Monitor":
-    """Return the monitor of a function, which lasts until the check ends."""
+    """Return the `Monitor` that checks a function's calls for side effects, cached until the check ends."""
     from seatrial.objects.guard.monitor import Monitor  # noqa: PLC0415  # the bytecode library is slow to import
 
     return Monitor(function)
@@ -67,7 +71,7 @@ on_finish(monitor_of.cache_clear)
 
 
 class _Evaluation(Generic[T]):
-    """The attempts of one call of `evaluate`."""
+    """The state of one call of `evaluate`, which repeats code in several iteration orders of its sets."""
 
     location = ""
     _unordered: frozenset[Hashable] = frozenset()
@@ -86,9 +90,10 @@ class _Evaluation(Generic[T]):
         self._body, self._cache_key, self._is_setup = body, cache_key, is_setup
 
     def run(self, plan: Plan = (), *, is_locating: bool = False) -> tuple[Attempt, T]:
-        """Run the code with the set orders of a plan, and return the `Attempt` and the result.
+        """Run the code with the set iteration orders in `plan`. Return the record of the run, and its result.
 
-        A run that sets `Attempt.must_repeat` is discarded and made again.
+        A run that sets `Attempt.must_repeat` is discarded and made again. `is_locating` records the source
+        line of each iteration over a set.
         """
         outer = current.attempt
         while True:

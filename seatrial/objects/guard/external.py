@@ -94,10 +94,10 @@ class ExternalState:
         self._probes: list[tuple[Callable[[], Any], Any, str]] = []  # getter, saved result, label
         self._class_probes = 0
         self.is_unchanged: Callable[[], bool] = bool
-        """A quick test that runs in C. If it fails, as ``bool()`` always does, `undo_changes` decides."""
+        """A quick test that no watched object has changed. If it fails, `undo_changes` must decide."""
 
     def add(self, value: Any, label: str) -> None:
-        """Watch everything that can be reached from a value."""
+        """Watch every mutable object that can be reached from a value. `label` names the value in errors."""
         self._pending.append((value, label))
         while self._pending:
             value, label = self._pending.popleft()
@@ -183,7 +183,7 @@ class ExternalState:
         return all(isinstance(getattr(owner, name, None), cached_property) for name in added)
 
     def _has_memoized(self, container: Any, saved: list[Any], contents: list[Any]) -> bool:
-        """Return whether a dict has only gained entries that no result can depend on."""
+        """Return whether a dict is a hand-written cache that has only gained entries, which is harmless."""
         is_extended = (
             type(container) is dict and len(contents) > len(saved) and all(map(is_, contents, saved))
         )
@@ -200,7 +200,7 @@ class ExternalState:
         return True
 
     def _is_constant(self, memo: object, model: Iterable[CodeType]) -> bool:
-        """Return whether the watched function is safe to memoize in the dict `memo`.
+        """Return whether the one function that this object watches is safe to memoize in the dict `memo`.
 
         The function must reach nothing that the code in `model` could change, even for a moment. It must not
         call `choose` or send a message either, because a memoized call would not do that again.
@@ -340,7 +340,7 @@ class ExternalState:
         self._follow([vars(function)], f"attribute of {name}")
 
     def add_code(self, code: CodeType, namespace: dict[str, Any]) -> None:
-        """Watch the names that code mentions. The next call of `add` follows their values."""
+        """Watch the globals and class attributes that some code names. The next `add` visits their values."""
         self.codes[id(code)] = code
         self.add_namespace(namespace, "")
         names = {*code.co_names, *(value for value in original_code(code).co_consts if type(value) is str)}
@@ -498,7 +498,7 @@ def _rebind(owner: Any, name: str, value: Any) -> None:
 
 
 def _contents(container: Any) -> list[Any]:
-    """Return the items of a container as a flat list. For a dict, keys and values alternate."""
+    """Return a flat list of an object's items or slot values. For a dict, keys and values alternate."""
     if isinstance(container, dict):
         pairs = container.items() if isinstance(container, OrderedDict) else dict.items(container)
         return list(chain.from_iterable(pairs))

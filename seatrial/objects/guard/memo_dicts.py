@@ -100,7 +100,10 @@ def _definitions(module: ast.Module) -> Iterator[tuple[Scope, ast.FunctionDef]]:
 
 
 def _is_private(name: str, definition: ast.FunctionDef, owner: Scope, module: ast.Module) -> bool:
-    """Return whether a variable starts as a new dict, and only one function mentions it."""
+    """Return whether the variable `name` starts as a new dict, and only the function `definition` uses it.
+
+    `owner` is the module or function that defines the variable.
+    """
     attributes = [node.attr for node in ast.walk(module) if isinstance(node, ast.Attribute)]
     strings = [node.value for node in ast.walk(module) if isinstance(node, ast.Constant)]
     if (
@@ -169,7 +172,7 @@ def _bound(statements: Sequence[ast.AST]) -> set[str]:
 
 
 def _elements(key: ast.expr) -> list[str]:
-    """Return the variables of a key that is one variable or a tuple of them; nothing for any other key."""
+    """Return the variable names in a cache key such as ``n`` or ``(a, b)``, or [] for any other form."""
     elements = key.elts if isinstance(key, ast.Tuple) else [key]
     return variables_in(elements) if all(isinstance(element, ast.Name) for element in elements) else []
 

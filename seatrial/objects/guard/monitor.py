@@ -59,7 +59,7 @@ CACHED_RESULTS: dict[Any, Any] = {}
 
 
 class Monitor:
-    """Guards the calls of one action, handler, property or scenario function."""
+    """Calls one action, handler, property or scenario function, and detects side effects and impure calls."""
 
     def __init__(self, function: Callable[..., Any]) -> None:
         self._function = function
@@ -84,7 +84,10 @@ class Monitor:
         self._hook = self._make_hook()
 
     def call(self, attempt: Attempt, args: tuple[Any, ...], kwargs: dict[str, Any]) -> Any:
-        """Call the function. Raise ModelError if it is impure, whatever else it returns or raises."""
+        """Call the function, and return its result. `attempt` receives the record of the run.
+
+        Raises ModelError if the function is impure, whatever else it returns or raises.
+        """
         if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
             self._reset()  # the program changed something between two calls
         if not self._classes.issuperset(map(type, args)):
@@ -110,7 +113,10 @@ class Monitor:
             self._finish(attempt)
 
     def insist_on(self, error: ModelError) -> None:
-        """Make the next call raise an error again, if the change that caused it cannot be undone."""
+        """Make the next call raise `error` again, if an outside object may have changed irreversibly.
+
+        Repeating the call might not reproduce the error then, for example after an iterator was exhausted.
+        """
         if not self._external.is_restorable:
             self._pending_error = error
 
@@ -257,7 +263,7 @@ class Monitor:
         return not layout.is_frozen or any(map(self._is_mutable, layout.attributes(argument).values()))
 
     def _cache_key(self, argument: Any) -> object:
-        """Return a key that is equal for all copies of an argument, whatever steps have changed in them."""
+        """Return a key that identifies a cached function's argument in all states, however it has changed."""
         if is_process(argument) or not self._is_mutable(argument):
             return sort_key(argument)
         cls, layout = type(argument), layout_of(type(argument))
@@ -278,10 +284,9 @@ class Monitor:
         )
 
     def _check_constant(self, code: CodeType, arguments: tuple[Any, ...], result: Any) -> None:
-        """Record a ModelError if a cached function gives different results for the same arguments.
+        """Record a ModelError if a cached function gives different results for the same mutable arguments.
 
-        The arguments are mutable here, so the cached result would depend on the path by which a state is
-        reached.
+        Its cached result would then depend on the path by which a state is reached.
         """
         value = sort_key(result)
         if CACHED_RESULTS.setdefault((code, self._cache_key(arguments)), value) != value:

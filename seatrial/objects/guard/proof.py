@@ -103,12 +103,12 @@ class _UnprovableError(Exception):
 
 
 class Proof:
-    """The result of the proof for some roots: processes, functions, and the arguments that they will get.
+    """A static analysis that tries to prove that all code reachable from some objects is pure.
 
     Attributes:
         holds: Whether the proof succeeded. The other attributes are incomplete unless it did.
-        roots: The roots.
-        definitions: The model's functions and classes.
+        roots: The objects that it starts from: processes, functions, and the arguments that they will get.
+        definitions: The model's functions and classes that it found.
         notices_sharing: Whether the code could tell a shared immutable value from a copy, as with ``is``.
         notices_proxies: Whether it could tell a `Proxy` from its value in any other way.
     """
@@ -131,7 +131,7 @@ class Proof:
             self.holds = False
 
     def needs_instrumentation(self, function: FunctionType) -> bool:
-        """Return whether a function must be instrumented, although the proof holds.
+        """Return whether the bytecode of a function must be instrumented, although it is proved pure.
 
         That is needed if the model can reach a set, a dict view, `hash` or `id`, or if the function uses
         ``is`` or catches an exception.
@@ -158,7 +158,7 @@ class Proof:
             ]
 
     def _visit(self, value: Any) -> list[Any]:
-        """Return the objects that a value leads to directly, and record what `obstacle` needs."""
+        """Return the objects that a value refers to directly, and record their origin for `obstacle`."""
         earlier = self._culprit
         allowed_proxies = not (self.notices_sharing or self.notices_proxies)
         self._culprit = value
@@ -170,9 +170,10 @@ class Proof:
         return found
 
     def obstacle(self) -> tuple[str, str] | None:
-        """Return the source location and the name that prevent the proof, or else the use of proxies.
+        """Return the source location and the name, such as ``getattr``, that made the purity proof fail.
 
-        The result is None if nothing prevents either, or if the line cannot be found.
+        If the proof holds, return those that could tell a proxy from its value. The result is None if there
+        is no such name, or if its line cannot be found.
         """
         value: Any = self._culprit
         if value is None:
@@ -198,9 +199,10 @@ class Proof:
         return None
 
     def _named(self, values: list[Any]) -> list[Any]:
-        """Return values that the code can refer to by name, and set `notices_proxies` if one is `type`.
+        """Return a list of values unchanged, and set `notices_proxies` if one of them is the built-in `type`.
 
-        Every class leads to `type` too, but code can get it that way only through ``__class__``.
+        Pass only values that code can refer to by name. Every class leads to `type` too, but code can get it
+        that way only through ``__class__``.
         """
         self.notices_proxies |= any(value is type for value in values)
         return values
@@ -254,7 +256,10 @@ class Proof:
         return [type(cls), *cls.__bases__, *self._named([*members])]
 
     def _of_function(self, function: FunctionType) -> Iterable[Any]:
-        """Check the bytecode of a function, and return the globals, closure and defaults that it uses."""
+        """Check that a function's bytecode is pure, and return its globals, closure values and defaults.
+
+        Raises `_UnprovableError` if it may not be.
+        """
         code = original_code(function.__code__)
         namespace = function.__globals__
         module = str(namespace.get("__name__"))
@@ -285,13 +290,13 @@ class Proof:
 
 
 def _require(condition: object) -> None:
-    """Fail the proof unless a condition is true."""
+    """Raise `_UnprovableError`, which ends the purity proof, unless a condition is true."""
     if not condition:
         raise _UnprovableError
 
 
 def _unprovable(op: Instruction, code: CodeType) -> str:
-    """Return the keyword or attribute with which an instruction of a function fails the proof, if it does."""
+    """Return the keyword or attribute, such as ``global``, by which an instruction may be impure, or ""."""
     if op.kind is Op.STORE_CELL and op.value in code.co_freevars:
         return "nonlocal"
     is_attribute = op.kind in {*ATTRIBUTE_LOADS, Op.STORE_ATTRIBUTE}
@@ -299,7 +304,7 @@ def _unprovable(op: Instruction, code: CodeType) -> str:
 
 
 def _noticing(op: Instruction, previous: Instruction) -> str:
-    """Return the keyword or name with which an instruction might tell a proxy from its value, if any."""
+    """Return the keyword or name, such as ``is``, by which an instruction might detect a proxy, or ""."""
     if op.kind is Op.IS and previous.kind is not Op.CONSTANT:
         return "is"
     return op.loaded if op.loaded in {"type", "__init__", *_PROXY_ATTRIBUTES} else ""

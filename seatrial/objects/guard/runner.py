@@ -1,8 +1,8 @@
-"""Guard the calls of the fast path: many in a row, with the watchdog armed once.
+"""Call a model's code many times in a row with cheap purity checks, and with the watchdog armed once.
 
-Code that has a `Proof` runs without the profile hook, and is only watched for changes outside the state.
-Other code runs under its `Monitor`. Either way, the runner explains nothing: it raises `NeedsSlowPathError`, and the
-caller repeats the call with `evaluate`.
+Code that is proved pure (`Proof`) runs without the profile hook, and is only watched for changes outside the
+state. Other code runs under its `Monitor`. Either way, the runner explains nothing: it raises
+`NeedsSlowPathError`, and the caller repeats the call with `evaluate`.
 """
 
 from collections.abc import Callable, Iterable
@@ -25,10 +25,10 @@ from seatrial.support.platform import call_with_watchdog
 T = TypeVar("T")
 
 MAX_POLLS = 20
-"""After the watchdog has seen one call so many times, which takes a second, the runner closes."""
+"""The number of watchdog polls, about a second in all, after which a call disables its runner for good."""
 
 STRICT_INTERVAL = 64
-"""Every proven call is checked for outside changes. Equal replacements are looked for only so often."""
+"""Every so many calls, outside objects are compared by identity. After other calls, equality suffices."""
 
 Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
@@ -38,11 +38,13 @@ Roots = Callable[[], Iterable[object]]
 
 
 class Runner:
-    """Calls a model's code for the fast path, under its `Monitor`. Call `run` only inside `batch`.
+    """Calls a model's code and detects impurity, but leaves any diagnosis to the slower `evaluate`.
+
+    Call `run` only inside `batch`.
 
     Attributes:
         attempt: The record of the last run.
-        is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, runs this code.
+        is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, may run this code.
         shares_values: Whether the code cannot tell a shared immutable value from a copy.
         allows_proxies: Whether it cannot tell a `Proxy` from its value either.
     """
@@ -88,14 +90,14 @@ class Runner:
             current.attempt = outer
 
     def _is_stuck(self) -> bool:
-        """Return whether one run has lasted for `MAX_POLLS` watchdog polls, which closes the runner."""
+        """Return whether one call has lasted `MAX_POLLS` watchdog polls. If so, `is_open` becomes false."""
         if self.is_open:
             self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
             self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
         return not self.is_open
 
     def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
-        """Make one call, with the set orders of `plan`, and return its result.
+        """Make one call, with the set iteration orders in `plan`, and return its result.
 
         The result is None if the call raises an `allowed` exception. Any other error of the model raises
         NeedsSlowPathError, and so does a run that must be repeated.
@@ -122,14 +124,14 @@ class Runner:
         return result
 
     def _count(self, attempt: Attempt) -> None:
-        """Count a run that the search itself needs, for the budget and for the notice of slow lines."""
+        """Count a first run, which earns budget for trying other set orders, and may cause a warning."""
         count_search_run(attempt)
         if attempt.choices:
             count_orders(attempt.choices, self._proof)
 
 
 class ProvenRunner(Runner):
-    """A `Runner` for code that a `Proof` has shown to be pure. It needs no profile hook."""
+    """A `Runner` for code that static analysis has proved pure, and that needs no profile hook."""
 
     def __init__(self, proof: Proof) -> None:
         from seatrial.objects.guard.external import ExternalState  # noqa: PLC0415  # `bytecode` is slow to import
@@ -197,7 +199,10 @@ class ProvenRunner(Runner):
 
 
 def runner_for(roots: Roots) -> Runner:
-    """Return the cached runner for a model: a `ProvenRunner` if its code is proved pure, else a `Runner`."""
+    """Return the cached runner for the code that ``roots()`` reaches: a `ProvenRunner` if it is pure.
+
+    The runner is created again if a global that it relies on has changed.
+    """
     runner = _runner(roots)
     if runner.is_current():
         return runner

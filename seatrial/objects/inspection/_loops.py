@@ -27,14 +27,17 @@ class ControlFlow:
         return found
 
     def repeated(self, loop: int) -> list[Instruction]:
-        """Return the instructions of a loop's body from which the next iteration can be reached."""
+        """Return the instructions in the loop at index `loop` that can lead to its next iteration."""
         head = {loop, loop - 1}
         ahead = _reachable([loop + 1], self._successors, head)
         behind = _reachable(self._predecessors[loop], self._predecessors, head)
         return [self.ops[index] for index in sorted((ahead & behind) - head)]
 
     def outlives_turn(self, loop: int, variable: str) -> bool:
-        """Return whether the value that one iteration leaves in a variable may be read later."""
+        """Return whether a value that the loop at index `loop` assigns to a variable outlives its iteration.
+
+        It does if it may be read in another iteration, after the loop, or by a closure.
+        """
         for op in self.ops:
             if isinstance(op.value, CodeType) and variable in op.value.co_freevars:
                 is_inside = self.ops[loop].offset < op.offset < self.ops[loop].value

@@ -89,7 +89,10 @@ def may_format(code: CodeType) -> bool:
 
 
 def _ignores_order(ops: Sequence[Instruction], index: int) -> bool:
-    """Return whether an instruction is in a ``vars(a.b)`` or ``a.b.__dict__`` whose order has no effect."""
+    """Return whether instruction `index` loads ``vars`` or ``__dict__`` for a use that ignores key order.
+
+    Examples are a lookup, a comparison and ``len(vars(a))``.
+    """
     extent = _extent(ops, index)
     if extent is None:
         return False

@@ -53,7 +53,10 @@ def defined_at(value: Any) -> str:
 
 @frozen(slots=False)
 class Body:
-    """The code of a function or of one nested in it. `classes` are searched for the methods that it calls."""
+    """A code object prepared for static analysis, with the function whose globals and closure it uses.
+
+    `code` is that of the function, or is nested in it. `classes` are searched for the methods that it calls.
+    """
 
     code: CodeType
     function: Any
@@ -61,7 +64,7 @@ class Body:
 
     @classmethod
     def of(cls, value: Any, classes: tuple[type, ...]) -> list["Body"]:
-        """Return the body of each of the `layers` of a callable."""
+        """Return a `Body` for each Python function behind a callable, from the outermost decorator inward."""
         return [cls(original_code(function.__code__), function, classes) for function in layers(value)]
 
     @cached_property
@@ -134,7 +137,7 @@ def _position(op: Instruction) -> object:
 
 
 def reachable(bodies: Iterable[Body]) -> Iterator[Body]:
-    """Yield some bodies and the user's helpers that they refer to, transitively."""
+    """Yield some functions, their nested functions, and the user's functions that they name, transitively."""
     queue = list(bodies)
     for body in queue:
         yield body

@@ -176,7 +176,7 @@ class Instruction:
 
     @property
     def extends_ordered_result(self) -> bool:
-        """Whether it adds an item to a list or dict comprehension. Its `value` is that result's depth."""
+        """Whether it adds an item to a list or dict comprehension. `value` is the result's stack depth."""
         return self.opname in {"LIST_APPEND", "MAP_ADD"} and self.value > 1
 
     @property
@@ -186,7 +186,7 @@ class Instruction:
 
     @property
     def family(self) -> str:
-        """A coarse class of the instruction, such as ``"load"``, ``"call"`` or ``"build"``."""
+        """The first word of its opcode in lower case, such as ``"load"``, ``"call"`` or ``"build"``."""
         return self.opname.partition("_")[0].lower()
 
     @property
@@ -285,7 +285,10 @@ _uses: dict[tuple[int, int, str], tuple[frozenset[str] | None, CodeType]] = {}
 
 
 def strings_compared_with(frame: FrameType, name: str) -> frozenset[str] | None:
-    """Return the literal strings with which a frame compares an attribute, if it does nothing else."""
+    """Return the string literals with which a frame is about to compare the attribute `name` that it reads.
+
+    For ``p.at in ("a", "b")`` these are "a" and "b". The result is None if the value has any other use.
+    """
     code = frame.f_code
     if (entry := _uses.get(key := (id(code), frame.f_lasti, name))) is None:
         if len(_uses) >= 1 << 14:
@@ -304,7 +307,10 @@ def strings_compared_with(frame: FrameType, name: str) -> frozenset[str] | None:
 
 
 def _compared(constant: Any, op: Instruction) -> frozenset[str] | None:
-    """Return the strings of a right operand, if an instruction only tests whether the left is one of them."""
+    """Return the strings that `op` compares its left operand with, given its constant right operand.
+
+    The result is None unless `op` is ``==``, ``!=``, ``in`` or ``not in``, and the constant has only strings.
+    """
     if op.kind is Op.COMPARE and op.value in {"==", "!="}:
         constant = (constant,)
     elif op.kind is not Op.CONTAINS or type(constant) not in {tuple, frozenset}:
@@ -328,7 +334,7 @@ def is_subscripted(ops: Sequence[Instruction], load: int) -> bool:
 
 
 def _is_augmented(ops: Sequence[Instruction]) -> bool:
-    """Return whether three instructions read the item in ``a[b] += c``. The copies go to its assignment."""
+    """Return whether three instructions are the two copies and the item read that begin ``a[b] += c``."""
     return all(op.kind is Op.COPY and op.value == 2 for op in ops[:2]) and ops[-1].is_subscript
 
 
@@ -368,14 +374,14 @@ class Facts:
         self.compared: set[str] = set()
         """The names in the operands of ``is``."""
         self.compares_identity = False
-        """Whether the right side of some ``is`` may be other than a constant or in `identity_operands`."""
+        """Whether the right operand of some ``is`` is neither a constant nor one of `identity_operands`."""
         self.identity_operands: set[tuple[str, ...]] = set()
         """The global variables, with at most one attribute, that are the right side of ``is``."""
         self.has_set_literal = False
         self.has_inlined_comprehension = any(
             op.opname == "LOAD_FAST_AND_CLEAR" for op in instructions_of(code)
         )
-        """From Python 3.12, a comprehension has no frame of its own."""
+        """Whether it has a comprehension without a frame of its own, as all have from Python 3.12."""
         self.exposes_super = False
         """Whether it may use ``super`` for more than a member of a base class, as in ``vars(super())``."""
         self.generators: list[CodeType] = []
@@ -428,7 +434,7 @@ class Facts:
 
 
 def facts_of(code: CodeType) -> Facts:
-    """Return the facts about some code. The result is shared, so do not change it."""
+    """Return a summary of the names and operations that some code uses. It is cached, so do not change it."""
     return _facts_of(code, id(code))
 
 

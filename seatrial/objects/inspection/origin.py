@@ -112,7 +112,7 @@ def _callers(frame: FrameType | None) -> Iterator[tuple[FrameType, int]]:
 
 
 def drop_internal_frames(error: BaseException) -> None:
-    """End the traceback of an exception at the last line outside seatrial, if it has one."""
+    """Remove seatrial's own frames from the end of an exception's traceback, unless it has no others."""
     entry = error.__traceback__
     last = None
     while entry is not None:

@@ -18,11 +18,11 @@ MARK = 1 << 15
 
 
 class UnsuitableSetError(Exception):
-    """A field must be an ordinary leaf after all."""
+    """A field cannot be stored as a bit mask, for example because two of its members have the same hash."""
 
 
 def large_sets(local_states: Iterable[object], minimum: float) -> list[Field]:
-    """Return the fields that always hold a set in some local states, with `minimum` or more distinct sets."""
+    """Return the fields that hold a set in all the given states, with `minimum` or more distinct values."""
     values: dict[Field, set[Any]] = {}
     others = set()
     for state in local_states:
@@ -36,9 +36,9 @@ def large_sets(local_states: Iterable[object], minimum: float) -> list[Field]:
 
 
 class LargeSet:
-    """Represents the values of one set-valued field as bit masks, and numbers them for a row.
+    """Encodes the values of one set-valued field as bit masks, and gives each distinct mask a number.
 
-    `masks` has the mask for each number.
+    A state's row holds that number in two columns, from `column`. `masks` has the mask for each number.
     """
 
     def __init__(self, interner: Interner, column: int) -> None:
@@ -58,7 +58,11 @@ class LargeSet:
         return number
 
     def mask_of(self, handle: Handle) -> int:
-        """Return the mask of a set's members. Raises UnsuitableSetError if the part cannot have one."""
+        """Return the bit mask of the members of an interned set.
+
+        Raises UnsuitableSetError if the value is not a set of the field's usual class, or if a member cannot
+        get a bit of its own.
+        """
         found = self._interner.members_of(handle) if type(handle) is InternedValue else None
         if found is None or self._cls not in {None, found[0]}:
             raise UnsuitableSetError
@@ -93,10 +97,10 @@ class LargeSet:
 
 
 def halves(number: Any) -> tuple[Any, Any]:
-    """Return the contents of the two columns for a number, or for an array of numbers."""
+    """Split a number, or each in an array, into two nonzero 16-bit values: its low and its high 15 bits."""
     return number % MARK + MARK, number // MARK + MARK
 
 
 def from_halves(low: Any, high: Any) -> Any:
-    """Return the number, or the array of numbers, that `halves` has split into two columns."""
+    """Return the number, or the array of numbers, that `halves` has split into `low` and `high`."""
     return (high - MARK) * MARK + low - MARK

@@ -1,7 +1,7 @@
-"""Number the paths in a system's fields, and the values that occur at each.
+"""Encode the fields of a system as a row of integers, with a column for each path such as ``log[0]``.
 
-A row has a number for each column. That of a container stands for its outline, and 0 for an absent path. Two
-rows are equal if and only if their fields have equal snapshots.
+Each column numbers the values that occur at its path. For a container, the number stands for its class and
+keys, and 0 stands for an absent path. Two rows are equal if and only if their fields have equal snapshots.
 """
 
 from collections.abc import Collection, Hashable, Iterator, Sequence
@@ -15,7 +15,7 @@ from seatrial.objects.leaves._large_sets import Field, LargeSet, halves
 from seatrial.objects.system import State, System
 
 RESERVED = 2
-"""The first columns of a row, which hold the number of its surroundings."""
+"""How many columns at the start of a row hold the number of its `NetworkState`."""
 
 MAX_COLUMNS = 256
 MAX_VALUES = (1 << 16) - 1
@@ -23,20 +23,20 @@ MAX_VALUES = (1 << 16) - 1
 Row = Sequence[int]
 
 Values = dict[int, int]
-"""The numbers in some columns."""
+"""The contents of some columns of a row, by column number."""
 
 ColumnRead = int | SetRead
 """The number of a column, or some members of a large set."""
 
 
 class UnsupportedError(Exception):
-    """The leaf search cannot continue, or would be slow. The ordinary search takes over."""
+    """The search over rows cannot handle this model, or would be slow. The ordinary search takes over."""
 
 
 class Column:
     """One path into a process's fields, such as ``log[0]``, and a numbering of the values seen there.
 
-    `values` has the leaf or the outline for each number.
+    For each number, `values` has the handle of the value or, for a container, its `ContainerShape`.
     """
 
     def __init__(self, number: int, process: str, parent: "Column | None", key: Hashable) -> None:
@@ -44,24 +44,25 @@ class Column:
         self.process = process
         self.parent = parent
         self.key = key
-        """The snapshot of its key in the parent."""
+        """The snapshot of the key or index that leads here from the container in the `parent` column."""
         self.values: list[Any] = [None]
         self.numbers: dict[Hashable, int] = {}
-        """By the leaf or outline. Several of those can have one snapshot."""
+        """The number of each handle or shape. Those that have equal snapshots share a number."""
         self.by_snapshot: dict[Hashable, int] = {}
         self.children: dict[Handle, Column] = {}
 
 
 class Columns:
-    """Converts between the states of a system and rows of numbers, with a column for each leaf.
+    """Converts between states and rows of integers, with a column for each field and each nested item.
 
     Its methods raise UnsupportedError for a state that cannot be written as a row.
 
     Attributes:
         fields: For each process, the column of each field that can change.
         stopped: For each process, the column that tells whether it has stopped.
-        wired: For each process, the parts of the fields that never change, and so have no column.
-        sets: The large sets, by the first of their two columns.
+        wired: For each process, the handles of the constant fields that `System` filled in. They have no
+            column.
+        sets: The sets that are stored as bit masks, by the first of their two columns.
     """
 
     def __init__(self, system: System, large_sets: Collection[Field]) -> None:
@@ -88,7 +89,7 @@ class Columns:
         return RESERVED + len(self.all)
 
     def check_interner(self) -> None:
-        """Raise UnsupportedError if the cells were forgotten, since equal values then have different ones."""
+        """Raise UnsupportedError if the intern table was emptied, which invalidates the stored handles."""
         if self._copiers.generation != self._generation:
             raise UnsupportedError
 
@@ -99,7 +100,7 @@ class Columns:
         return self.all[-1]
 
     def child(self, column: Column, key: Handle) -> Column:
-        """Return the column for the item with a key in a container's column, and create it if it is new."""
+        """Return the column of the item at `key` in the container in `column`, and create it if it is new."""
         if key not in column.children:
             [snapshot] = self.interner.snapshots_of([key])
             equal = (child for child in column.children.values() if child.key == snapshot)
@@ -125,7 +126,7 @@ class Columns:
         return value.make, keys if has_order else frozenset(keys)
 
     def has_key(self, column: Column) -> list[bool]:
-        """Return a flag for each value of the parent column: whether it is a container with this item."""
+        """Return, for each value of the parent column, whether it is a container with this column's key."""
         assert column.parent is not None
         return [
             type(value) is ContainerShape and column.key in self.interner.snapshots_of(value.keys)
@@ -135,9 +136,9 @@ class Columns:
     # From states to rows
 
     def write(self, column: Column, change: Handle | Edit, values: Values) -> None:
-        """Store in `values` the numbers that a new value or an edit gives to a column and its descendants.
+        """Encode a new value or an edit for a column, and add the result to `values`, by column number.
 
-        The columns of removed keys are not cleared.
+        The items of a container go to their own columns. The columns of removed keys are not cleared.
         """
         if large := self.sets.get(column.number):
             values[column.number], values[column.number + 1] = halves(large.number(large.mask_of(change)))
@@ -154,7 +155,7 @@ class Columns:
             self.write(self.child(column, key), item, values)
 
     def write_state(self, state: State, values: Values) -> None:
-        """Store in `values` the numbers of all columns of a process's state."""
+        """Encode the state of one process, and add the contents of all its columns to `values`."""
         if state.has_aliases_ or state.borrowed_:
             raise UnsupportedError
         self.interner.named = self._system.participants
@@ -172,7 +173,7 @@ class Columns:
     # From rows to states
 
     def handle(self, column: Column, row: Row) -> Handle:
-        """Return the part for the whole value that a column and its descendants hold in a row."""
+        """Decode the value in a column of a row, with all its nested items, and return its handle."""
         if column.number in self.sets:
             return self.sets[column.number].interned_in(row)
         value = column.values[row[column.number]]
@@ -199,10 +200,11 @@ class Columns:
         )
 
     def read(self, process: str, index: int, path: Path | None, row: Row) -> Iterator[ColumnRead]:
-        """Yield the columns that a read of a field covers in a row, each container before its items.
+        """Yield the columns that hold a field of a process, or one item of it, in a row.
 
-        `index` is that of the field, and `path` leads to one item of it. If `path` is None, the whole field
-        is read.
+        `index` is that of the field, and `path` has the keys that lead to the item. If `path` is None, the
+        columns of all nested items follow that of their container. A bit-mask set gives one `SetRead` of all
+        members.
         """
         if index < len(self.fields[process]):
             column = self.fields[process][index]

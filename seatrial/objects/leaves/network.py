@@ -1,6 +1,6 @@
-"""Number the part of a global state that is not in fields: messages, the order of links, and fault counters.
+"""Number the part of a global state that is not in fields: the messages in flight and the fault counters.
 
-That part is called a *setting*. A row stores only its number.
+That part is a `NetworkState`. A row stores only its number.
 """
 
 from collections.abc import Iterator
@@ -17,9 +17,12 @@ from seatrial.objects.system import System
 
 
 class NetworkState(NamedTuple):
-    """A global state without the fields of its processes: the messages, the links and the fault counters.
+    """A global state without the fields of its processes.
 
-    `links` has an item for each process, and `environment` is None in a system without faults.
+    Attributes:
+        messages: The messages in flight.
+        links: For each process, its own queues of those messages, if the system records them.
+        environment: The fault counters and the cut links, or None in a system without faults.
     """
 
     messages: Messages
@@ -28,9 +31,13 @@ class NetworkState(NamedTuple):
 
 
 class Offer(NamedTuple):
-    """An action that is possible in a `NetworkState`, with the number of the setting that results.
+    """An action that the messages in flight and the fault budgets allow. Its method may still be disabled.
 
-    That result includes the delivery, loss or fault, but not the messages that the process's method sends.
+    Attributes:
+        action: The action.
+        network_state: The number of the `NetworkState` after its delivery, loss or fault, but before the
+            process's method sends anything.
+        is_branch: Whether it is one of several actions that lose different copies of a message.
     """
 
     action: Action
@@ -39,11 +46,11 @@ class Offer(NamedTuple):
 
 
 class NetworkTable:
-    """Numbers the `NetworkState` values of a system, and computes how actions change them.
+    """Gives each distinct `NetworkState` of a system a number, and computes how actions change them.
 
     Attributes:
-        settings: By number.
-        exceeded: The names of the bounds that each exceeds.
+        network_states: The network state with each number.
+        exceeded: For each number, the names of the search bounds that it exceeds.
     """
 
     def __init__(self, compiled: core.System, system: System) -> None:
@@ -56,7 +63,7 @@ class NetworkTable:
         self.exceeded: list[tuple[str, ...]] = []
 
     def of(self, state: GlobalState) -> int:
-        """Return the number of a global state's setting."""
+        """Return the number for the messages in flight and the fault counters of a global state."""
         count = len(self._positions)
         links = tuple(local.links_ for local in state.locals[:count])
         return self._number(NetworkState(state.messages, links, next(iter(state.locals[count:]), None)))
@@ -84,7 +91,10 @@ class NetworkTable:
         return None
 
     def offers(self, number: int) -> Iterator[Offer]:
-        """Yield the actions that a setting allows, in the order of `System.candidates`."""
+        """Yield the actions that the messages and fault counters in ``network_states[number]`` allow.
+
+        They come in the order in which the reference search tries them.
+        """
         network_state = self.network_states[number]
         for action in self._compiled.listed(network_state.messages):
             if not action.starts:
@@ -95,15 +105,15 @@ class NetworkTable:
                     yield Offer(offered, number if after is network_state else self._number(after), is_branch)
 
     def _losing(self, action: Action, position: int) -> Action:
-        """Return the branch that loses the copy of a message at one position of its link."""
+        """Return the variant of a message-loss action that loses the copy at one position of its queue."""
         process, event = action.parts[0]
         return self._system.reactions.branch_of(process, event, (position,))  # type: ignore[no-any-return]
 
     def _before_step(self, network_state: NetworkState, action: Action) -> dict[int, NetworkState]:
-        """Return the settings after an action's delivery, loss or fault, before any method runs.
+        """Apply an action's delivery, loss or fault to a network state, without running any method.
 
-        The key is the position of the lost copy of a message, and otherwise 0. A disabled action gives an
-        empty dict.
+        Return the possible results by the queue position of the lost message, or under the key 0 if none is
+        lost from a queue. A disabled action gives an empty dict.
         """
         messages, links, environment = network_state
         variants = {0: links}
@@ -136,7 +146,7 @@ class NetworkTable:
         }
 
     def after_sending(self, number: int, sends: Messages) -> int:
-        """Return the number of the setting that results from sending messages in setting `number`."""
+        """Add messages to those in flight in ``network_states[number]``, and return the result's number."""
         system = self._system
         messages, links, environment = self.network_states[number]
         if system.anonymous_messages:

@@ -1,6 +1,6 @@
 """Evaluate a property on one row, or on the two rows of a step, and find the columns that it has read.
 
-A property changes nothing, so its proxies and its copies of leaves serve all rows.
+A property changes nothing, so the proxies and the copies of values that it gets are reused for all rows.
 """
 
 from collections.abc import Callable, Hashable, Mapping, Sequence
@@ -26,18 +26,19 @@ from seatrial.objects.system import Read, System, as_position
 
 
 class CheckLearner(Views):
-    """Evaluates one binding of a property on rows, to find the columns that it reads.
+    """Evaluates a property on states that are encoded as rows, and records the columns that it reads.
 
-    Raises UnsupportedError if the property's code could notice proxies. A *side* is the row before or after a
-    step; an invariant has only one.
+    The constructor raises UnsupportedError if the property's code could tell a proxy from a real value. A
+    *side* is the index of a row: a step property has one before and one after the step, and an invariant only
+    one.
 
     Attributes:
         rows: The row of each side.
         reads: The side and the column of each read.
-        leaves: The mutable leaves that this run has got, with their cells.
+        leaves: The mutable values that this run has got, each with its interned original.
         opened: The containers that it has got in full, each with its keys and items at that time.
-        sets: The large sets that it has got, by their side and column.
-        refusals: The runs that were discarded. After a few, large sets are read whole.
+        sets: The bit-mask sets that it has got, by their side and column.
+        refusals: How many runs were discarded. After a few, sets are passed without a proxy.
     """
 
     def __init__(self, check: Check, system: System, columns: Columns) -> None:
@@ -67,10 +68,11 @@ class CheckLearner(Views):
     def learn(
         self, rows: Sequence[Row], conjunct: Callable[..., Any] | None = None
     ) -> tuple[dict[tuple[int, ColumnRead], None], bool]:
-        """Evaluate the property or one conjunct (`conjunct`) on some rows. Return its reads and a flag.
+        """Evaluate the property, or one `conjunct` of it, on the row of a state or the two rows of a step.
 
-        The flag is true if the property is violated or has raised an error, or if the witness is reached. The
-        caller must then confirm that on the real state.
+        Return the (row index, column) pairs that it read, and whether the caller must evaluate it again on
+        the real state. That is so if it is violated or has raised an error, or if a `sometimes` property is
+        reached.
         """
         predicate = self.check.predicate
         self.rows = rows
@@ -90,7 +92,10 @@ class CheckLearner(Views):
         return self.reads, True
 
     def abandon(self, *_: object) -> Never:
-        """Abort a run in which the property changes the state, even if it catches this exception."""
+        """Raise NeedsAllFields because the property writes to the state or uses a whole ``__dict__``.
+
+        If the property catches the exception, `close` raises it again.
+        """
         self._is_abandoned = True
         raise NeedsAllFields
 
@@ -103,7 +108,10 @@ class CheckLearner(Views):
         return self._objects
 
     def close(self, states: Mapping[Any, Any]) -> list[Read]:  # noqa: ARG002  # as above
-        """Raise NeedsAllFields if the property has changed anything, or may have noticed a proxy."""
+        """Raise NeedsAllFields if the property changed a value, or a proxy may have affected its result.
+
+        Otherwise return an empty list, because the reads are in `reads`.
+        """
         if self._is_abandoned or self._runner.attempt.may_notice_proxies:
             raise NeedsAllFields
         interner = self.columns.interner
@@ -133,7 +141,7 @@ class _Reader:
         self._column = column
         self._read = side, column.number
         self._values: dict[int, tuple[Any, Any]] = {}
-        """For each number, the value for the property, and its part or outline."""
+        """For each number in the column, the value that the property gets, and its handle or shape."""
 
     def read(self) -> Any:
         learner = self._learner
@@ -162,7 +170,7 @@ class _Reader:
 
 
 class _SetReader:
-    """Gives a property a large set, in the row before or after a step, and records the members read."""
+    """Gives a property a set that a row stores as a bit mask, and records the members that it reads."""
 
     def __init__(self, learner: CheckLearner, side: int, large: LargeSet) -> None:
         self._learner = learner
@@ -184,7 +192,10 @@ class _SetReader:
 
 
 class _Container:
-    """The target of a proxy, like `seatrial.objects.copying.tracking.Node`, but read-only."""
+    """The object behind the proxy of a container that a property gets. It loads items from the current row.
+
+    It is a read-only version of `seatrial.objects.copying.tracking.Node`.
+    """
 
     def __init__(self, learner: CheckLearner, cls: type, children: dict[Any, _Reader]) -> None:
         self._learner = learner

@@ -20,9 +20,14 @@ from seatrial.objects.system import System
 
 
 class Patch(NamedTuple):
-    """One result of a step, as changes to a row: new column `values`, messages, and the limits exceeded.
+    """One result of a step, as changes to the row of integers that encodes a state.
 
-    `toggles` has the bits that it adds to or removes from each large set, by column.
+    Attributes:
+        choices: The results of `choose` that lead to it.
+        values: The new contents of the changed columns.
+        sends: The messages that it sends.
+        exceeded: The names of the limits that the new state exceeds.
+        toggles: For each set that is stored as a bit mask, by column, the bits that it flips.
     """
 
     choices: Choices
@@ -33,9 +38,12 @@ class Patch(NamedTuple):
 
 
 class StepSummary(NamedTuple):
-    """The results of one run of a step, which hold for every row that agrees in the columns it `reads`.
+    """The results of one run of a step, which apply to every row that agrees in the columns that it read.
 
-    `others` are the choices with which its other runs start.
+    Attributes:
+        reads: Those columns.
+        patches: The changes that it makes. There is none if the step is disabled.
+        others: The sequences of `choose` results with which further runs must start.
     """
 
     reads: list[ColumnRead]
@@ -44,9 +52,9 @@ class StepSummary(NamedTuple):
 
 
 class StepLearner:
-    """Runs steps on single rows, to find the columns that they read and write.
+    """Runs steps on states that are encoded as rows, to find the columns that they read and write.
 
-    Raises UnsupportedError if a step fails, or if the model's code could notice proxies.
+    Raises UnsupportedError if a step fails, or if the model's code could tell a proxy from a real value.
     """
 
     def __init__(self, compiled: core.System, system: System, columns: Columns) -> None:
@@ -62,9 +70,9 @@ class StepLearner:
         self._limited_within = {path[1] for path in paths if len(path) > 2}
 
     def learn(self, process: str, event: Event, choices: Choices, row: Row) -> StepSummary:
-        """Run a step on a row, and return the columns that it reads and its results.
+        """Run a process's step on the state in a row, and return the columns that it reads and its results.
 
-        The run makes the given choices, and takes the first option of any further ones.
+        `choose` returns the given `choices`, and then its first option.
         """
         columns = self._columns
         reads: list[ColumnRead] = [columns.stopped[process].number] if self._system.faults["stops"] else []
@@ -90,7 +98,11 @@ class StepLearner:
     def _on_fast_path(
         self, handles: dict[str, list[Handle]], event: Event, choices: Choices, row: Row
     ) -> StepSummary:
-        """Return the `StepSummary` of a step on the fast path. Raises NeedsSlowPathError if that cannot run it."""
+        """Run a step with its reads recorded, and return the columns that it reads and its changes to a row.
+
+        `handles` has the field values of the process, and then of its shared objects. Raises
+        NeedsSlowPathError for an unusual step, such as a crash.
+        """
         path = self._path
         if not path.runner.is_open:
             raise UnsupportedError
@@ -133,7 +145,11 @@ class StepLearner:
     def _exceeded(
         self, process: str, handles: list[Handle], changes: Changes, reads: list[ColumnRead], row: Row
     ) -> tuple[str, ...]:
-        """Return the limits that some changes exceed, and add the columns that decide this to `reads`."""
+        """Return the names of the limits that a process exceeds once `changes` are applied to its fields.
+
+        `handles` has the old values of the fields. The columns that the answer depends on are added to
+        `reads`.
+        """
         fields = self._system.start[process].names_
         limited = [(index, change) for index, change in changes if fields[index] in self._limited]
         if not limited:
@@ -153,9 +169,10 @@ class StepLearner:
     def _on_slow_path(
         self, handles: dict[str, list[Handle]], event: Event, choices: Choices, row: Row
     ) -> StepSummary:
-        """Return the `StepSummary` of a step on the slow path, which a crash needs, for example.
+        """Run a step without recording its reads, as a crash requires, and return its changes to a row.
 
-        It has all results whose choices start with the given ones, and counts every field as read.
+        Every column of the participants counts as read. The summary has all results whose sequence of
+        `choose` results starts with `choices`.
         """
         columns = self._columns
         states = tuple(columns.state(name, own) for name, own in handles.items())

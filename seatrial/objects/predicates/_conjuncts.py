@@ -25,14 +25,17 @@ from seatrial.objects.runtime.shortcuts import READING_METHODS, is_pure_callee
 
 _PART = "seatrial_part_"
 _FRAGILE = "seatrial_fragile_"
-"""The parameters that a part gains: its number, and the classes of values that change when they are used."""
+"""The parameters added to a split function: the conjunct to check, and the classes that change when used."""
 
 _STATEMENTS = ast.Assert, ast.Assign, ast.Continue, ast.Expr, ast.For, ast.If, ast.Pass, ast.Raise, ast.Return
 _CHANGING_METHODS = {*dir(list), *dir(set), *dir(dict), *dir(deque)} - READING_METHODS
 
 
 def conjuncts_of(function: object) -> list[FunctionType]:
-    """Return a function for each conjunct of an invariant, or an empty list if it cannot be split."""
+    """Split an invariant into functions that each check one of its assertions or ``and`` operands.
+
+    The invariant holds if they all do. The list is empty if it cannot be split safely.
+    """
     if type(function) is not FunctionType:
         return []
     code = original_code(function.__code__)
@@ -61,7 +64,10 @@ def _compiled(module: ast.Module, code: CodeType) -> CodeType | None:
 
 
 def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
-    """Return a copy of a function that runs the split `code`, and checks only the conjunct with a number."""
+    """Return a copy of a function that checks only its conjunct with this `number`.
+
+    `code` is the function's code as `_Splitter` has rewritten it.
+    """
     cells = closure_cells(function)
     closure = tuple(cells[name] for name in code.co_freevars)
     part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
@@ -73,9 +79,9 @@ def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
 
 
 def _are_independent(definition: ast.FunctionDef, namespace: Mapping[str, Any]) -> bool:
-    """Return whether no conjunct of a function can change a local value that another one uses.
+    """Return whether a function's assertions can be checked separately, as none changes what another uses.
 
-    Changes to the state need no test here, because the search refuses them.
+    Only local values are considered. The search refuses a property that changes the state.
     """
     nodes = [node for statement in definition.body for node in ast.walk(statement)]
     parameters = {node.arg for node in ast.walk(definition) if isinstance(node, ast.arg)}
@@ -107,16 +113,16 @@ def _only_reads(callee: ast.expr, namespace: Mapping[str, Any]) -> bool:
 
 
 def _is_failure(statement: ast.stmt) -> bool:
-    """Return whether a statement ends an invariant with a violation."""
+    """Return whether a statement reports a violation: it raises, or returns False or a string literal."""
     value = statement.value if isinstance(statement, ast.Return) else None
     is_constant = isinstance(value, ast.Constant) and (value.value is False or isinstance(value.value, str))
     return is_constant or isinstance(value, ast.JoinedStr) or isinstance(statement, ast.Raise)
 
 
 def _are_shareable(targets: list[ast.expr]) -> ast.expr:
-    """Return an expression that is true unless an assigned variable is an iterator or a `defaultdict`.
+    """Return the syntax tree of a test that no variable in `targets` holds an iterator or a `defaultdict`.
 
-    One conjunct could change such a value for the next, merely by using it.
+    Merely using such a value changes it, so one assertion could affect the next.
     """
     names = sorted(set(variables_in(targets, ast.Store)))
     tests = [f"not isinstance({name}, {_FRAGILE})" for name in names]
@@ -124,18 +130,24 @@ def _are_shareable(targets: list[ast.expr]) -> ast.expr:
 
 
 def _guard(targets: list[ast.expr]) -> ast.stmt:
-    """Return a statement that fails a part unless `_are_shareable` holds, so that the whole function runs."""
+    """Return a statement that raises if a variable in `targets` holds an iterator or a `defaultdict`.
+
+    The exception makes the caller evaluate the whole invariant instead of a single conjunct.
+    """
     return ast.If(_are_shareable(targets), [ast.Pass()], [ast.Raise()])
 
 
 class _Splitter:
-    """Rewrites a function's body so that it evaluates only the conjunct selected by the parameter `_PART`."""
+    """Rewrites a function's body so that a parameter selects the one assertion or operand that it checks.
+
+    These conjuncts are numbered from 0, and `count` is the number found so far.
+    """
 
     def __init__(self) -> None:
         self.count = 0
 
     def _is_wanted(self, first: int) -> ast.expr:
-        """Return an expression that is true if the selected conjunct is from `first` to the latest one."""
+        """Return the syntax tree of the test ``first <= selected conjunct < self.count``."""
         return ast.parse(f"{first} <= {_PART} < {self.count}", mode="eval").body
 
     def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:
@@ -182,7 +194,10 @@ class _Splitter:
 
 
 def _unbound(loop: ast.For) -> list[ast.stmt]:
-    """Return statements that unbind the variables of a skipped loop, so that a part which uses one fails."""
+    """Return statements that delete the variables that a loop assigns, to run if the loop is skipped.
+
+    Later code that needs one of them then raises, instead of using a stale value.
+    """
     targets = [node.target for node in ast.walk(loop) if isinstance(node, ast.For)]
     targets += [target for node in ast.walk(loop) if isinstance(node, ast.Assign) for target in node.targets]
     names = sorted(set(variables_in(targets, ast.Store)))

@@ -22,8 +22,8 @@ LACKS_ASSERT = "the result of this condition is discarded; put assert before it"
 def warn_of_idle_assertions(codes: Iterable[CodeType], *, must_assert: bool = False) -> None:
     """Warn of assertions in some functions that cannot fail, such as ``assert (x for x in y)``.
 
-    With `must_assert`, also warn of a condition whose result is discarded. Other functions reveal that
-    mistake through their results.
+    With `must_assert`, also warn of a bare condition such as ``x == y`` that lacks ``assert``. That is for
+    functions whose result is ignored, where nothing else would reveal the mistake.
     """
     for code in codes:
         problems = _problems(syntax_of(code.co_filename))

@@ -22,10 +22,10 @@ from seatrial.objects.system import System
 from seatrial.support.annotations import signature
 
 BEFORE, AFTER, MESSAGE, MESSAGES = "<before>", "<after>", "<message>", "<messages>"
-"""Used in a binding, instead of a process name, for the sides of a step, one message, and all messages."""
+"""Placeholders for arguments: a process before and after a step, one message, and all messages."""
 
 NETWORKS = (MESSAGE, MESSAGES, (BEFORE, MESSAGES), (AFTER, MESSAGES))
-"""The keys under which the states of a check may have a `MessageList`."""
+"""The keys that stand for messages, not for processes, in the mapping of states that a `Check` takes."""
 
 IN_FLIGHT = "in_flight"
 """The attribute of a whole system that has its messages."""
@@ -51,7 +51,10 @@ class Group:
 
 @frozen(eq=False)
 class WholeSystem:
-    """An argument that is the whole system on one `side` of a step. `groups` are as passed to `System`."""
+    """An argument that is the whole system, before or after a step according to `side`.
+
+    `groups` has the process names for each keyword that was passed to `System`.
+    """
 
     side: str
     groups: Mapping[str, str | tuple[str, ...]]
@@ -78,7 +81,7 @@ class Binding:
 
     @cached_property
     def processes(self) -> tuple[str, ...]:
-        """The `names` without the placeholders `MESSAGE` and `MESSAGES`."""
+        """The names of all processes in the arguments, without repeats."""
         return tuple(name for name in self.names if name not in {MESSAGE, MESSAGES})
 
     @cached_property
@@ -106,7 +109,7 @@ class Binding:
         return [*map(_getter, self.arguments.values())]
 
     def fill(self, objects: Mapping[Any, Any]) -> tuple[tuple[Any, ...], dict[str, Any]]:
-        """Return the positional and keyword arguments, given the live objects by name."""
+        """Return the positional and keyword arguments for the property, given its processes by name."""
         values, count = tuple(map(call, self._getters, repeat(objects))), self.positional
         if count == len(values):
             return values, {}
@@ -114,7 +117,7 @@ class Binding:
 
 
 class _SystemView(SimpleNamespace):
-    """The whole system, as a step property sees it."""
+    """The ``before`` or ``after`` argument of a step property, with an attribute for each process or list."""
 
     def __getattr__(self, name: str) -> Any:
         if name == IN_FLIGHT:
@@ -128,7 +131,7 @@ class _SystemView(SimpleNamespace):
 
 
 def _getter(argument: Argument) -> Callable[[Mapping[Any, Any]], Any]:
-    """Return a function that builds an argument from the live objects."""
+    """Return a function that builds the value of an argument from a mapping of processes and messages."""
     if isinstance(argument, Group):
         return _collector(argument.container, argument.names)
     if isinstance(argument, WholeSystem):
@@ -158,7 +161,10 @@ def _collector(container: type, keys: Iterable[Any]) -> Callable[[Mapping[Any, A
 
 
 class Binder:
-    """Finds the bindings of one function in one system. Raises ModelError for a parameter it cannot bind."""
+    """Matches the parameters of a property function with processes, messages and scenario parameters.
+
+    It goes by their names and annotations, and raises ModelError for a parameter that matches nothing.
+    """
 
     def __init__(self, function: Callable[..., Any], system: System, values: Mapping[str, Any]) -> None:
         self._system, self._values = system, values
@@ -175,7 +181,11 @@ class Binder:
         """Parameters whose name and annotation disagree, each with the reading chosen and a remedy."""
 
     def bindings(self, goal: Binding | None = None) -> list[Binding]:
-        """Return every binding. A trigger takes the arguments of its `goal` where names match."""
+        """Return every assignment of arguments to the parameters in which no process is passed twice.
+
+        For an ``after=`` function, `goal` has the arguments of its property. A parameter with the same name
+        gets the same argument.
+        """
         ranges = [self._from_goal(name, goal) or self._candidates(name) for name in self._parameters]
         found = (
             Binding(dict(zip(self._parameters, choice, strict=True)), self._positional)
@@ -186,9 +196,9 @@ class Binder:
         return [binding for binding in found if len(set(binding.singles)) == len(binding.singles)]
 
     def transition_binding(self, attributes: Collection[str]) -> Binding | None:
-        """Return the binding of a step property of the whole system, or None if it is not annotated as one.
+        """Return the arguments for a property ``f(before: System, after: System)``, or None for other forms.
 
-        `attributes` are those that its code mentions.
+        `attributes` are the names that its code mentions. It gets the messages only if ``in_flight`` is one.
         """
         sides = _in_time_order([name for name, hint in self._hints.items() if hint is System])
         if not sides:
@@ -211,7 +221,10 @@ class Binder:
         return Binding(arguments, self._positional)
 
     def step_binding(self) -> tuple[Binding, Collection[str]]:
-        """Return the binding of a step property, and the processes whose steps it applies to."""
+        """Return the arguments for a property ``f(before, after)``, and the processes that it applies to.
+
+        Raises ModelError if the parameters do not have that form.
+        """
         everyone = tuple(self._system.participants)
         if (
             any(parameter.kind is Parameter.VAR_POSITIONAL for parameter in self._parameters.values())
@@ -245,9 +258,10 @@ class Binder:
         return Binding(arguments, self._positional), set.union(*ranges) if ranges else everyone
 
     def _from_goal(self, name: str, goal: Binding | None) -> Sequence[Argument]:
-        """Return a list with the goal's argument for a trigger's parameter of the same name.
+        """Return a list with the argument that an ``after=`` function's parameter shares with its property.
 
-        The list is empty if the goal has no such argument, or if the parameter should keep its own default.
+        `goal` has the property's arguments. The list is empty if none has this name, or if the parameter
+        should keep its own default.
         """
         argument = None if goal is None else goal.arguments.get(name)
         if argument is None:
@@ -267,7 +281,10 @@ class Binder:
         return {base for cls in classes for base in cls.__mro__} - {*Process.__mro__, Shared}
 
     def _candidates(self, name: str) -> Sequence[Argument]:
-        """Return the values that a parameter takes."""
+        """Return every argument that a parameter can take, by its annotation, its name or its default.
+
+        Raises ModelError if there is none.
+        """
         parameter, hint = self._parameters[name], self._hints[name]
         if parameter.kind in VARIADIC:
             raise ModelError(

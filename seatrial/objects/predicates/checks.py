@@ -23,7 +23,7 @@ MAX_RESULTS = 1 << 18
 
 
 class Check:
-    """A property function with one binding of its parameters, which is called with local states.
+    """A property function with fixed processes as its arguments, callable with a mapping of their states.
 
     Results are memoized by the values of the fields that the function has read in any state so far.
     """
@@ -49,10 +49,10 @@ class Check:
         self._getters: list[Callable[[Any], Hashable]] = []
         self._mask = 0
         self._memo: dict[Hashable, tuple[Result, int]] = {}
-        """Each result, with the mask of the fields that it depends on."""
+        """Each result, with a bit mask of the fields that it depends on."""
 
     def __call__(self, states: States) -> PropertyResult:
-        """Return a message if the property is violated, or the witness is reached."""
+        """Return a message if the property is violated, or a `sometimes` property is reached; else None."""
         result = self.result(states)
         if result[0] != self.predicate.is_condition:
             return None
@@ -63,7 +63,7 @@ class Check:
         return self._describe(states, result, [read for read in reads if read[1] != UNSEEN])
 
     def result(self, states: States) -> Result:
-        """Return whether the function is satisfied, and its own message."""
+        """Return whether the function is satisfied in these states, and the message that it gave, if any."""
         if not FAST_PATHS.get():
             return self._evaluate(states, can_cache=False)[0]
         has_aliases = any(map(_has_aliases, states.values()))
@@ -88,7 +88,10 @@ class Check:
         return states[self.keys[0]].system_ if self.keys else self.predicate.system
 
     def _evaluate(self, states: States, *, can_cache: bool) -> tuple[Result, int]:
-        """Return the result, and the mask of the fields that were read."""
+        """Call the property on some states. Return its result, and a bit mask of the fields that it read.
+
+        With `can_cache`, first try the faster way, which reuses process objects and loads fields lazily.
+        """
         predicate, system = self.predicate, self._system_of(states)
         if can_cache:
             runner = predicate.runner(system)
@@ -116,7 +119,7 @@ class Check:
         return result, reduce(or_, bits, LINKS if self.binding.has_messages else 0)
 
     def _extend(self, states: States, mask: int) -> None:
-        """Add the fields in a mask to the key of the memo, and clear the memo."""
+        """Make the memo's key include the fields in the bit mask `mask` too, and clear the memo."""
         self._mask |= mask
         self._footprint = {key: ["messages"] for key in NETWORKS if key in states}
         for key, name in self.predicate.footprint.reads(self._mask):
@@ -131,7 +134,7 @@ _has_aliases = attrgetter("has_aliases_")
 def with_checks(
     function: Callable[..., PropertyResult], checks: Callable[[], Iterable[Check]]
 ) -> Callable[..., PropertyResult]:
-    """Return a copy of a property's function from which `checks_of` can get its `Check` objects.
+    """Return a copy of a property's function that carries its `Check` objects, for `checks_of` to get.
 
     A wrapper around the result does not inherit them.
     """
@@ -141,15 +144,16 @@ def with_checks(
 
 
 def checks_of(function: Callable[..., PropertyResult]) -> Iterable[Check] | None:
-    """Return the checks that were given to `with_checks`, if any."""
+    """Return the `Check` objects that `with_checks` has attached to a function, or None."""
     checks = vars(function).get("checks") if type(function) is partial else None
     return checks and checks()
 
 
 def state_check(predicate: Predicate, binding: Binding) -> Check:
-    """Return a memoized check of local states, which are passed by process name.
+    """Return a memoized check of a property in one state. It takes the local states by process name.
 
-    A binding with messages takes them under the key `MESSAGE` or `MESSAGES`, as a `MessageList`.
+    If the property has a parameter for messages, they go under the key `MESSAGE` or `MESSAGES`, as a
+    `MessageList`.
     """
     processes = binding.processes
     sides: list[Side] = [{name: name for name in predicate.preflight.scope(processes)}]
@@ -165,7 +169,10 @@ def state_check(predicate: Predicate, binding: Binding) -> Check:
 def step_check(
     predicate: Predicate, binding: Binding, processes: Iterable[str]
 ) -> Callable[[State, State], PropertyResult]:
-    """Return a memoized check of one of some processes before and after a step."""
+    """Return a memoized function that checks a property on one process's states before and after a step.
+
+    `processes` are the names of those that it applies to.
+    """
 
     def describe(states: States, result: Result, reads: Sequence[Read]) -> PropertyResult:
         before, after = states[BEFORE], states[AFTER]
@@ -188,7 +195,7 @@ def step_check(
 def transition_check(
     predicate: Predicate, binding: Binding
 ) -> Callable[[Sequence[State], Sequence[State]], PropertyResult]:
-    """Return a memoized check of all processes before and after a step."""
+    """Return a memoized function that checks a property on all processes' states before and after a step."""
     names, has_messages = [*predicate.system.participants], MESSAGES in binding.names
     sides: list[Side] = [{(side, name): name for name in names} for side in (BEFORE, AFTER)]
 
@@ -226,7 +233,7 @@ def _describe_with_messages(states: States, binding: Binding, reads: Sequence[Re
 
 
 def only_links_differ(before: object, after: object) -> bool:
-    """Return whether a step changed nothing but the bookkeeping of links."""
+    """Return whether two states of a process differ, but only in its record of messages in flight."""
     if not isinstance(before, State) or not isinstance(after, State):
         return False
     return before.links_ != after.links_ and _visible(before) == _visible(after)

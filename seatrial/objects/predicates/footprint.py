@@ -11,11 +11,11 @@ from seatrial.objects.state.scope import per_check
 from seatrial.objects.system import Read, State, value_of
 
 UNSEEN = "<unseen>"
-"""In place of an attribute: any field may have been read. Messages do not show it."""
+"""Recorded as the attribute name when any field may have been read. Violation messages do not show it."""
 
 
 LINKS = 1
-"""The bit for the messages in flight."""
+"""The bit that stands for the messages in flight, in a mask of the fields that a property has read."""
 
 
 class FieldFootprint:
@@ -29,11 +29,14 @@ class FieldFootprint:
         self._bits: dict[Read, int] = {}
 
     def bit(self, read: Read) -> int:
-        """Return the bit of a result of `fields_read`. A frozenset as its field means ``at in labels``."""
+        """Return the bit for a (process, field) pair, and assign one if the pair is new.
+
+        A frozenset of labels in place of the field stands for the test ``process.at in labels``.
+        """
         return self._bits.get(read) or self._bits.setdefault(read, 2 << len(self._bits))
 
     def reads(self, mask: int) -> list[Read]:
-        """Return the fields of processes that are in a mask."""
+        """Return the (process, field) pairs whose bits are set in a mask."""
         return [read for read, bit in self._bits.items() if bit & mask]
 
     def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]:
@@ -59,9 +62,10 @@ class FieldFootprint:
 
 
 def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
-    """Return those attribute reads that are fields of the state, in order and without repeats.
+    """Filter (process, attribute) reads to those of fields in `states`, in order and without repeats.
 
-    Methods and wired fields are left out. A read such as ``__dict__`` stands for all fields.
+    Methods and the constant fields that `System` filled in are left out. A read such as ``__dict__`` stands
+    for all fields.
     """
     found: dict[Read, None] = {}
     for process, name in dict.fromkeys(reads):
@@ -76,7 +80,7 @@ def fields_read(states: Any, reads: Sequence[Read]) -> Sequence[Read]:
 
 
 _format_value: Callable[[Any], str] = per_check(format_value)
-"""A liveness property describes every state that misses its goal, and many have the same values."""
+"""A cached `format_value`. A liveness check describes many states that have the same values."""
 
 
 def describe_state(states: Mapping[Any, Any], reads: Sequence[Read]) -> str:
@@ -88,7 +92,10 @@ def describe_state(states: Mapping[Any, Any], reads: Sequence[Read]) -> str:
 
 
 def describe_step(before: Any, after: Any, reads: Sequence[Read]) -> str:
-    """Describe how the fields that were read changed. Of a whole process, describe only the changes."""
+    """Describe how a step changed the fields that a property read: ``lock.free was yes and is no``.
+
+    An unchanged field is mentioned only if it was read by name, not through ``vars`` or the like.
+    """
     parts = []
     for process, name in fields_read({after.place_: after}, reads):
         old, new = (format_value(value_of(state, name)) for state in (before, after))

@@ -19,7 +19,7 @@ from seatrial.objects.system import State, System
 
 @frozen(cache_hash=True)
 class MessageList:
-    """Some messages in flight. It has the form of a local state, so that properties are memoized by it."""
+    """Some messages in flight, with the attributes of a `State`, so that they can be part of a memo's key."""
 
     names_: ClassVar = ("messages",)
     has_aliases_: ClassVar = False
@@ -28,7 +28,7 @@ class MessageList:
 
 
 def messages_of(states: Iterable[State]) -> MessageList:
-    """Return the messages that some processes have in flight."""
+    """Return the messages in flight that were sent by the processes with these states."""
     messages: list[Message] = []
     for state in states:
         if not state.system_.records_messages:
@@ -97,7 +97,7 @@ class _Anonymous(InFlight):
 
 
 def view_of(message: Message, system: System) -> InFlight:
-    """Return a fresh copy of a message, in which processes appear by name."""
+    """Return a message as a new `InFlight` for a property, with processes represented by their names."""
     template = _template(message, system)
     if template is None:
         return _thaw(message, system)
@@ -106,7 +106,7 @@ def view_of(message: Message, system: System) -> InFlight:
 
 
 def are_intact(views: Iterable[InFlight], messages: Iterable[Message], system: System) -> bool:
-    """Return whether a property has left the arguments of its copies of some messages unchanged."""
+    """Return whether the `InFlight` copies of some messages still have their original arguments."""
     for view, message in zip(views, messages, strict=True):
         if template := _template(message, system):
             arguments = view.arguments

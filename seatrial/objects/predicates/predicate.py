@@ -42,10 +42,9 @@ def located(name: str, function: Callable[..., Any], text: object) -> str:
 
 
 class Predicate:
-    """A user's property or trigger function, with the means to evaluate it on frozen states.
+    """A user's property function or ``after=`` condition, which it evaluates on snapshots of states.
 
-    Its checks raise WrongUsage if the function does something unsupported. A check returns a message if the
-    property is violated or a witness (`PropertyKind.SOMETIMES`) is reached.
+    Evaluation raises WrongUsage if the function does something unsupported, such as changing the state.
     """
 
     def __init__(
@@ -62,22 +61,23 @@ class Predicate:
         self._interpreter = Interpreter(self.preflight.bodies, is_condition=self.is_condition)
 
     def runner(self, system: System) -> Runner:
-        """Return the runner for the function on the states of a system."""
+        """Return the cached `Runner`, which calls this function and checks that it has no side effects."""
         if system not in self._roots:
             self._roots[system] = lambda: [*system.roots(), self._callable, *self._arguments]
         return runner_for(self._roots[system])
 
     def conjuncts(self) -> Sequence[Callable[..., Any]]:
-        """Return a function for each conjunct of this invariant, or nothing if it cannot be split.
+        """Split this invariant into functions that each check one of its assertions or ``and`` operands.
 
-        The invariant holds if all of them are satisfied, and each reads less of the state.
+        The invariant holds if all are satisfied, and each reads less of the state. The result is empty if it
+        cannot be split.
         """
         from seatrial.objects.predicates._conjuncts import conjuncts_of  # noqa: PLC0415  # `bytecode` is slow to import
 
         return () if self.is_condition else conjuncts_of(self._function)
 
     def bind(self, binding: Binding) -> None:
-        """Record the constant arguments of a binding, so that the proof of purity covers them.
+        """Record the constant arguments in a binding, so that the static check for side effects covers them.
 
         Call this before any evaluation.
         """
@@ -90,7 +90,7 @@ class Predicate:
         return f"“{self._name.replace('-', ' ')}” of {subject}"
 
     def message_check(self, binding: Binding) -> Callable[[Message], PropertyResult]:
-        """Return a check of one message in flight."""
+        """Return a function that evaluates the property on one message, and returns any violation message."""
         self.bind(binding)
 
         def check(message: Message) -> PropertyResult:
@@ -106,9 +106,10 @@ class Predicate:
         return check
 
     def evaluate(self, binding: Binding, states: States, views: Views) -> tuple[Result, list[Read]]:
-        """Evaluate the function on the slow path. Return the result, and the attributes that it read.
+        """Evaluate the function on full copies of some states. Return the result, and the attributes it read.
 
-        The reads are those of all the set orders that were tried.
+        It is repeated in other iteration orders of its sets, and the reads are those of all runs. Raises
+        WrongUsage if it does something unsupported.
         """
         networks = {key: states[key].messages for key in NETWORKS if key in states}
         reads = list[Read]()
@@ -134,11 +135,13 @@ class Predicate:
         *,
         conjunct: Callable[..., Any] | None = None,
     ) -> Result:
-        """Evaluate the function on the fast path, and return the result.
+        """Evaluate the function on the lazily loaded processes of `views`, and return the result.
 
-        Raises NeedsSlowPathError if anything unusual happens, or if two set orders give different results.
+        `plan` gives the iteration orders of sets. If it is empty, other orders are compared too. `conjunct`
+        is one of `conjuncts`, to call in place of the function.
 
-        `conjunct` is one of the `conjuncts`, to call in place of the function.
+        Raises NeedsSlowPathError if anything unusual happens, such as an exception, or if two orders give
+        different results. The caller must then use `evaluate`.
         """
         objects, messages = views.open(states), dict[Hashable, list[InFlight]]()
         if binding.has_messages:
@@ -175,7 +178,11 @@ class Predicate:
         return [view_of(message, self.system) for message in messages]
 
     def _guarded(self, attempt: Callable[[Callable[..., Any]], Result], inputs: Sequence[Any]) -> Result:
-        """Run an attempt under the determinism guard. Raises WrongUsage, naming the property, if refused."""
+        """Call `attempt` with the checks that the property is pure and independent of the order of sets.
+
+        Return its result, or raise WrongUsage with the property's name. `inputs` identify the call, so that
+        one that has timed out before is interrupted sooner.
+        """
         try:
             # A replay builds a new Predicate, so the key must not depend on this one's identity.
             return evaluate(attempt, itemgetter(0), cache_key=(self._name, *inputs), subject=self._name)
@@ -227,7 +234,11 @@ class Predicate:
         return False, f"{self._name} raised {describe_exception(error)}"
 
     def message(self, result: Result, subject: str, describe: Callable[[], str]) -> PropertyResult:
-        """Return a message if the property is violated, or the witness is reached."""
+        """Return the text to report for a result, or None if there is nothing to report.
+
+        There is a text if the property is violated, or a `sometimes` property is reached. It is the
+        function's own message if that gave one. Otherwise it comes from `describe`, or mentions `subject`.
+        """
         is_satisfied, message = result
         # Tests generated by ``--format pytest`` compare these messages exactly.
         if self.is_condition:

@@ -42,12 +42,16 @@ class Preflight:
         if any(_imports_mention(body, IN_FLIGHT) for body in self._reachable):
             self.attributes.add(IN_FLIGHT)
         self.assigned = [op.value for op in ops if op.kind is Op.STORE_ATTRIBUTE]
-        """Attributes to memoize by even if no read is recorded: whether a write changes one depends on it."""
+        """The attributes that the code assigns. They count as read, as a write may or may not change them."""
         if {"setattr", "__setattr__", "__getattribute__"}.intersection(op.loaded for op in ops):
             self.assigned.append("__dict__")
 
     def validate(self, processes: Collection[str]) -> None:
-        """Raise ModelError if the property, applied to these processes, would not check what it seems to."""
+        """Raise ModelError for a mistake in the code that would let the property pass without checking.
+
+        Examples are a generator function, and a comparison of a thread's ``at`` with a label that does not
+        exist. `processes` are those that the property takes.
+        """
         check_runs_as_written(self.bodies, self._reachable)
         classes = self._system.classes
         labels = [

@@ -34,7 +34,10 @@ PropertyFunction = Callable[..., Any]
 
 
 class _StatesOf(type):
-    """Metaclass of a class whose instances are the states of some processes: engines select by class."""
+    """A metaclass that makes `isinstance` true for the states of the processes named in `processes`.
+
+    The engines select the local states that they pass to a property with `isinstance`.
+    """
 
     processes: Collection[str]
 
@@ -44,7 +47,7 @@ class _StatesOf(type):
 
 @frozen
 class PropertyDefinition:
-    """A property as the user wrote it: its `function`, `when` it must hold, and its trigger `after`."""
+    """A property as the user wrote it: its `function`, `when` it must hold, and its ``after=`` condition."""
 
     name: str
     function: PropertyFunction
@@ -59,7 +62,11 @@ class PropertyDefinition:
         return next(summaries, f"{self.name.replace('-', ' ').capitalize()}.")
 
     def compile(self, system: System, parameters: Mapping[str, Any]) -> Sequence[Property | LivenessProperty]:
-        """Return one property, or one liveness property per binding. Raises WrongUsage if it is invalid."""
+        """Return the engines' form of this property. Raises WrongUsage if it is invalid.
+
+        A safety property gives one item. A liveness property gives one for each choice of processes as
+        arguments.
+        """
         try:
             return list(self._compile(system, parameters))
         except ModelError as error:
@@ -103,7 +110,10 @@ class PropertyDefinition:
     def _bindings(
         self, binder: Binder, predicate: Predicate, goal_binding: Binding | None = None
     ) -> list[Binding]:
-        """Return the validated bindings of the property or its trigger."""
+        """Return every assignment of arguments to a function's parameters, or raise ModelError.
+
+        For an ``after=`` function, `goal_binding` has the arguments of the property itself.
+        """
         bindings = binder.bindings(goal_binding)
         if not bindings:
             raise ModelError(
@@ -128,7 +138,7 @@ class PropertyDefinition:
         return Property(self.name, self.description, "", self.when, shape, of, check, projection)
 
     def _state_property(self, predicate: Predicate, bindings: Sequence[Binding]) -> Property:
-        """Return an invariant or a witness that takes as few processes as possible.
+        """Return an `always` or `sometimes` property that takes the states of as few processes as possible.
 
         The engines cache a property of one or two processes better than a property of all.
         """
@@ -199,12 +209,15 @@ class PropertyDefinition:
 
 
 def _reading_messages(system: System, prop: Property) -> Property:
-    """Return a property that also takes the mailbox, if that records the messages in flight."""
+    """Adapt a property that reads messages to a system in which a `Mailbox` records them, not the senders.
+
+    In any other system, the property is returned unchanged.
+    """
     return evolve(prop, of=StateOrMailbox, check=reading_mailbox(prop.check)) if system.mailbox else prop
 
 
 def _without_links(state: State) -> State:
-    """Project away the messages that a process has in flight, which would multiply a property's arguments."""
+    """Return a state without its record of messages in flight, so that more states share a cached result."""
     return with_links(state, ()) if state.links_ else state
 
 
@@ -218,10 +231,10 @@ def _only(processes: frozenset[str]) -> Projection:
 
 
 def _goal(predicate: Predicate, bindings: Sequence[Binding], text: str | None = None) -> Goal:
-    """Return a function of all local states that evaluates a predicate for each binding.
+    """Return a function that takes the states of all processes, and evaluates a predicate for each binding.
 
-    It returns the message of the first binding that is violated or, for a trigger, satisfied, and otherwise
-    None. `text` replaces that message.
+    It returns the message of the first binding that is violated or, for a `sometimes` or ``after=``
+    condition, satisfied, and otherwise None. `text` replaces that message.
     """
     checks = [state_check(predicate, binding) for binding in bindings]
     names = {name for binding in bindings for name in binding.names}

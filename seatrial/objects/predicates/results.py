@@ -34,7 +34,7 @@ class _Value(Enum):
 class Interpreter:
     """Decides whether the values that one property function returns mean success or failure.
 
-    `is_condition` is true for witnesses and triggers.
+    `is_condition` is true for a `sometimes` property and for an ``after=`` function.
     """
 
     def __init__(self, bodies: Sequence[Body], *, is_condition: bool) -> None:
@@ -82,7 +82,7 @@ class Interpreter:
 
     @cached_property
     def _text_is_failure(self) -> bool:
-        """Whether a string from this witness says why it is not reached, as in ``ok or "why"``."""
+        """Whether a string from this `sometimes` condition means that it is false, as in ``ok or "why"``."""
         others = self._returns - {_Value.TEXT}
         has_text = _Value.TEXT in self._returns
         return _Value.FALLBACK_TEXT in others or (
@@ -113,7 +113,7 @@ def _line(op: Instruction) -> int:
 
 
 def _is_library_assertion(body: Body, load: Instruction) -> bool:
-    """Recognize ``assertEqual``, ``assert_allclose``, ``pytest.fail`` and the like."""
+    """Return whether an instruction loads a library's assertion, like ``assertEqual`` or ``pytest.fail``."""
     name = load.loaded
     return (name.startswith("assert") or name == "fail") and all(
         not helper.is_user_code for helper in body.resolve(load)
@@ -150,14 +150,17 @@ def _discards_condition(body: Body) -> bool:
 
 
 def _returns(body: Body, callers: tuple[Body, ...]) -> Iterator[tuple[int, _Value]]:
-    """Yield the line and the possible values of each return."""
+    """Yield the line of each ``return`` in a function with each kind of value that it may return.
+
+    `callers` are the functions that are already being analyzed, so that recursion ends.
+    """
     for index, op in enumerate(body.instructions):
         if op.kind is Op.RETURN:
             yield from ((_line(op), value) for value in _incoming(body, index, callers))
 
 
 def _incoming(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
-    """Return the values that may be on top of the stack just before an instruction."""
+    """Return the kinds of value that may be on top of the stack just before the instruction at `index`."""
     ops = body.instructions
     for cleanup in ([Op.SWAP, Op.DISCARD], [Op.SWAP, Op.DISCARD, Op.DISCARD]):  # leaving a for loop
         if [op.kind for op in ops[index - len(cleanup) : index]] == cleanup:
@@ -180,7 +183,7 @@ def _incoming(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
 
 
 def _values(body: Body, index: int, callers: tuple[Body, ...]) -> set[_Value]:
-    """Return the possible values of the expression that ends at an instruction."""
+    """Return the kinds of value, such as bool or text, of the expression that ends at instruction `index`."""
     op, load = body.instructions[index], body.callee(index)
     name = load.loaded if load else ""
     if op.kind is Op.CONSTANT:

@@ -24,16 +24,16 @@ from seatrial.objects.system import Read, State, System, as_position, thread_lab
 _ABSENT, _UNSET = object(), Unset.UNSET
 
 Side = Mapping[Hashable, str]
-"""The names of processes that are seen at the same moment, by the key of their states."""
+"""The processes in one state, such as that before a step: each name, by its key in a mapping of states."""
 
 
 class Views:
-    """Copies of some processes, with every field loaded.
+    """Builds full copies of processes for one call of a property, and records the attributes that it reads.
 
     Args:
         system: The system of the states.
-        sides: The processes, grouped by the moment at which they are seen.
-        linked: Whether fields that refer to a process of the same side hold its copy.
+        sides: The processes to copy: one group for a state, or two for before and after a step.
+        linked: Whether a field that refers to a process in the same group holds the copy of that process.
     """
 
     def __init__(self, system: System, sides: Sequence[Side], *, linked: bool) -> None:
@@ -73,16 +73,16 @@ class Views:
 
 
 class NeedsAllFields(BaseException):
-    """Abandons a run with `CachedViews`, which must be repeated with `Views`."""
+    """Aborts a property that cannot use lazily loaded fields. It must run again on full copies (`Views`)."""
 
 
 class CachedViews(Views):
-    """Copies of processes that serve many calls, and load their fields from cells on first use.
+    """Process objects that are reused for many calls of a property, and load each field on first use.
 
-    `close` raises NeedsAllFields if the property did anything else with a process.
+    `close` raises NeedsAllFields if the property did more than read fields by name.
 
     Attributes:
-        used: Gets the bit in `footprint` of each field that is read.
+        used: A bit mask of the fields that were read. `footprint` assigns the bits.
     """
 
     def __init__(
@@ -97,7 +97,7 @@ class CachedViews(Views):
         self.loaded: list[_Fields] = []
         """The processes of which the current call has read a field."""
         self.mutable: list[tuple[Any, InternedValue]] = []
-        """Each value that the current call could change, with its cell."""
+        """Each mutable value that the current call has got, with its interned original."""
         self._fields = [_Fields(self, key, name) for side in sides for key, name in side.items()]
         self._as_loaded = [fields.loaded for fields in self._fields]
         self._objects = {fields.key: fields.view for fields in self._fields}
@@ -201,10 +201,10 @@ class _Fields(dict[str, Any]):
         return object.__getattribute__(self.view, name)
 
     def _copy(self, snapshot: Any) -> tuple[Any, InternedValue]:
-        """Build a field's value from its snapshot, and return the value and its cell.
+        """Build a field's value from its snapshot, and return the value and its interned form.
 
-        The guard is suspended meanwhile, because the value's constructors and hashes are not part of the
-        property.
+        The purity checks are suspended meanwhile, because the value's constructors and hashes are not part of
+        the property.
         """
         hook, attempt = sys.getprofile(), current.attempt or Attempt(is_same)
         was_running, attempt.is_running = attempt.is_running, False
@@ -214,7 +214,7 @@ class _Fields(dict[str, Any]):
             used, self._views.used = self._views.used, 0
             interned = self._views.interner.of_snapshot(snapshot)
             entry = copy_of(interned), interned
-            if self._views.used:  # the copy depends on another field, so its cell cannot be reused
+            if self._views.used:  # the copy depends on another field, so it cannot be interned
                 self._abandon()
             self._views.used = used
             return entry  # noqa: TRY300  # the finally block applies to it
@@ -232,7 +232,7 @@ def read_only_error(subject: str) -> ModelError:
 
 
 def _without_reads(process: Any, state: State) -> State:
-    """Freeze a process without what reading its fields may have added to them."""
+    """Return the state of a process, without the cached properties and defaultdict entries that reads add."""
     clear_cached_properties(vars(process).values())
     clear_default_entries(vars(process).values())
     return state.system_.freeze(process, state)

@@ -3,8 +3,8 @@
 `_marks` looks at decorators, `_crashes` at `Durable` and ``restart``, and `_build` at the processes and
 faults that the scenario function asks for.
 
-`Case.review` follows the search. A counterexample may be right whatever was ignored, and then it must still
-be reported, as its stored traces must still replay.
+`Case.review` reports them only after the search. A counterexample may be right whatever was ignored, and then
+it must still be reported, as its stored traces must still replay.
 """
 
 from seatrial.core.errors import IgnoredDeclaration
@@ -15,7 +15,7 @@ from seatrial.objects.system import System
 
 
 def ignored_declarations(system: System) -> list[IgnoredDeclaration]:
-    """Return the declarations that have no effect, each once."""
+    """Return a warning for each declaration in a model that has no effect, such as a misplaced decorator."""
     found = [
         *ignored_marks(system),
         *nested_decorators(system),

@@ -1,4 +1,4 @@
-"""Find the processes that a scenario function creates in vain, and the faults that it allows in vain."""
+"""Find the processes that a scenario function creates but does not use, and the faults that cannot occur."""
 
 from collections.abc import Iterator
 from itertools import pairwise
@@ -16,9 +16,10 @@ from seatrial.objects.system import System
 
 
 def omitted_processes(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield the processes that were created but not passed to `System`.
+    """Yield a warning for each process that the scenario function created but did not pass to `System`.
 
-    One may be meant for other values of the parameters, unless the scenario function cannot ever pass it.
+    It is marked as possibly hiding a violation only if the process could affect others, and seems forgotten
+    rather than meant for other values of the parameters.
     """
     for process, place in system.build.created.values():
         if role_of(process) == NEW:
@@ -66,7 +67,7 @@ def _unused_assignments(body: Body) -> Iterator[str]:
 
 
 def idle_faults(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield the faults that have a budget or a parameter, but cannot occur."""
+    """Yield a warning for each fault that is allowed but cannot occur, such as a loss without messages."""
     place = defined_at(system.build.scenario.make)
     for fault, budget in system.faults.items():
         if (budget or system.build.parameters.get(fault)) and is_idle_parameter(system, fault):
@@ -77,9 +78,9 @@ def idle_faults(system: System) -> Iterator[IgnoredDeclaration]:
 
 
 def is_idle_parameter(system: System, name: str) -> bool:
-    """Return whether a parameter is named after a fault that the system cannot have.
+    """Return whether a scenario parameter is named after a fault, such as ``losses``, that cannot occur.
 
-    While its value is 0, nothing shows whether the scenario function passes it on.
+    That is so if the system lacks what the fault needs, or if a nonzero value did not reach `System`.
     """
     return name in system.faults and bool(
         _unmet_need(system, name) or (system.build.parameters.get(name) and not system.faults[name])

@@ -27,7 +27,7 @@ from seatrial.support.annotations import class_annotations
 
 
 def ignored_by_crashes(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield each `Durable` and ``restart`` that no crash can use. Without crashes, it is harmless."""
+    """Yield a warning for each `Durable` annotation and ``restart`` method that a crash would not use."""
     classes = system.classes.values()
     has_crashes = bool(system.faults["crashes"])
     helpers = system.survey.helper_classes() if has_crashes else []
@@ -76,7 +76,7 @@ def _has_volatile_field(cls: type, system: System) -> bool:
 
 
 def _durable_outside_fields(cls: type) -> Iterator[str]:
-    """Yield the line of each parameter, result, property or default value that is `Durable`."""
+    """Yield the location of each `Durable` on a parameter, a result or a property, or in a default value."""
     for _, function in functions_of(cls):
         for name, hint in class_annotations(function).items():
             if name not in durable_fields(cls) and mentions_durable(hint, scope_of(cls)):

@@ -33,7 +33,10 @@ PROPERTY_DECORATORS = frozenset(
 
 
 def ignored_marks(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield the marked functions in or beside a model that are no action of a process class."""
+    """Yield a warning for each decorator such as `may`, in or near a model's classes, that creates no action.
+
+    For example, its function is not a method of a process class, or another definition hides it.
+    """
     survey = system.survey
     classes = [cls for cls in survey.classes() if issubclass(cls, Participant)]
     in_effect = marks_in_effect(*classes)
@@ -69,13 +72,16 @@ def ignored_marks(system: System) -> Iterator[IgnoredDeclaration]:
 
 
 def _leading_marks(definitions: Iterable[Any], code: CodeType) -> set[Mark]:
-    """Return the marks before the first class. Those outside `code` are outdated, as in a notebook."""
+    """Return the uses of action decorators at the start of `definitions`, up to the first class.
+
+    A use whose function is not nested in `code` is left out. It is stale, as after editing a notebook.
+    """
     marks = takewhile(lambda definition: isinstance(definition, Mark), definitions)
     return {mark for mark in marks if mark.code in nested_code(code)}
 
 
 def nested_decorators(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield the methods that contain a marked function, and the functions that contain a property.
+    """Yield a warning for each action or property decorator that is ignored because it is in a function.
 
     Such a definition may follow a ``return`` and never run, so only the outer function's code shows it.
     """

@@ -39,33 +39,33 @@ MAX_RATIO = 2
 """The further work that each unit of the search's own work earns. It pays for the two runs of a sample."""
 
 RESERVE = 1_000_000
-"""The part of the budget that expensive lines must leave to others."""
+"""The last part of the budget, which lines that have already cost much may not use."""
 
 RUN_WORK = 40
 """The work of one run, apart from its loops over sets."""
 
 STORING_WORK = 80
-"""The work that the search has with the result of a run. A run in another order is only compared."""
+"""The work of storing a run's result in the search. A run in another order is only compared."""
 
 FREE_RUNS = 1000
-"""The runs in other orders for which each combination of lines may draw on the reserve."""
+"""How many runs in other orders each combination of source lines may pay for from `RESERVE`."""
 
 SHARE = 0.1
-"""The further such runs that a step or a property earns each time that it runs those lines."""
+"""How many more such runs a step or a property earns each time that it executes those lines."""
 
 RARE_RUNS = 4
-"""How many runs of each kind may draw on the reserve, even if their lines have no credit left."""
+"""How many runs with a new feature, such as a set's size, may use `RESERVE` even without credit."""
 
 
 @define
 class _Account:
-    """The record of one combination of lines that iterate over a set, in one method or property.
+    """What has been spent on trying other set orders for some source lines of one method or property.
 
     Attributes:
-        credit: The runs in other orders for which it may still draw on the reserve.
+        credit: How many more runs in other orders it may pay for from `RESERVE`.
         spent: The work of its runs in other orders.
-        kinds: How often a run with each feature has been compared in all orders.
-        is_complete: Whether every run has been.
+        kinds: For each feature of a run, such as a set's size, how often all orders have been compared.
+        is_complete: Whether all orders have been compared for every run.
     """
 
     credit: float = Factory(lambda: FREE_RUNS)
@@ -75,14 +75,14 @@ class _Account:
 
 
 class OrderBudget:
-    """The budget of one search. A *subject* is the name of a method or a property.
+    """Limits the work that one search spends on repeating code in other iteration orders of its sets.
 
-    A subject has no limit once two orders have differed or one has failed. The slow path must see that
-    too, and must find every dict that is filled in the order of a set.
+    A method or property loses its limit once two orders have differed or one has failed. The run that then
+    diagnoses the difference must try the same orders, and must find every dict that is filled from a set.
 
     Attributes:
         balance: The work that is left for other orders.
-        sampled_lines: The lines whose sets were only reversed in some run.
+        sampled_lines: The source lines whose sets were only reversed in some run, not tried in all orders.
     """
 
     def __init__(self) -> None:
@@ -92,7 +92,11 @@ class OrderBudget:
         self._accounts: defaultdict[Hashable, _Account] = defaultdict(_Account)
 
     def plans(self, latest: Callable[[], Attempt], subject: str, outcome: Hashable) -> Iterator[Plan]:
-        """Yield the plans for `other_plans`: all of them while the budget lasts, and then one or two."""
+        """Yield the set orders in which to repeat a run: all while the budget lasts, and then one or two.
+
+        The arguments are those of `other_plans`. If the caller stops early, `subject` has no limit from then
+        on.
+        """
         if subject in self._distrusted:
             yield from _all_plans(latest)
             return
@@ -123,7 +127,11 @@ class OrderBudget:
         self._distrusted.remove(subject)
 
     def _can_afford(self, account: _Account, *, is_rare: bool) -> bool:
-        """Return whether a run may be compared in all orders. A likelier find needs less reserve."""
+        """Return whether enough of the budget is left to repeat a run in all iteration orders of its sets.
+
+        A run that `is_rare`, or whose account has credit, is more likely to find something, and may use more
+        of it.
+        """
         reserve = min(account.spent, RESERVE)
         if is_rare:
             return self.balance > reserve / 4
@@ -138,7 +146,7 @@ BUDGET: ContextVar[OrderBudget | None] = ContextVar("order_budget", default=None
 
 
 def count_search_run(attempt: Attempt) -> None:
-    """Add to the budget for a run that the search itself needs, which is one with the empty plan."""
+    """Add to the budget for trying other set orders, in proportion to the work of a first run."""
     if budget := BUDGET.get():
         budget.balance += MAX_RATIO * (RUN_WORK + STORING_WORK + attempt.work)
 
@@ -146,12 +154,12 @@ def count_search_run(attempt: Attempt) -> None:
 def other_plans(
     latest: Callable[[], Attempt], subject: str | None, outcome: Hashable = None
 ) -> Iterator[Plan]:
-    """Yield the plans to compare a run with. Stop iterating if the result of one differs.
+    """Yield the other iteration orders of sets in which to repeat a run. Stop iterating if a result differs.
 
     Args:
-        latest: Returns that run, and then the run for each plan.
-        subject: The method or the property, or None to compare all orders whatever the budget.
-        outcome: A summary of the run's result, with few possible values.
+        latest: Returns the record of the most recent run: at first the original, then each repetition.
+        subject: The name of the method or property, or None to try all orders whatever the budget.
+        outcome: A summary of the run's result, with few possible values. A new one is worth more orders.
     """
     budget = BUDGET.get()
     if budget is None or subject is None:

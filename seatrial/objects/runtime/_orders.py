@@ -10,7 +10,7 @@ MAX_PERMUTED = 4
 """Sets up to this size are tried in every order, larger ones in every rotation, forward and backward."""
 
 MAX_COVERED = 7
-"""Up to this size, every subset also comes first in some order, because a model may take it as a quorum."""
+"""Up to this size, the orders are chosen so that every subset, such as a quorum, comes first in one."""
 
 
 def count_of_orders(size: int) -> int:
@@ -52,5 +52,5 @@ def _orders(size: int) -> list[tuple[int, ...]]:
 
 
 def _prefixes(order: tuple[int, ...]) -> set[int]:
-    """Return the subsets that come first in an order, each as a mask of bits."""
+    """Return every nonempty prefix of a permutation of indexes, each as a bit mask of its indexes."""
     return set(accumulate(1 << index for index in order))

@@ -26,14 +26,17 @@ T = TypeVar("T")
 _SORTABLE = {int}, {str}
 
 Plan = tuple[int, ...]
-"""The alternative to take at each choice point. Choice points beyond its end take alternative 0."""
+"""The iteration orders for one run: the number of the order for each set that it meets, and then 0."""
 
 REVERSED: Plan = (-1,)
-"""The plan that reverses the order at every choice point."""
+"""The plan that iterates over every set in reverse sorted order."""
 
 
 class NeedsSlowPathError(Exception):
-    """The fast path cannot handle a call, so the caller must repeat it on the slow path."""
+    """The optimized way to run a step or a property cannot handle this call, for example because it failed.
+
+    The caller must repeat it with `seatrial.objects.guard.determinism.evaluate`, which reports the cause.
+    """
 
 
 class Scan(Protocol):
@@ -43,7 +46,11 @@ class Scan(Protocol):
     """The frame of the loop, if it is in a generator expression."""
 
     def begin(self, simple_in: "Attempt | None", frame: FrameType | None) -> None:
-        """Start the loop. `simple_in` is the running attempt if the iterations are independent, else None."""
+        """Note that the loop starts. `frame` is its own, if it is in a generator expression.
+
+        `simple_in` is the record of the current run if the loop's iterations are independent, and otherwise
+        None.
+        """
 
     def visit(self, member: object) -> None:
         """Note that an iteration starts, with this member."""
@@ -56,51 +63,52 @@ class Scan(Protocol):
 
 
 ordered_loops: set[object] = set()
-"""The simple loops that must be tried in every order after all."""
+"""The loops whose iterations looked independent but were not, so that they are tried in every order."""
 
 on_finish(ordered_loops.clear)
 
 
 class Attempt:
-    """The settings and the record of one run of a step or a property, such as its choice points.
+    """The options and the record of one run of a step or a property, such as the sets that it iterated over.
 
-    Every step creates one, so attributes that are rarely set have defaults in the class.
+    A *choice point* is a place where the run needs the order of a set, and `plan` gives the order for each.
+    Every step creates an instance, so attributes that are rarely set have defaults in the class.
     """
 
     plan: Plan = ()
     choices: tuple[tuple[int, str], ...] = ()
-    """The number of alternatives and the source location of each choice point so far."""
+    """For each set whose order the run has needed so far, the number of orders and the source location."""
     ties: tuple[tuple[int, int, int], ...] = ()
-    """The results of `_ties_among` for the sets at those points."""
+    """For the sets at those points, how many distinct values their members have in each field."""
     work = 0
     """The work of the loops over sets so far; see `seatrial.objects.runtime._budget`."""
     unordered: frozenset[Hashable] = frozenset()
-    """The field and keys of the dicts that are known to be filled in set order."""
+    """The dicts known to be filled in the order of a set, each as a frozenset of its field and keys."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()
-    """The field and keys of each dict that was frozen after a choice point."""
+    """The field and the ordered keys of each dict that was stored after iterating over a set."""
     external_ids: AbstractSet[int] = frozenset()
     """The ids of the objects outside the state that the code can reach."""
     use_shortcuts = True
     reducing: FrameType | None = None
-    """The generator expression, if any, whose consumer ignores order."""
+    """The frame of the generator expression, if any, that `sum`, `any` or the like is now consuming."""
     skipped_choices = 0
     has_fresh_source = False
     """Whether the newest generator expression loops over a container, so that nothing shares its iterator."""
     is_locating = False
-    """Whether to record the locations of choice points, which is slow."""
+    """Whether to record the source locations in `choices`, which is slow."""
     is_running = False
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
     skips_loop_orders = False
-    """Whether `seatrial.objects.runtime.comprehensions` applies."""
+    """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
-    """The simple loops that have skipped their choice point, and have not reached their end."""
+    """The loops that are now taking a set in only one order, because their iterations are independent."""
     scan: Scan | None = None
     may_notice_proxies = False
-    """Whether the run has caught an error, or seen the order of a set, that a `Proxy` may have changed."""
+    """Whether the run caught an error, or saw a set's order, that might differ without a `Proxy`."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
-    """The lists that were built in only one order, by their ids."""
+    """The lists that comprehensions built from a set in only one order, by their ids."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None
@@ -111,13 +119,13 @@ class Attempt:
         self.is_same = is_same
         """Stands for the ``is`` operator."""
         self.substitutes: dict[int, tuple[Any, Any]] = {}
-        """Pairs of an object and its stand-in, by the object's id."""
+        """Pairs of a built-in set or dict and the subclass instance that replaces it, by the former's id."""
         self._orders: dict[frozenset[Any], int] = {}
 
     def choose(self, alternatives: int) -> int:
-        """Record a choice point with so many alternatives, and return the index that the plan takes.
+        """Record that the run can go on in so many ways, such as orders of a set, and return the one to take.
 
-        The result is -1 under the plan `REVERSED`.
+        The result is the next number in `plan`, 0 beyond its end, or -1 if the plan is `REVERSED`.
         """
         index = len(self.choices)
         self.choices += ((alternatives, user_location() if self.is_locating else ""),)
@@ -126,10 +134,11 @@ class Attempt:
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
     def arrange(self, items: list[Any], source: Any = None) -> list[Any]:
-        """Return the sorted members of a set in the order that this run's plan gives to that set.
+        """Return the sorted members of a set, rearranged into the iteration order that this run is to try.
 
-        This is a choice point, unless the run has already met an equal set, whose order is then reused.
-        `source` is the container of the items. A set knows their hashes, which may be slow to compute.
+        The decision is recorded in `choices`, unless the run has already met an equal set, whose order is
+        then reused. `source` is the container of the items. A set knows their hashes, which may be slow to
+        compute.
         """
         content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)
         if content not in self._orders:
@@ -139,13 +148,13 @@ class Attempt:
         return arranged(items, self._orders[content])
 
     def alternatives(self) -> Iterator[Plan]:
-        """Yield the plans that extend this run's plan by another alternative at one later choice point."""
+        """Yield the plans that differ from this run's in the order of one set that its plan did not cover."""
         for index, (count, _) in enumerate(self.choices[len(self.plan) :]):
             for alternative in range(1, count):
                 yield (*self.plan, *[0] * index, alternative)
 
     def abandon_shortcuts(self) -> None:
-        """Mark this run to be discarded and repeated without skipping the choice point of any loop."""
+        """Mark this run to be discarded, and repeated without assuming that any loop ignores order."""
         self.use_shortcuts, self.must_repeat = False, True
         ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_lists.values()))
 
@@ -155,7 +164,7 @@ class _Attempts(set[Attempt]):
 
 
 skipping = _Attempts()
-"""The attempts that are now inside a loop that has skipped its choice point, in any thread."""
+"""The runs, in any thread, that are now inside a loop that takes a set in only one order."""
 
 
 class _Current(threading.local):
@@ -166,7 +175,7 @@ current = _Current()
 
 
 def running_attempt() -> Attempt | None:
-    """Return the current attempt if the model's code is running in this thread."""
+    """Return the record of the current run if the model's code is running in this thread, and else None."""
     attempt = current.attempt
     return attempt if attempt is not None and attempt.is_running else None
 
@@ -252,7 +261,7 @@ def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], conte
 
 
 def _ties_among(items: Sequence[Any]) -> tuple[tuple[int, int, int], ...]:
-    """Summarize the ties among tuples or records, so that the order budget can notice a new kind of set.
+    """Summarize how many of a set's tuples or records agree in each field, since ties make order matter.
 
     The result has a triple for each field: the number of items, the index of the field, and the number of
     distinct values in that field.

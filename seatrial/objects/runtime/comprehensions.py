@@ -2,8 +2,8 @@
 
 In such a *simple loop*, an iteration has no side effect, except that it may add an item to the result of a
 comprehension. An example is ``[m for m in sent if m.kind == "vote"]``. If the loop runs to its end, it does
-so in every order, and only the order of its result remains open. That order becomes a choice point only if
-later code looks at it, so ``len`` and `choose` need no further run.
+so in every order, and only the order of its result remains open. Other orders of that result are tried only
+if later code looks at it, so ``len`` and `choose` need no further run.
 
 If the loop ends early, or has a hidden side effect, the run is discarded, and the loop is tried in every
 order from then on. `seatrial.objects.runtime.shortcuts` notices those side effects.
@@ -23,7 +23,7 @@ from seatrial.objects.runtime.shortcuts import are_interchangeable, note_operand
 
 
 class LoopKind(Enum):
-    """What a loop does with the members of a set."""
+    """How a loop depends on the order of its items. A *simple* loop has independent iterations."""
 
     LIST = "a simple loop that builds a list"
     UNORDERED = "a simple loop that builds a set, or nothing"
@@ -31,7 +31,7 @@ class LoopKind(Enum):
 
 
 def loop_kinds(code: CodeType, namespace: Mapping[str, Any]) -> list[LoopKind]:
-    """Return the kind of each loop, in the order of the instructions."""
+    """Return how each loop in some code depends on the order of its items, in instruction order."""
     flow = ControlFlow(code)
     return [_kind(flow, index, code, namespace) for index, op in enumerate(flow.ops) if op.is_loop]
 
@@ -60,7 +60,7 @@ class SimpleLoop:
     """
 
     def begin_list(self, result: list[Any], iterator: object) -> None:
-        """Call `begin`, and record that the order of the resulting list is open if it skips a choice."""
+        """Call `begin` for a list comprehension, and mark `result` as unordered if that succeeds."""
         if attempt := self.begin(iterator):
             attempt.unordered_lists = {
                 **attempt.unordered_lists,
@@ -68,13 +68,19 @@ class SimpleLoop:
             }
 
     def end_list(self, result: list[Any]) -> Any:
-        """Return the finished list, or a proxy that chooses its order on first use if that is open."""
+        """Return a comprehension's finished list, or a proxy for it if `begin_list` marked it unordered.
+
+        Other orders of the list are tried only if the code uses that proxy in a way that depends on them.
+        """
         attempt = running_attempt()
         target = attempt and attempt.unordered_lists.get(id(result))
         return _UnorderedList(target) if target and len(result) > 1 else result
 
     def begin(self, iterator: object) -> Attempt | None:
-        """Skip the choice point of an iterator over a set, if possible. Return the attempt if it did."""
+        """Make the loop take a set in sorted order only, instead of having the run repeated in other orders.
+
+        Return the record of the current run if that is possible for this iterator, and otherwise None.
+        """
         if type(iterator) is not SetIterator or self in ordered_loops:
             return None
         attempt = running_attempt()
@@ -84,7 +90,7 @@ class SimpleLoop:
 
 
 def note_item(item: object) -> object:
-    """Return an item that a comprehension adds to its result, and report that to the current `Scan`."""
+    """Return the item that a comprehension adds to its result, and record that this iteration counts."""
     attempt = running_attempt()
     if attempt and attempt.skipped_choices:
         note_operand(item)
@@ -94,7 +100,10 @@ def note_item(item: object) -> object:
 
 
 def add_member(result: Any, item: object) -> None:
-    """Add an item to the result of a set comprehension."""
+    """Add an item to the result of a set comprehension, in place of the ``SET_ADD`` instruction.
+
+    If the item equals a member that differs from it, as 1 does from True, the run is repeated in all orders.
+    """
     attempt = running_attempt()
     if attempt and attempt.loops:
         note_item(item)
@@ -107,9 +116,9 @@ def add_member(result: Any, item: object) -> None:
 
 
 class _Unordered:
-    """The target of a proxy for a list that was built from a set, and so could have any order.
+    """The object behind the proxy of a list that was built from a set, and so could have any order.
 
-    `open` makes the order a choice point, and returns the list.
+    `open` puts the list into the order that the current run is to try, and returns it.
     """
 
     def __init__(self, loop: SimpleLoop, items: list[Any], attempt: Attempt) -> None:
@@ -140,7 +149,10 @@ _UnorderedList = proxy_class(_UnorderedMethods, list)
 
 
 def unordered_options(options: Any) -> list[Any] | None:
-    """Return the items of a proxy from `SimpleLoop.end_list` without a choice point, or else None."""
+    """Return the items behind the proxy of a list that was built from a set, or None for any other value.
+
+    This does not count as a use of their order, so the run is not repeated for it.
+    """
     if type(options) is not _UnorderedList:
         return None
     target: _Unordered = target_of(options)

@@ -105,7 +105,7 @@ def instrument(function: FunctionType) -> None:
 
 
 def instrument_class(cls: type) -> None:
-    """Make the iteration order of a subclass of set or frozenset a choice point."""
+    """Patch a subclass of set or frozenset, so that the checker controls its iteration order and ``pop``."""
     if issubclass(cls, set | frozenset):
         for name in ("__iter__", "pop"):
             if getattr(getattr(cls, name, None), "__objclass__", None) in {set, frozenset}:
@@ -125,7 +125,11 @@ on_finish(_restore)
 
 
 def _adapt_defaultdict(value: defaultdict[Any, Any]) -> Any:
-    """Return a `defaultdict` unchanged, after checking that a lookup in it is safe in this run."""
+    """Return a `defaultdict` that the model has loaded, after allowing for the side effects of a lookup.
+
+    Inside a loop that tries only one order of a set, the run is marked to be repeated in all. An impure
+    default factory, such as `time.time`, raises ModelError.
+    """
     if attempt := running_attempt():
         if attempt.skipped_choices:  # a lookup may insert a key
             attempt.abandon_shortcuts()
@@ -145,7 +149,7 @@ _ADAPTERS: dict[type, Callable[[Any], Any]] = {
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
 _WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, refresh=False))
-"""Comparing a mirror with its source before each ``add`` would make filling a set quadratic."""
+"""The adapters before a write such as ``add``. Refreshing a `SetMirror` each time would be quadratic."""
 
 
 def _adapt(value: Any) -> Any:
@@ -157,7 +161,10 @@ def _call_adapted(function: Callable[..., Any], *args: Any) -> Any:
 
 
 def _map(function: Any, /, *iterables: Any, **options: Any) -> Any:
-    """Act as `map`, but pass stand-ins for sets to built-in functions, which cannot be instrumented."""
+    """Act as `map`, but let the checker control the order of sets that go to a built-in such as `list`.
+
+    A built-in function has no bytecode that could be instrumented for that.
+    """
     if (
         function in (type, list, tuple, iter, enumerate, str, repr)
         or getattr(function, "__name__", "") == "join"
@@ -171,7 +178,7 @@ def _builtin_class(value: Any) -> Any:
 
 
 def _is_same(left: object, right: object) -> bool:
-    """Evaluate ``left is right`` for instrumented code; see `seatrial.objects.state.identity`."""
+    """Evaluate ``left is right`` for a model. Raises ModelError if copying may have changed the answer."""
     if left is right:
         return True
     if right is None:
@@ -183,8 +190,8 @@ def _is_same(left: object, right: object) -> bool:
 def _note_exception(error: BaseException) -> BaseException:
     """Record an exception that the model has caught, and return it.
 
-    Catching a ModelError must not hide it, and catching an error that a proxy may have caused must not go
-    unnoticed.
+    A ModelError is reported even so. An error that a proxy or a skipped order of a set may have caused makes
+    the run be repeated without that optimization.
     """
     if attempt := running_attempt():
         is_refusal = isinstance(error, _REFUSALS)
@@ -233,7 +240,10 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
 
 
 def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKind]:
-    """Return the kind of each simple loop, by the range of its indexes in a list of instructions."""
+    """Return the kind of each loop with independent iterations, by the range of its instructions in `items`.
+
+    `kinds` has the kind of every loop, in order.
+    """
     starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
     return {
         range(start, items.index(items[start].arg)): kind
@@ -243,7 +253,7 @@ def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKi
 
 
 def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Instr]]:
-    """Return the instructions that call the `SimpleLoop` hooks, by the index before which they go."""
+    """Return the calls of `SimpleLoop` hooks to insert around loops, by the index that they precede."""
     hooks: dict[int, list[Instr]] = {}
     for indexes, kind in loops.items():
         loop = SimpleLoop()
@@ -272,7 +282,11 @@ def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, lis
 def _effect_hooks(
     items: list[Any], loops: Iterable[range], code: CodeType, namespace: Mapping[str, Any]
 ) -> dict[int, list[Any]]:
-    """Return the instructions that detect side effects in simple loops, by the index before which they go."""
+    """Return the instructions to insert to detect hidden side effects, by the index that they precede.
+
+    They act only while a loop takes a set in one order, on the assumption that its iterations are
+    independent. `loops` has the index ranges of such loops in this code.
+    """
     hooks: dict[int, list[Any]] = {}
     names = [*map(_opname, items)]
     creation = names.index("RETURN_GENERATOR") if "RETURN_GENERATOR" in names else 0
@@ -298,14 +312,14 @@ def _effect_hooks(
 
 
 def _while_skipping(instructions: list[Instr]) -> list[Any]:
-    """Wrap instructions so that they run only while some loop is skipping its choice point."""
+    """Wrap instructions so that they run only while some loop is taking a set in only one order."""
     done = Label()
     to_bool = [Instr("TO_BOOL")] if _JUMPS_NEED_BOOLS else []
     return [_constant(skipping), *to_bool, Instr(_JUMP_IF_FALSE, done), *instructions, done]
 
 
 def _has_operand(items: list[Any], index: int) -> bool:
-    """Return whether the instruction at an index gets a newly loaded value that is not a callee."""
+    """Return whether the instruction at an index unpacks a value, or follows one that pushes a non-callee."""
     previous = items[index - 1]
     if _opname(items[index]).startswith("UNPACK_"):
         return True
@@ -313,7 +327,7 @@ def _has_operand(items: list[Any], index: int) -> bool:
 
 
 def _has_own_iterator(items: list[Any], index: int, namespace: Mapping[str, Any]) -> bool:
-    """Return whether the value that the instruction at an index gets is an iterator that is not shared.
+    """Return whether the value on top of the stack before an instruction is an iterator that nothing shares.
 
     That is the hidden argument of a generator expression, or a generator that was just created.
     """
@@ -324,7 +338,7 @@ def _has_own_iterator(items: list[Any], index: int, namespace: Mapping[str, Any]
 
 
 def _starts_generator(item: Any, items: list[Any], namespace: Mapping[str, Any]) -> bool:
-    """Return whether an instruction is the call that starts a simple generator expression.
+    """Return whether an instruction is the call that creates a generator expression without side effects.
 
     Since Python 3.15, only its position in the source shows that.
     """
@@ -365,7 +379,7 @@ def _operand(item: Any) -> Any:
 
 
 def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:  # noqa: PLR0911  # one case per kind
-    """Return the instructions that replace one instruction."""
+    """Return the instrumented instructions that replace `item`, given the next ones and the globals."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
         return [_constant(instrument_code(item.arg, namespace))]
     if item.name == "GET_ITER" and _opname(following[0]) in _AFTER_SOURCE:
@@ -429,9 +443,9 @@ def _load_global(
 
 
 def _adapt_top(following: list[Any]) -> list[Any]:
-    """Return instructions that pass the top of the stack through `_ADAPTERS`, unless that is needless.
+    """Return instructions that replace a set or an impure function on top of the stack with its wrapper.
 
-    `following` are the next instructions, which show how the value is used.
+    `following` are the next instructions. The result is empty if they use the value in a harmless way.
     """
     consumer = _opname(following[0])
     if consumer.startswith(_UNAFFECTED_CONSUMERS):

@@ -33,12 +33,12 @@ _OPERATORS: dict[str, Callable[[Any, Any], Any]] = {
 
 
 class Proxy:
-    """The base of all proxies. `proxy_class` adds the methods of the value's class."""
+    """An object that imitates a value, so that its uses can be recorded. `proxy_class` adds the methods."""
 
     __slots__ = ("target_",)
 
     def __init__(self, target: Any) -> None:
-        """Wrap a target, whose method ``open`` returns the real value and records a read of all of it."""
+        """Wrap a `target`, whose ``open()`` must return the real value and record that all of it was read."""
         _set_target(self, target)
 
     def __copy__(self) -> Any:
@@ -53,7 +53,10 @@ _set_target = vars(Proxy)["target_"].__set__
 
 
 def unwrapped(value: Any) -> Any:
-    """Return the value behind a proxy, and any other value unchanged. Its items may be proxies."""
+    """Return the real value behind a proxy, which counts as reading all of it, and any other value unchanged.
+
+    The items of the result may still be proxies.
+    """
     return target_of(value).open() if issubclass(type(value), Proxy) else value
 
 

@@ -90,7 +90,7 @@ def impure_name(function: Any) -> str | None:
 
 
 def _callers(frame: FrameType | None) -> Iterator[FrameType]:
-    """Yield a frame and its callers, up to the guard that called the model."""
+    """Yield a frame and its callers, up to the frame of seatrial that called the model's code."""
     while frame is not None and frame.f_globals.get("__name__") not in _GUARDS:
         yield frame
         frame = frame.f_back
@@ -110,7 +110,10 @@ def is_exempt(frame: FrameType) -> bool:
 
 
 def refuse_call(name: str, frame: FrameType, remedy: str = CHOICE_REMEDY) -> None:
-    """Raise ModelError for an impure call, unless the caller is exempt."""
+    """Raise ModelError because the model calls the impure function `name`, such as ``time.time``.
+
+    Nothing happens if no model code is running, or if `frame` runs for logging, an import or a tool.
+    """
     attempt = running_attempt()
     if attempt is None or is_exempt(frame):
         return

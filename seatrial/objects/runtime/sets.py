@@ -1,12 +1,12 @@
-"""Stand-ins for sets, and for dicts filled from them, whose iteration order is a choice point.
+"""Subclasses of set, frozenset and dict whose iteration order the checker controls, called *stand-ins*.
 
 The order of a Python set depends on hash seeds and on how the set was filled. A snapshot records neither, so
 ``next(iter(self.peers))`` could give another result in a real run than in the search. A model therefore gets
 subclasses of the built-in types, which ask the current `Attempt` for their order.
 
 A set from the state is a `StateSet`. A built-in set that the code creates, or finds in a global, is wrapped
-in a `SetMirror`, which writes every change to the real set too. A mirror needs no choice point if its order
-is the same in every run of Python, as for ``{1, 2, 3}``.
+in a `SetMirror`, which writes every change to the real set too. No other orders of a mirror are tried if its
+order is the same in every run of Python, as for ``{1, 2, 3}``.
 """
 
 import sys
@@ -32,13 +32,13 @@ from seatrial.objects.runtime.proxy import Proxy, target_of
 
 # A whole module name would count as an import in the contracts of import-linter.
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
-"""Modules that iterate during a call without showing the order to the model."""
+"""The modules of seatrial that iterate over sets during a step, without showing the order to the model."""
 
 LOOP_WORK = 20
 """Starting a loop over a set takes as long as visiting so many numbers or strings."""
 
 RECORD_WORK = 4
-"""So does visiting any other member, such as a tuple, which is slower to sort, hash and compare."""
+"""Visiting any other member, such as a tuple, takes as long as visiting so many numbers or strings."""
 
 _COMBINERS = (
     "copy", "union", "intersection", "difference", "symmetric_difference",
@@ -52,10 +52,13 @@ MUTATORS = (
 
 
 class StandIn(type):
-    """The metaclass of stand-ins. Instrumented code sees the built-in class in place of such a class."""
+    """The metaclass of the subclasses that replace set, frozenset and dict in a model.
+
+    In instrumented code, ``type(value)`` gives the built-in class instead of such a subclass.
+    """
 
     def builtin(cls) -> type:
-        """Return the built-in class that a stand-in class replaces."""
+        """Return the built-in class, such as `set`, that this class replaces."""
         return next(base for base in cls.__mro__ if not isinstance(base, StandIn))
 
 
@@ -75,7 +78,11 @@ def _base(container: Any) -> Any:
 
 
 def members(container: Any) -> list[Any]:
-    """Return the members of a stand-in in sorted order, without a choice point, and count that as work."""
+    """Return the members of a set, or the keys of a dict, as a sorted list.
+
+    Unlike iteration by the model, this does not cause the run to be repeated in other orders. It adds to the
+    run's count of work.
+    """
     if issubclass(type(container), Proxy):  # of an `UnorderedDict`, or of a large set
         container = target_of(container).items
     items = in_order(_base(container).__iter__(container))
@@ -85,7 +92,10 @@ def members(container: Any) -> list[Any]:
 
 
 class SetIterator:
-    """An iterator that chooses its order on first use, when its consumer is known."""
+    """An iterator over a set or an unordered dict, which gets its order from the current run on first use.
+
+    By then its consumer is known. If that ignores order, no other orders need to be tried.
+    """
 
     scan: Scan | None = None
     _simple_in: Attempt | None = None
@@ -98,14 +108,14 @@ class SetIterator:
         select: Callable[[Any], Any] | None = None,
     ) -> None:
         self.select = select
-        """For a view of a dict, returns the item that has a key."""
+        """For a view of a dict, the function that maps a key to the item to yield."""
         self._container, self._size, self._remaining = container, size, remaining
         self.feeds_loop = False
 
     def skip_choice(self, attempt: Attempt, loop: object) -> bool:
-        """Use sorted order without a choice point, if this iterator only feeds the given simple loop.
+        """Iterate in sorted order, and try no other, if this iterator is unused and only feeds a loop.
 
-        Return whether the choice point was skipped. See `seatrial.objects.runtime.comprehensions`.
+        Return whether that is so. `loop` identifies the loop, whose iterations must be independent.
         """
         if not self.feeds_loop or self._remaining is not None or (self._size < 2 and not self.scan):
             return False
@@ -122,7 +132,7 @@ class SetIterator:
             self.scan.begin(attempt, frame)
 
     def _start(self, caller: FrameType) -> list[Any]:
-        """Return the members in this run's order."""
+        """Return the members in the order that this run is to try. `caller` is the frame that iterates."""
         items = members(self._container)
         attempt = running_attempt()
         if attempt and self.feeds_loop and attempt.reducing is caller and (self._size > 1 or self.scan):
@@ -169,7 +179,10 @@ class SetIterator:
 
 
 def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
-    """Return an iterator over a stand-in: a `SetIterator` for a model's code, and otherwise a sorted one."""
+    """Return an iterator over a set or an unordered dict, for the code in the frame `caller`.
+
+    A model's code gets the order that the current run is to try. Any other code gets sorted order.
+    """
     callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
     if not running_attempt() or _INSPECTORS.intersection(callers):
         return iter(members(container))
@@ -179,13 +192,13 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
 
 
 def _choose_member(container: Any) -> Any:
-    """Return the member that ``pop`` or ``popitem`` removes in this run. This is a choice point."""
+    """Return the member that ``pop`` or ``popitem`` removes in this run. Other runs try the other members."""
     attempt = running_attempt()
     return members(container)[attempt.choose(len(container)) if attempt and len(container) > 1 else 0]
 
 
 class StateSet(set[Any], metaclass=StandIn):
-    """A set in the state. A snapshot does not record its order, so any order is possible."""
+    """A set in a model's state. The checker controls its iteration order, which snapshots do not record."""
 
     __slots__ = ()  # like a set, it has no __dict__
     __class__ = property(lambda _: set)  # as libraries see it
@@ -210,10 +223,7 @@ class StateSet(set[Any], metaclass=StandIn):
 
 
 class FrozenStateSet(frozenset[Any], metaclass=StandIn):
-    """A stand-in for a frozenset in a model's state, whose iteration order is chosen by the search.
-
-    A snapshot does not record the order of a set, so any order is possible.
-    """
+    """A frozenset in a model's state. The checker controls its iteration order, as for a `StateSet`."""
 
     __slots__ = ()
     __class__ = property(lambda _: frozenset)
@@ -225,7 +235,10 @@ class FrozenStateSet(frozenset[Any], metaclass=StandIn):
 
 
 class SetMirror(StateSet):
-    """Stands in for a built-in set that the model created or found. Changes are written to both."""
+    """A copy of the built-in set `source_` whose iteration order the checker controls. Changes go to both.
+
+    It replaces a set that the model created, or found outside the state.
+    """
 
     __slots__ = ("is_from_state_", "source_")
     source_: Any
@@ -233,7 +246,7 @@ class SetMirror(StateSet):
 
 
 class FrozenSetMirror(FrozenStateSet):
-    """Stands in for a built-in frozenset."""
+    """A copy of the built-in frozenset `source_` whose iteration order the checker controls."""
 
     __slots__ = ("is_from_state_", "source_")
     source_: Any
@@ -241,12 +254,15 @@ class FrozenSetMirror(FrozenStateSet):
 
 
 def original(value: Any) -> Any:
-    """Return the built-in set that a mirror wraps. Any other value is returned unchanged."""
+    """Return the built-in set behind a `SetMirror` or `FrozenSetMirror`, and any other value unchanged."""
     return value.source_ if type(value) is SetMirror or type(value) is FrozenSetMirror else value
 
 
 def _has_native_order(value: Any) -> bool:
-    """Return whether a mirror's source iterates in the same order in every run, and so needs no choice."""
+    """Return whether a value wraps a built-in set that has the same order in every run of Python.
+
+    No other order of such a set, for example ``{1, 2, 3}``, needs to be tried.
+    """
     if type(value) is not SetMirror and type(value) is not FrozenSetMirror:
         return False
     if value.is_from_state_ or not all(map(has_stable_hash, value.source_)):
@@ -267,9 +283,10 @@ def is_from_state(value: Any) -> bool:
 
 
 def mirror(value: Any, *, refresh: bool = True) -> Any:
-    """Return the stand-in that wraps a built-in set during this run, or the set itself if no code runs.
+    """Return the `SetMirror` or `FrozenSetMirror` that replaces a built-in set during the current run.
 
-    With `refresh`, an existing mirror is first updated with changes that were made to the set directly.
+    If no model code is running, return the set itself. With `refresh`, an existing wrapper is first updated
+    with changes that were made to the set directly.
     """
     source, attempt = value.source_ if type(value) is SetMirror else value, current.attempt
     if attempt is None or not attempt.is_running:
@@ -286,7 +303,10 @@ def mirror(value: Any, *, refresh: bool = True) -> Any:
 
 
 def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
-    """Return a set method such as ``union`` whose result is a stand-in too."""
+    """Return a version of the set method `name`, such as ``union``, whose result has a controlled order too.
+
+    `base` is `set` or `frozenset`, and `stand_in` is the subclass for results that derive from the state.
+    """
     method = getattr(base, name)
 
     def combine(*operands: Any) -> Any:
@@ -301,7 +321,7 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
 
 
 def _mutator(name: str) -> Callable[..., Any]:
-    """Return a set method such as ``add`` that changes both a mirror and the set that it wraps."""
+    """Return a version of a set method such as ``add`` that changes both a `SetMirror` and its source."""
     method = getattr(set, name)
 
     def mutate(self: Any, *args: Any) -> Any:
@@ -361,7 +381,10 @@ class _Items(_View, ItemsView[Any, Any]):
 
 
 class UnorderedDict(dict[Any, Any], metaclass=StandIn):
-    """A dict without an order: one that was filled from a set, or was created as unordered."""
+    """A dict whose key order is not part of the state, so the checker controls it as it does for a set.
+
+    It was either filled from a set, or created as unordered.
+    """
 
     __slots__ = ("__weakref__",)  # like a dict, it has no __dict__
 
@@ -416,11 +439,11 @@ _UNORDERED: dict[type, type] = {
 
 
 def canonical(value: Any, field: str = "") -> Any:
-    """Return the object to freeze in place of a set or a dict that is stored in the named field.
+    """Return the object whose snapshot to take in place of a set or a dict that is stored in the named field.
 
-    A mirror gives its built-in set. A dict that is known to be filled in the order of a set gives an
-    unordered copy. The key order of other dicts is recorded in `Attempt.dict_orders`, so that runs can be
-    compared.
+    A `SetMirror` gives its built-in set. A dict that is known to be filled in the order of a set gives an
+    `UnorderedDict` copy. The key order of other dicts is recorded in `Attempt.dict_orders`, so that runs can
+    be compared.
     """
     kind, attempt = type(value), current.attempt
     if kind is SetMirror:

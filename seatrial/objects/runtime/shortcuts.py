@@ -1,11 +1,11 @@
-"""Versions of built-ins such as `sorted` and `any` that skip choice points where order cannot matter.
+"""Versions of built-ins such as `sorted` and `any` that try only one order of a set if it cannot matter.
 
 Repeating ``any(vote.granted for vote in votes)`` in every order of ``votes`` would be slow, and would always
 give the same result. The wrappers here take such a set in sorted order only.
 
 That is sound only if no iteration affects another. The bytecode rules out visible side effects before the
 run, and the ``note_`` hooks notice hidden ones, such as advancing an iterator, during it. The run is then
-discarded and repeated with a choice point for every set.
+discarded, and repeated in other orders of every set.
 """
 
 from collections import Counter
@@ -119,9 +119,10 @@ def may_have_effects(code: CodeType, namespace: Namespace) -> bool:
 
 
 def note_effect() -> None:
-    """Report a possible side effect. If the run is skipping a choice point, it must be repeated.
+    """Report a possible side effect. Inside a loop that tries only one order of a set, that discards the run.
 
-    Instrumented code calls this on entry to each function for which `may_have_effects` is true.
+    The run is then repeated in all orders. Instrumented code calls this on entry to each function for which
+    `may_have_effects` is true.
     """
     attempt = running_attempt()
     if attempt and attempt in skipping:
@@ -129,7 +130,7 @@ def note_effect() -> None:
 
 
 def note_callee(value: object) -> None:
-    """Call `note_effect` unless a global function that is about to be called is pure.
+    """Report a possible side effect to the current run, unless the function about to be called is pure.
 
     This is tested at run time, because the program may have replaced the function.
     """
@@ -138,9 +139,10 @@ def note_callee(value: object) -> None:
 
 
 def note_receiver(value: object) -> object:
-    """Return the receiver of one of `READING_METHODS`, and call `note_effect` unless it is built in.
+    """Return the object on which a method such as ``get`` is called, and report a possible side effect.
 
-    For example, ``get`` only reads a dict, but it changes a queue.
+    Nothing is reported for a built-in container or a string. For example, ``get`` only reads a dict, but it
+    changes a queue.
     """
     cls = type(value)
     is_built_in = cls.__module__ in {"builtins", "collections"} or is_internal(cls.__module__)
@@ -150,7 +152,10 @@ def note_receiver(value: object) -> object:
 
 
 def note_source(iterable: object) -> object:
-    """Return the iterable of a generator expression, and record whether it is a plain container."""
+    """Return the iterable of a generator expression, and record in the current run whether it is a container.
+
+    Unlike an iterator, a container cannot be consumed, so reading it to its end has no visible effect.
+    """
     if attempt := running_attempt():
         attempt.has_fresh_source = _is_container(type(iterable))
     return iterable
@@ -164,7 +169,7 @@ def _is_container(cls: type) -> bool:
 
 
 def note_operand(value: object) -> object:
-    """Return a value that is about to be used, and call `note_effect` if using it may change it.
+    """Return a value that is about to be used, and report a possible side effect if using it may change it.
 
     Examples are an iterator and a `defaultdict`.
     """
@@ -222,7 +227,7 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
 
 
 def for_sets(function: Any) -> Callable[..., Any]:
-    """Wrap one of `REDUCERS`, so that a set argument is not a choice point if its order cannot matter."""
+    """Wrap a built-in such as `sum` or `sorted`, to try only one order of a set if order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
         if len(args) == 1 and type(args[0]) is tuple and not kwargs:  # the usual way to build many sets
@@ -241,10 +246,10 @@ def for_sets(function: Any) -> Callable[..., Any]:
 
 
 def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any]:
-    """Wrap one of `REDUCERS`, so that a generator expression over a set needs no choice point.
+    """Wrap a built-in such as `any` or `sum`, to try only one order of the sets in a generator expression.
 
-    The expression must pass `is_simple_generator`. If its order turns out to matter, the run is marked to be
-    repeated. `limit` is the largest number of items to take.
+    The expression must have no side effects. If its order turns out to matter, the run is marked to be
+    repeated in all orders. `limit` is the largest number of items to take.
     """
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
@@ -285,7 +290,10 @@ _NEUTRAL = {all: True, any: False, sum: 0}
 
 
 def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[Any]:
-    """Yield the items of a generator expression, and report each that is not `neutral` to the `Scan`."""
+    """Yield the items of a generator expression, and record which set members contribute to the result.
+
+    An item that equals `neutral`, such as 0 for `sum`, does not contribute.
+    """
     frame = generator.gi_frame
     for item in generator:
         is_neutral = type(item) in {bool, int} and item == neutral
@@ -295,7 +303,10 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
 
 
 def _in_any_order(result: Any, attempt: Attempt) -> Any:
-    """Return a set that was filled without a choice point, as a stand-in if its order could show that."""
+    """Return a set that was built in only one order, as a `StateSet` if its own order could depend on that.
+
+    The checker then controls the iteration order of the result.
+    """
     if not all(map(has_stable_hash, result)):
         return result
     slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many
@@ -309,7 +320,8 @@ def _in_any_order(result: Any, attempt: Attempt) -> Any:
 def options_in(iterable: Iterable[Any], limit: int) -> list[Any]:
     """Return up to `limit` options of `choose` as a list.
 
-    A simple generator expression over a set is not a choice point here, because the options are sorted later.
+    For a generator expression without side effects, only one order of its sets is tried, because the options
+    are sorted later.
     """
     frame = iterable.gi_frame if type(iterable) is GeneratorType else None
     if frame and is_simple_generator(original_code(frame.f_code), frame.f_globals):

@@ -9,7 +9,10 @@ V = TypeVar("V")
 
 
 class _Constructor(type):
-    """Creates stand-ins. Their own class cannot be public: instrumented code sees `dict` in its place."""
+    """A metaclass that makes the public `UnorderedDict` create and match `sets.UnorderedDict` instances.
+
+    That class cannot be public itself, because instrumented code sees `dict` in its place.
+    """
 
     def __call__(cls, /, *args: Any, **kwargs: Any) -> Any:
         return sets.UnorderedDict(*args, **kwargs)

@@ -20,7 +20,7 @@ It must run again, because its key does not tell a mutant from the correct model
 """
 
 CLEANUP_POLLS = 4
-"""The pause after the first interruption. A call that outlasts it is interrupted at every poll."""
+"""The watchdog polls that a call gets for cleanup after its first interruption. Then each poll interrupts."""
 
 _timeouts: dict[Hashable, TracebackType | None] = {}
 """The traceback of each call that timed out, so that a repetition fails with the same message."""
@@ -37,7 +37,7 @@ class CallTimeoutError(TimeoutError):
 
 
 class _Timer:
-    """Measures the CPU time of a call, from the first time that the watchdog asks."""
+    """Measures the CPU time of a call against `limit`, starting at the watchdog's first poll."""
 
     used = 0.0
     limit = 0.0

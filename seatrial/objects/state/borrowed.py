@@ -30,9 +30,10 @@ class Borrowed:
         self._parts, self._copies = {}, []
 
     def watch(self, thawer: Thawer, numbers: Sequence[int], field: str) -> None:
-        """Save snapshots of the borrowed objects that a thawer has built so far, for `check_unchanged`.
+        """Take snapshots of the newly built copies of objects that also exist outside the state.
 
-        `numbers` are the numbers of all borrowed objects in the state, and `field` is named in errors.
+        `check_unchanged` compares with them later. `numbers` are the indexes of all such objects in
+        `thawer.numbered`, which may not have them all yet. `field` is named in errors.
         """
         for number in numbers:
             if number < len(thawer.numbered) and id(value := thawer.numbered[number]) not in self._parts:
@@ -41,7 +42,7 @@ class Borrowed:
                 self._parts |= {id(part): part for part in freezer.objects()}
 
     def numbers_in(self, freezer: Freezer) -> tuple[int, ...]:
-        """Return the numbers of the borrowed objects in a snapshot."""
+        """Return a freezer's numbers for the objects that also exist outside the state, such as globals."""
         attempt = current.attempt
         outside = (
             SCOPE.get().external_objects if attempt is None or attempt.is_setup else attempt.external_ids
@@ -51,7 +52,10 @@ class Borrowed:
         )
 
     def check_unchanged(self) -> None:
-        """Raise ModelError if the step changed a borrowed object. Call this after freezing the new state."""
+        """Raise ModelError if the step changed its copy of an object that also exists outside the state.
+
+        Call this after taking the snapshots of the new state.
+        """
         for value, snapshot, field in self._copies:
             if Freezer().freeze(value) == snapshot:
                 continue

@@ -23,7 +23,7 @@ _globals: dict[int, tuple[CodeType, dict[str, Any]]] = {}
 
 
 def register(objects: Iterable[tuple[Any, str, str]], *, is_new_model: bool) -> None:
-    """Register objects as constants of the current scope, so that snapshots refer to them by name.
+    """Register objects that snapshots must refer to by name and not copy, such as classes and sentinels.
 
     Each object is given with its module and preferred name. Unless `is_new_model`, an object that is already
     registered keeps its name.
@@ -41,7 +41,10 @@ def register(objects: Iterable[tuple[Any, str, str]], *, is_new_model: bool) -> 
 
 
 def _add(value: object, module: str, name: str) -> Constant:
-    """Register one constant and return it. A name that is taken gets a suffix such as ``#2``."""
+    """Register an object under a name for snapshots, and return its `Constant`.
+
+    A name that is taken gets a suffix such as ``#2``.
+    """
     for number in count(1):
         unique = name if number == 1 else f"{name}#{number}"
         owner = SCOPE.get().names.setdefault((module, unique), value)
@@ -90,7 +93,7 @@ def globals_of(code: CodeType) -> dict[str, Any]:
 
 
 def code_constant(code: CodeType) -> Constant:
-    """Return the constant for a code object."""
+    """Return the `Constant` by which snapshots refer to a code object, and register it if it is new."""
     if known := SCOPE.get().constants.get(id(code)):
         return known
     module = str(globals_of(code).get("__name__")) if id(code) in _globals else ""

@@ -55,7 +55,7 @@ class Layout:
         self.is_transparent = self.native in {object, frozenset, *SCALARS, *CONTAINERS} or (
             issubclass(cls, BaseException) and not issubclass(cls, BaseExceptionGroup)
         )
-        """Whether an instance can be rebuilt without the copy protocol."""
+        """Whether an instance can be rebuilt from its attributes and items, without ``__reduce__``."""
         self.is_hashed_by_value = cls.__hash__ not in {None, object.__hash__}
         self.is_frozen = self.is_hashed_by_value and self.native not in CONTAINERS and _is_frozen(cls)
 
@@ -117,7 +117,7 @@ def unpack_recipe(cls: type, recipe: tuple[Any, ...]) -> tuple[Any, ...]:
 
 
 def allocate(cls: type, *arguments: Any) -> Any:
-    """Create an instance with the constructor of its native base class."""
+    """Create an instance of a class with the constructor of its built-in base, bypassing its own."""
     native = layout_of(cls).native
     if hasattr(cls, "_fields") and native is tuple:
         return tuple.__new__(cls, arguments)

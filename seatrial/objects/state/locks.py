@@ -37,7 +37,7 @@ class Lock:
 
 
 def condition(lock: Any) -> threading.Condition:
-    """Rebuild a condition variable."""
+    """Return a `threading.Condition` on a lock, whose ``wait`` raises ModelError instead of blocking."""
     rebuilt = threading.Condition(lock)
     vars(rebuilt)["wait"] = _refuse_waiting
     return rebuilt

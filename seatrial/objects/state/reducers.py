@@ -1,4 +1,4 @@
-"""Recipes for built-in objects that the copy protocol rejects or detaches from their container."""
+"""``__reduce__`` functions for built-in objects that `copy` rejects, or would detach from their container."""
 
 import weakref
 from collections import OrderedDict, deque
@@ -20,7 +20,7 @@ Recipe = tuple[Any, ...]
 """A result of ``__reduce__``."""
 
 REBUILT: set[int] = set()
-"""The ids of the code objects from `runnable`. The cells of their functions belong to the state."""
+"""The ids of the instrumented code objects from `runnable`. Their closures are part of the state."""
 
 _PARTS = ("keys", "values", "items")
 VIEWS = {type(getattr(cls(), part)()): part for cls in (dict, OrderedDict) for part in _PARTS}
@@ -39,19 +39,25 @@ def dict_behind(value: object) -> Any:
 
 
 def view(mapping: Any, part: str) -> Any:
-    """Rebuild a dict view."""
+    """Return the ``keys``, ``values`` or ``items`` view of a dict, as named by `part`, ignoring overrides."""
     return getattr(OrderedDict if isinstance(mapping, OrderedDict) else dict, part)(mapping)
 
 
 def dict_iterator(mapping: Any, part: str, direction: Any, remaining: int) -> Any:
-    """Rebuild a dict iterator."""
+    """Return an iterator over a dict that is advanced until `remaining` items are left.
+
+    `part` is "keys", "values" or "items", and `direction` is `iter` or `reversed`.
+    """
     iterator = direction(getattr(dict, part)(mapping))
     deque(islice(iterator, len(mapping) - remaining), maxlen=0)
     return iterator
 
 
 def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
-    """Rebuild a list iterator, even one beyond the end of a list that has shrunk."""
+    """Return an iterator over a list that is positioned at `index`, even if the list has shrunk below that.
+
+    `direction` is `iter` or `reversed`.
+    """
     length = len(items)
     list.extend(items, [None] * (index + 1 - length))
     iterator: Any = list.__iter__(items) if direction is iter else list.__reversed__(items)
@@ -61,9 +67,10 @@ def list_iterator(items: list[Any], direction: Any, index: int) -> Any:
 
 
 def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
-    """Return code in instrumented form if it belongs to the model, and otherwise unchanged.
+    """Return a model's code with its bytecode instrumented, and a library's code unchanged.
 
-    This is for functions that are rebuilt in each step, which the monitor cannot find to instrument them.
+    Functions are normally instrumented when they are first called. One that is rebuilt from a snapshot in
+    each step would be found too late.
     """
     from seatrial.objects.runtime.instrument import instrument_code  # noqa: PLC0415  # slow to import
 
@@ -74,7 +81,7 @@ def runnable(code: CodeType, namespace: dict[str, Any]) -> CodeType:
 
 
 def function(code: CodeType, cells: Any, defaults: Any, keywords: Any) -> FunctionType:
-    """Rebuild a lambda or a nested function."""
+    """Rebuild a lambda or a nested function from its code, its closure cells and its default arguments."""
     rebuilt = FunctionType(runnable(code, globals_of(code)), globals_of(code), None, defaults, cells)
     rebuilt.__kwdefaults__ = dict(keywords)
     return rebuilt

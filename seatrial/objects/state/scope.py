@@ -21,17 +21,17 @@ class Scope:
     external_objects: dict[int, object] = Factory(dict)
     """The other objects outside the state that the model mentions, by id. Snapshots hold copies of them."""
     names: dict[tuple[str, str], object] = Factory(dict)
-    """The owner of each constant's module and name."""
+    """The object that is registered under each (module, name) of a constant."""
     ambiguous_enums: set[type] = Factory(set)
     """Enums that share their ``__name__`` with another."""
     reassigned: dict[type, set[str]] = Factory(dict)
     """For each shared class, the fields that the model may reassign."""
     properties: list[object] = Factory(list)
-    """The functions of the scenario's properties and triggers."""
+    """The scenario's property functions and ``after=`` conditions."""
     observes_order: bool = False
     """Whether the model could observe the order in which the attributes of an object were created."""
     sent_orders: dict[Object, tuple[str, ...]] = Factory(dict)
-    """If so, the order of each object in a message or a choice so far."""
+    """If `observes_order`, the attribute order with which each object was first sent or chosen."""
 
     def derive(self) -> "Scope":
         """Return a new scope for another build of the same model, which starts with the same constants."""

@@ -1,4 +1,4 @@
-"""The instance dictionary of a reference, which does not have the current fields of its process.
+"""The ``__dict__`` that a process has outside its own step, which reports any attempt to read a field.
 
 `inspect.getattr_static`, ``super()`` and the methods of `object` reach that dictionary without asking the
 instance. So does ``isinstance`` with a `Protocol`, from Python 3.12.
@@ -11,7 +11,7 @@ from typing import Any
 
 
 def _asks_only_for_presence(name: str) -> bool:
-    """Return whether a lookup is that of ``isinstance`` for a data member of a `Protocol`.
+    """Return whether the running lookup of `name` is by ``isinstance``, for a data member of a `Protocol`.
 
     No step adds or removes a field, so the answer is the same in every state. That does not hold for a method
     of the protocol, which counts as absent while the field is None.

@@ -98,23 +98,29 @@ class Freezer:
         self.has_aliases = False
 
     def object_ids(self) -> Iterable[int]:
-        """Return the ids of the mutable objects in the values."""
+        """Return the ids of the mutable objects in all values that this freezer has converted."""
         return [*map(id, self.objects())] if self._shareable else self._numbers
 
     def identities(self) -> list[int]:
-        """Return the ids of all objects that would be recorded as aliases if they occurred again."""
+        """Return the ids of the objects seen so far that may have aliases, and of their ``__dict__``."""
         return [*self._numbers, *self._owners]
 
     def number_of(self, identity: int) -> int:
-        """Return the index in `Thawer.numbered` of the copy of an object, which is given by id."""
+        """Return the number that back-references (`Again`) use for the object with this id.
+
+        It is also the index of that object's copy in `Thawer.numbered`.
+        """
         return self._numbers[identity]
 
     def objects(self) -> list[Any]:
-        """Return the mutable objects in the values."""
+        """Return the mutable objects in all values that this freezer has converted."""
         return [value for value in self._earlier + self._objects if id(value) not in self._shareable]
 
     def restart_numbering(self) -> None:
-        """Number later objects from 0 again. The objects that were already frozen get negative numbers."""
+        """Number further mutable objects from 0 again, and give the earlier ones negative numbers.
+
+        This is for values that are converted first but are not stored, so that they do not shift the numbers.
+        """
         self._earlier, self._objects = self._objects, []
         for key in self._numbers:
             self._numbers[key] -= len(self._earlier)
@@ -141,7 +147,7 @@ class Freezer:
         return tuple([(self._any(key), self._any(value)) for key, value in pairs])
 
     def _fork(self, *, message: bool = False) -> "Freezer":
-        """Return a freezer with its own numbering."""
+        """Return a new freezer with the same options, which numbers objects independently of this one."""
         fork = Freezer(message=message)
         fork._where, fork.processes = self._where, self.processes
         fork._checks_constants, fork._keeps_causes = self._checks_constants, self._keeps_causes
@@ -153,7 +159,7 @@ class Freezer:
         self._objects.append(value)
 
     def _known(self, value: object) -> Any:
-        """Return the snapshot of an object that was already frozen (an alias) or is a constant, else None."""
+        """Return a back-reference for an object seen before, a `Constant` for a sentinel, or else None."""
         key = id(value)
         if key in self._numbers:
             if key in self._unbuilt:
@@ -165,7 +171,7 @@ class Freezer:
         return self._sentinel(value) if key in self._constants else None
 
     def _sentinel(self, value: Any) -> Constant:
-        """Return the constant for a sentinel. Raises ModelError if its contents have changed."""
+        """Return the `Constant` that refers to a sentinel by name. Raises ModelError if it was modified."""
         constant, cls = self._constants[id(value)], type(value)
         if cls is object or not self._checks_constants:
             return constant
@@ -230,7 +236,7 @@ class Freezer:
         return Object(constant_of(frozenset), (Tuple(members),), can_change=False)
 
     def _members(self, members: list[Any]) -> Any:
-        """Freeze the members of a set: to a frozenset, or to a sorted tuple if they can have aliases."""
+        """Return the snapshots of a set's members: a frozenset, or a sorted tuple if any is mutable."""
         if PLAIN.issuperset(map(type, members)):
             return frozenset(members)
         fork, by_snapshot, is_numbered = self._fork(message=self._is_message), {}, False
@@ -396,9 +402,10 @@ class Freezer:
         *,
         can_change: bool,
     ) -> Object:
-        """Return the `Object` snapshot of a value, given the recipe that rebuilds it.
+        """Return the `Object` snapshot of a value that is rebuilt by ``make(*arguments)`` and then filled in.
 
-        The parts are frozen in the order in which `Thawer` rebuilds them, so that both number them alike.
+        `contents` has the state, list items and dict pairs, as in a result of ``__reduce__``. The parts are
+        converted in the order in which `Thawer` rebuilds them, so that both number the objects alike.
         """
         where, unbuilt = self._where, self._unbuilt
         if can_change:
@@ -448,7 +455,11 @@ class Freezer:
             )
 
     def _with_namespace(self, value: object, attributes: dict[str, Any]) -> dict[str, Any]:
-        """Return the attributes to record: ``__dict__`` itself in place of its items, if it has an alias."""
+        """Return the attributes to store in an instance's snapshot.
+
+        If something else refers to its ``__dict__`` too, that dict replaces its items, so that the alias is
+        kept.
+        """
         namespace = object.__getattribute__(value, "__dict__")
         key = id(namespace)
         has_alias = key in self._numbers or key in self._owners or key in SCOPE.get().external_objects
@@ -467,7 +478,10 @@ class Freezer:
 
 
 def _causes(error: BaseException) -> dict[str, Any]:
-    """Return the attributes that chain an exception to others, except one that the check's caller handles."""
+    """Return an exception's ``__cause__``, ``__context__`` and ``__suppress_context__``, or {} if unset.
+
+    A context that is merely the exception being handled around the whole check counts as None.
+    """
     context = None if error.__context__ is sys.exception() else error.__context__
     if error.__cause__ is None and context is None and not error.__suppress_context__:
         return {}
@@ -479,7 +493,7 @@ def _causes(error: BaseException) -> dict[str, Any]:
 
 
 def _native_arguments(value: Any, native: Any) -> Iterable[Any]:
-    """Return the arguments with which `allocate` rebuilds the built-in part of an instance."""
+    """Return the constructor arguments that recreate the built-in base `native` of an instance."""
     arguments: Iterable[Any] = ()
     if native is tuple and hasattr(value, "_fields"):
         arguments = tuple.__iter__(value)
@@ -576,14 +590,14 @@ class Thawer:
         return snapshot if thaw is None else thaw(self, snapshot)
 
     def restart_numbering(self) -> None:
-        """Number later objects from 0 again. Call this where the `Freezer` called its own method."""
+        """Number further objects from 0 again. Call this at the same point as the `Freezer` did."""
         self._earlier, self.numbered = self.numbered, []
 
     def _alias(self, snapshot: Again) -> Any:
         return (self._earlier if snapshot.number < 0 else self.numbered)[snapshot.number]
 
     def substitute(self, replacements: Mapping[int, Any]) -> None:
-        """Make later aliases of some thawed objects refer to replacements, which are given by id."""
+        """Make later back-references give replacements, which are keyed by the id of the rebuilt object."""
         self.numbered = [replacements.get(id(value), value) for value in self.numbered]
 
     def _each(self, snapshots: Iterable[Any]) -> list[Any]:
@@ -661,7 +675,7 @@ _THAWERS: dict[type, Callable[[Thawer, Any], Any]] = {
 
 
 def copy_defaults(cls: type, defaults: dict[str, Any]) -> Any:
-    """Return a deep copy of the defaults of a class's fields, in which constants keep their identity."""
+    """Return a deep copy of the defaults of a class's fields, in which sentinels keep their identity."""
     ModelSurvey([cls, defaults]).register()
     freezer = Freezer()
     freezer._checks_constants = False  # they may change between systems

@@ -38,7 +38,7 @@ _TOOLS = frozenset({"seatrial", "pytest", "_pytest", "hypothesis", "IPython", "i
 
 
 class Reach(IntEnum):
-    """How an object is reached, which decides whether it is state or a constant."""
+    """How a model reaches an object, which decides whether snapshots copy it or keep its identity."""
 
     FIELD = 0
     """Only through the initial state."""
@@ -100,7 +100,7 @@ class ModelSurvey:
         return name in self._names
 
     def values(self) -> list[Any]:
-        """Return everything that was found."""
+        """Return all objects that were found, other than numbers, strings and None."""
         return [value for value, _, _ in self._found.values()]
 
     def classes(self) -> list[type]:
@@ -138,7 +138,7 @@ class ModelSurvey:
         return any(map(may_observe_order, codes))
 
     def _library_values(self) -> Iterator[object]:
-        """Yield the functions and objects of libraries, and their contents, which the walk does not enter."""
+        """Yield the library functions and objects that were found, and the contents of those objects."""
         for value, _, name in self._found.values():
             if name == "__dict__" or isinstance(
                 value, (*_CONTAINERS, Named)
@@ -151,7 +151,7 @@ class ModelSurvey:
                 yield from held_values(value)
 
     def register(self, *, is_new_model: bool = False) -> None:
-        """Register the classes, functions and sentinels that were found as constants of the scope.
+        """Register the classes, functions and sentinels that were found, so that snapshots do not copy them.
 
         The other objects that steps or properties mention are recorded as `Scope.external_objects`.
         """
@@ -278,7 +278,10 @@ def _parts(value: Any, name: str) -> Iterator[tuple[str, Any]]:
 
 
 def register_model(processes: Collection[object]) -> ModelSurvey:
-    """Register the constants of a system in a new scope. Call this before freezing its processes."""
+    """Start a new `Scope`, and register the classes, functions and sentinels that some processes can reach.
+
+    Return the survey that found them. Call this before taking snapshots of the processes.
+    """
     SCOPE.set(SCOPE.get().derive())
     survey = ModelSurvey(processes)
     survey.register(is_new_model=True)
@@ -288,6 +291,6 @@ def register_model(processes: Collection[object]) -> ModelSurvey:
 
 
 def register_function(function: object) -> None:
-    """Register the constants that a property mentions."""
+    """Add a property to the current `Scope`, and register the classes, functions and sentinels it uses."""
     ModelSurvey([function], Reach.MENTIONED).register()
     SCOPE.get().properties.append(function)

@@ -47,7 +47,7 @@ class Truth(TextEnum):
 
 
 class At(str):
-    """A thread's position as properties see it. Comparing it with an unknown label is an error."""
+    """A thread's ``at`` in a property: a ``yield`` label that raises if compared with an unknown label."""
 
     __slots__ = ("labels_", "text_")
     labels_: frozenset[str]
@@ -159,7 +159,7 @@ class Unordered(Dict):
 
 
 class Reference:
-    """The object behind a `Constant`, hidden from code that walks or compares records."""
+    """Holds the real object of a `Constant`, out of sight of code that walks or compares snapshots."""
 
     __slots__ = ("contents", "describe", "target")
 
@@ -172,7 +172,7 @@ class Reference:
 
 @frozen(cache_hash=True)
 class Constant(Opaque):
-    """An object that keeps its identity, such as a class or a sentinel, compared by name."""
+    """The snapshot of an object that keeps its identity, such as a class or a sentinel, compared by name."""
 
     module: str
     name: str
@@ -185,9 +185,9 @@ class Constant(Opaque):
 
 @frozen(cache_hash=True)
 class Again(Opaque):
-    """A back-reference to a mutable object. Objects are numbered in the order in which they are frozen.
+    """The snapshot of a mutable object that occurred earlier in the same state: a back-reference by number.
 
-    Negative numbers refer to the fields that `System` filled in.
+    Objects are numbered in order of occurrence. Negative numbers refer to the fields that `System` filled in.
     """
 
     number: int
@@ -198,10 +198,11 @@ class Again(Opaque):
 
 @frozen(cache_hash=True)
 class Object(Opaque):
-    """The snapshot of any other object: the call ``make(*arguments)``, and the contents to fill in.
+    """The snapshot of an instance: the call ``make(*arguments)`` that creates it, and its contents.
 
-    `attributes` are sorted by name, and `order` is their original order if that differs. Only an object that
-    `can_change` has aliases.
+    `state`, `items` and `pairs` are as in a result of ``__reduce__``. `attributes` are sorted by name, and
+    `order` is their original order if that differs. Aliases are recorded only for an object that
+    `can_change`.
     """
 
     make: Any
@@ -231,7 +232,7 @@ class Object(Opaque):
 
 @frozen(cache_hash=True)
 class OrderedObject(Object):
-    """An `Object` whose `order` counts, because the model could observe it."""
+    """An `Object` snapshot that also compares the `order` of attributes, as the model could observe it."""
 
     order: tuple[str, ...] = ()
 

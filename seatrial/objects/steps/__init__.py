@@ -1,6 +1,6 @@
 """The transition function of a system of objects.
 
-`actions` lists the actions, with those of `faults` and `start`. Each is a sequence of `events`, which
-`reaction` answers. To run a method it tries `direct`, which is quick but knows only the usual outcomes, and
-then `step`, which handles everything. Both must give the same result wherever the first gives one.
+`actions` lists the actions, with those of `faults` and `start`. Each is a sequence of `events`, whose
+outcomes `reaction` computes. To run a method it tries `fast_path`, which handles only the usual outcomes, and
+then the slow path in `step`, which handles everything. Both must agree wherever the first gives a result.
 """

@@ -35,7 +35,7 @@ RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal"
 
 
 def compile_system(system: System) -> core.System:
-    """Return the core system that is equivalent to a system of objects."""
+    """Translate a system of Python objects into the `core.System` that the search engines take."""
     initial: dict[str, Local] = {**system.start}
     if system.mailbox:
         initial[system.mailbox] = Mailbox()
@@ -76,7 +76,10 @@ def compile_system(system: System) -> core.System:
 
 
 def fairness_of(system: System) -> Fairness:
-    """Return the fairness of a system. Each action carries its own, as a subclass or mutant may change it."""
+    """Return the fairness assumption for a system's liveness properties, with its description in words.
+
+    Whether an action is fair is left to each `Action`, because a subclass or a mutant may change that.
+    """
     description = "enabled @will and @timeout actions are eventually taken"
     if any(is_strong(cls, method) for cls in system.classes.values() for method in action_methods(cls)):
         description += ", the strong ones even if they are enabled only intermittently"
@@ -94,9 +97,10 @@ def _has_messages(system: System) -> bool:
 
 
 def kind_names(system: System) -> Mapping[tuple[type, str], str]:
-    """Name the kind of each action, by class and method. These names are part of trace ids.
+    """Return the name that reports use for each action method, by (class, method name).
 
-    The method's name is qualified by the class that introduced it if it is ambiguous or reserved.
+    That is the method's name with hyphens, qualified by the class that introduced it if it is ambiguous or
+    reserved. These names are part of trace ids.
     """
     classes = set(system.classes.values())
     origins = {(cls, method): marks_of(cls, method)[-1][0] for cls in classes for method in step_methods(cls)}
@@ -116,7 +120,11 @@ def kind_names(system: System) -> Mapping[tuple[type, str], str]:
 def _method_kinds(
     system: System, reactions: Reactions, stutters: dict[Hashable, Stutter]
 ) -> Iterator[ActionKind]:
-    """Yield the kinds of the methods that are marked as actions, and fill in `stutters` by fairness unit."""
+    """Yield an `ActionKind` for each name of a `may`, `will` or `timeout` method, with all its actions.
+
+    This also fills in `stutters`. For each group of actions that fairness treats as one, it gets a test of
+    whether one of them can run without changing anything.
+    """
     names = kind_names(system)
     timeouts = {name for key, name in names.items() if mode_of(*key) == TIMEOUT}
     kinds = defaultdict[str, list[Action]](list)
@@ -137,7 +145,10 @@ def _actions(  # noqa: PLR0917  # private
     kind: str,
     stutters: dict[Hashable, Stutter],
 ) -> Iterator[Action]:
-    """Yield an action for each choice of arguments and, for a thread, each position."""
+    """Yield the actions of one process's method: one per choice of arguments and, in a thread, per ``yield``.
+
+    This also adds to `stutters` the tests of whether they can run without changing anything.
+    """
     cls = system.classes[process]
     positions = getattr(action_methods(cls)[method], "stops", {None: ""})
     phrase, fair = _phrase(cls, method), mode_of(cls, method) != MAY
@@ -181,7 +192,7 @@ def _actions(  # noqa: PLR0917  # private
 
 
 def _stutter(system: System, reactions: Reactions, process: str, events: Sequence[Do]) -> Stutter:
-    """Return the test of whether one of some events is enabled at a process, but would change nothing."""
+    """Return a test of whether a process can run one of some actions without changing or sending anything."""
     involved = (process, *system.shared_objects[process])
 
     def project(local: Local) -> Hashable:

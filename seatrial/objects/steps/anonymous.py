@@ -1,7 +1,7 @@
-"""Record anonymous messages for the properties that read them.
+"""Record the messages in flight for the properties that read them, if the system has `anonymous_messages`.
 
-A sender's `links_` would put the sender back into the state, so a pseudo-process keeps the record instead.
-It has the last part of every step, and the other parts pass the step's messages on to it.
+Recording them at each sender would put the sender back into the state, so a pseudo-process, the mailbox,
+keeps the record instead. It takes part in every action last, and is passed the messages that the step sent.
 """
 
 from abc import ABC
@@ -29,7 +29,7 @@ from seatrial.objects.system import State, with_links
 
 @frozen(cache_hash=True)
 class Mailbox:
-    """The local state of the pseudo-process: all messages in flight."""
+    """The state of the pseudo-process that records all messages in flight when they have no sender."""
 
     links_: Links = ()
 
@@ -38,7 +38,10 @@ class Mailbox:
 
 
 class StateOrMailbox(ABC):  # noqa: B024  # it only groups classes
-    """The local states that a property of messages takes: engines select by class."""
+    """A virtual base class of `State` and `Mailbox`, for properties that need both.
+
+    The engines select the local states that they pass to a property with `isinstance`.
+    """
 
 
 StateOrMailbox.register(State)
@@ -47,7 +50,7 @@ StateOrMailbox.register(Mailbox)
 
 @frozen(cache_hash=True)
 class Post:
-    """A passed `event`, with the messages that an earlier part of the step sent."""
+    """Wraps the `event` for an action's next participant, to carry the step's messages to the `Mailbox`."""
 
     event: Event
     sends: Messages
@@ -84,16 +87,20 @@ def with_mailbox(react: React, *, merges: bool) -> React:
 
 
 def _posting(outcome: Any, sends: Messages) -> Any:
-    """Return an outcome that passes messages on to the mailbox: `sends` if there are any, else its own."""
+    """Return a copy of an outcome that also forwards messages to the action's next participant, in a `Post`.
+
+    The messages are `sends` or, if that is empty, the outcome's own. Without any, or for a disabled or
+    undecided step, the outcome is returned unchanged.
+    """
     if outcome is None or outcome is UNDECIDED or not (sends := sends or outcome.sends):
         return outcome
     return Outcome(outcome.local, outcome.sends, Post(outcome.passes, sends))
 
 
 def reading_mailbox(function: Callable[..., Any]) -> Callable[..., Any]:
-    """Wrap a property's check so that it accepts tuples of local states that end with the mailbox.
+    """Wrap a property's check so that it accepts tuples of local states that end with a `Mailbox`.
 
-    The mailbox is removed, and its messages become the links of the first process.
+    The wrapper removes the mailbox, and passes its messages on as if the first process had sent them all.
     """
 
     def merged(states: Sequence[Any]) -> tuple[State, ...]:

@@ -13,7 +13,10 @@ from seatrial.objects.steps.events import Chosen, Drop, Offer, With
 
 
 class Branches:
-    """Creates and caches branches. ``branch_of(process, event, choices)`` returns the action for them."""
+    """Creates the variants of an action in which the results of `choose` are fixed.
+
+    ``branch_of(process, event, choices)`` returns the variant for some results, and caches it.
+    """
 
     def __init__(self, kinds: Sequence[ActionKind], stutters: Mapping[Hashable, Stutter]) -> None:
         self._kinds, self._stutters = kinds, stutters
@@ -25,7 +28,7 @@ class Branches:
         return {key: action for action in actions for key in handled_events(action)}
 
     def _base(self, process: ProcessId, event: Event) -> Action:
-        """Return the action, without choices, in which a process handles an event."""
+        """Return the action in which a process handles an event, before any result of `choose` is fixed."""
         if not hasattr(event, "message"):
             return self._static[process, event]
         actions = (kind.for_message(event.message) for kind in self._kinds if kind.for_message)
@@ -47,9 +50,10 @@ class Branches:
 
 
 def handled_events(action: Action) -> Iterator[tuple[ProcessId, Event]]:
-    """Yield each event of an action, with the participant that handles it.
+    """Yield each event of an action, with the name of the process or shared object that handles it.
 
-    That is not always the participant that the event is listed with, because shared objects pass it on.
+    That can differ from the name in ``action.parts``: a `With` event is addressed to a shared object, which
+    only forwards it.
     """
     names = [name for name, _ in action.parts]
     for index, (process, event) in enumerate(action.parts):

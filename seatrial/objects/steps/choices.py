@@ -22,7 +22,10 @@ from seatrial.support.annotations import signature
 
 @frozen
 class Argument:
-    """A frozen argument. An `implicit` one is left to its default, and is not part of trace ids."""
+    """The name and the snapshot of one argument of an action.
+
+    An `implicit` one equals the parameter's default. It is not passed, and is not part of trace ids.
+    """
 
     name: str
     value: Any
@@ -30,7 +33,10 @@ class Argument:
 
 
 def choices_of(system: System, process: str, method: str) -> Iterator[tuple[Argument, ...]]:
-    """Return every combination of arguments. Raises WrongUsage if they cannot be enumerated."""
+    """Return every combination of arguments for an action method, according to its annotations.
+
+    Raises WrongUsage if they cannot be enumerated.
+    """
     cls = system.classes[process]
     if any(
         isinstance(layer, staticmethod | classmethod | property | cached_property)
@@ -75,7 +81,11 @@ def _is_default(value: object, parameter: Parameter) -> bool:
 
 
 def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any, Mapping[str, Any]]:
-    """Return the nearest annotation of a parameter, and the namespace in which to evaluate it."""
+    """Return the annotation of a method's parameter, and the namespace in which to evaluate it.
+
+    The first override or wrapper that annotates the parameter counts. Without one, the annotation is
+    `object`.
+    """
     classes = classes_by_name(system.classes.values())
     for owner, layer in definitions_of(cls, method):
         if isinstance(layer, FunctionType):
@@ -93,7 +103,10 @@ def _annotation(system: System, cls: type, method: str, name: str) -> tuple[Any,
 
 
 def _values(system: System, process: str, annotation: Any, namespace: Mapping[str, Any]) -> list[Any] | None:
-    """Return the values of a type, or None if they cannot be enumerated."""
+    """Return all values of an annotation, such as False and True for ``bool``, or None if that is impossible.
+
+    A process class gives its instances in the system, other than `process`.
+    """
     hint = get_type_hints(SimpleNamespace(__annotations__={"hint": annotation}), {}, namespace)["hint"]
     itself = system.participants[process]
     if get_origin(hint) is Literal:

@@ -11,7 +11,10 @@ from seatrial.objects.system import State
 
 @frozen(cache_hash=True)
 class Do(Call):
-    """The event that a process takes an action. A thread's step is enabled only `at` its position."""
+    """The event that a process calls one of its action methods.
+
+    For a thread, `at` is the label of the ``yield`` at which it must be paused.
+    """
 
     at: str | None = None
 
@@ -28,12 +31,15 @@ class Stop:
 
 @frozen(cache_hash=True)
 class ReceiveOnce(Receive):
-    """The event that a message arrives and stays in flight, still the next on an ordered link."""
+    """The event that a message is delivered while a duplicate stays in flight, in the same queue position."""
 
 
 @frozen(cache_hash=True)
 class Dequeue:
-    """The event at a sender that its message is delivered, and either leaves the link or `stays`."""
+    """The event that removes a delivered message from its sender's record of messages in flight.
+
+    With `stays`, the message is duplicated, so it is only checked to be the next in its queue.
+    """
 
     message: Message
     stays: bool = False
@@ -41,14 +47,14 @@ class Dequeue:
 
 @frozen(cache_hash=True)
 class Drop:
-    """The event at a sender that its message is lost."""
+    """The event that removes a lost message from its sender's record of messages in flight."""
 
     message: Message
 
 
 @frozen(cache_hash=True)
 class Chosen:
-    """An event with the result of each call of `choose` in its step."""
+    """Wraps an event, and fixes the result of each call of `choose` in the step that handles it."""
 
     event: Event
     choices: tuple[Any, ...]
@@ -67,10 +73,10 @@ class With:
 
 @frozen(cache_hash=True)
 class Offer:
-    """Like `With`, but the process comes first, and the last shared object runs the step.
+    """Wraps an event, and collects the state of a process and then those of its shared objects in `seen`.
 
-    `seen` starts with the state of the process. The action of a shared object that uses others has this form.
-    For the rest, see `seatrial.objects.steps.reaction.Reactions.reordered`.
+    The last shared object then runs the step. This is `With` in the opposite order. It serves the actions of
+    a shared object that uses others, and `seatrial.objects.steps.reaction.Reactions.reordered`.
     """
 
     event: Event
@@ -79,13 +85,16 @@ class Offer:
 
 @frozen(cache_hash=True)
 class Become:
-    """The event that writes back new states. Each receiver takes the first and passes on the rest."""
+    """The event that hands out the new states after a step that involves shared objects.
+
+    Each participant adopts the first of `states`, and forwards the rest to the next.
+    """
 
     states: tuple[State, ...]
 
 
 def without_choices(event: Event) -> Event:
-    """Return the event inside a `Chosen`, and any other unchanged."""
+    """Return the event that a `Chosen` wraps. Any other event is returned unchanged."""
     return event.event if type(event) is Chosen else event
 
 

@@ -1,13 +1,13 @@
-"""The fast path: run a step quickly, and reuse its result in every state that looks the same to it.
+"""The fast path: run a step on lazily loaded fields, and memoize it by the values that it reads.
 
-The slow path (`seatrial.objects.steps.step`) thaws every field before a step and freezes every field after
-it, although most steps use only a few. The fast path keeps a state as *cells*, one for each field, copies a
-field only when the step reads it, and memoizes the changes by the values that were read. For example,
-``self.term += 1`` runs once for each term, whatever the log contains.
+The slow path (`seatrial.objects.steps.step`) rebuilds every field before a step and takes a snapshot of every
+field after it, although most steps use only a few. The fast path keeps an interned value for each field,
+copies a field only when the step reads it, and memoizes the changes by the values that were read. For
+example, ``self.term += 1`` runs once for each term, whatever the log contains.
 
-It handles only the usual outcomes: a step is disabled, or has a successor that is the same in every order of
-its sets. Anything else raises `NeedsSlowPathError`, and the slow path runs the step again to find out what
-happened. Wherever the fast path gives a result, the slow path must give the same one.
+It handles only the usual outcomes: a step is disabled, or has a successor that is the same in every iteration
+order of its sets. Anything else raises `NeedsSlowPathError`, and the slow path runs the step again to find
+out what happened. Wherever the fast path gives a result, the slow path must give the same one.
 """
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -50,16 +50,16 @@ _Delta = tuple[list[Changes], tuple[Message, ...]]
 """The changes to each process of a step, and its messages."""
 
 _Run = tuple[_Delta | None, Choices, Sequence[Choices]]
-"""A run's changes, or None if it is disabled; all its choices; and those with which other runs start."""
+"""A run's changes (None if disabled), its results of `choose`, and the choice prefixes still to be run."""
 
 _Call = tuple[Invocation, StepMemo]
 
 _UNUSUAL = (Exception, ModelError)
-"""Copying a state runs the constructors and hashes of the model, which may raise anything."""
+"""The errors that send a step to the slow path. Even copying a state runs model code, which may raise."""
 
 
 class _Actor:
-    """The fast path's data for one process and its shared objects: their copiers, and a memo per event."""
+    """The field loaders of one process and of its shared objects, and a memo of its step for each event."""
 
     def __init__(
         self, stepper: Stepper, fields: Sequence[Fields], is_lazy: Sequence[bool], runner: Runner
@@ -77,7 +77,7 @@ class _Actor:
     def prepare(self, event: Event) -> _Call:
         """Create, store and return the method call and the empty memo for an event.
 
-        Raises NeedsSlowPathError for a crash or a stop, which only the slow path handles.
+        Raises NeedsSlowPathError for a crash or a stop, which are not memoized.
         """
         if isinstance(event, Crash | Stop):
             raise NeedsSlowPathError
@@ -89,7 +89,7 @@ class _Actor:
         return call
 
     def interned_states(self, states: StepStates) -> tuple[list[InternedState], Handles]:
-        """Return the `InternedState` of each state, and the parts of all their fields in one tuple."""
+        """Intern each state. Return the results, and the handles of all their fields in one tuple."""
         interned_state = self._interned_states.get(id(states[0])) or self.copiers[0].interned_state(states[0])
         interned_states, handles = [interned_state], interned_state[1]
         for index, copier in self._shared:
@@ -115,7 +115,11 @@ class _Actor:
 
 
 class FastPath:
-    """Runs and memoizes the steps of a system. Call `results`, `explore` and `run` only inside `batch`."""
+    """Runs the steps of a system, and memoizes them by the values that they read.
+
+    It raises NeedsSlowPathError for anything unusual, such as an exception in the model, and the caller must
+    then use `Stepper`. Call `results`, `explore` and `run` only inside `batch`.
+    """
 
     def __init__(self, system: System, steppers: dict[str, Stepper], runner: Runner) -> None:
         self.runner, self._system = runner, system
@@ -145,9 +149,9 @@ class FastPath:
         self._step: dict[str, Any] = {}
 
     def batch(self, function: Callable[[], T]) -> T:
-        """Set up the context for running steps, call `function` in it, and return its result.
+        """Call `function`, which may run many steps, with the per-step context and the watchdog set up once.
 
-        Raises NeedsSlowPathError if a single step takes long.
+        Return its result. Raises NeedsSlowPathError if a single step takes more than about a second.
         """
         self._copiers.trim()
         if self._generation != self._copiers.generation:
@@ -170,7 +174,10 @@ class FastPath:
             actor.calls.clear()
 
     def _activate(self, actor: _Actor | None) -> None:
-        """Let one actor's processes access their fields, and turn the previous ones back into references."""
+        """Allow access to the fields of one process and its shared objects, and revoke it from the previous.
+
+        With None, access is only revoked.
+        """
         if self._active is not None:
             self._active.stepper.deactivate()
         self._active = actor
@@ -201,7 +208,7 @@ class FastPath:
     def explore(
         self, states: StepStates, event: Event, pending: list[Choices], runs: int = 0
     ) -> Iterator[tuple[Choices, StepEffect]]:
-        """Yield each enabled sequence of choices of a step with its effect, depth first.
+        """Yield each sequence of `choose` results with which a step is enabled, and its effect, depth first.
 
         `pending` is the stack of choice prefixes that remain to be run, and `runs` counts the runs so far.
         The iterator may be resumed in a later batch.
@@ -235,11 +242,14 @@ class FastPath:
         *,
         is_initial: bool,
     ) -> tuple[_Run, Sequence[Read | SetRead]]:
-        """Return one run of a step and its reads, given the parts of a process and of its shared objects.
+        """Run a step once with the given results of `choose`. Return its outcome, and the values it read.
 
-        The leaf search stores the run itself. The memo is used only for a step that proxies do not suit,
-        because it would store each run a second time, and add the reads of other runs to it. An `initially`
-        method is not run again for choices that the search has already made.
+        `handles` identifies the values of the fields of the process and its shared objects. The reads of
+        `large_sets` are recorded by member. `is_initial` marks an `initially` method, whose memoized runs are
+        reused.
+
+        The caller memoizes the outcome itself. This object's memo is used only for a step that does not work
+        with proxies, because it would store each run a second time, and add the reads of other runs to it.
         """
         actor = self._actors[process]
         call = actor.calls.get(id(event)) or actor.prepare(event)
@@ -261,10 +271,11 @@ class FastPath:
         return run, memo.reads_of(handles, choices)
 
     def _memoize(self, actor: _Actor, handles: Handles, call: _Call, choices: Choices) -> _Run:
-        """Run a step that the memo lacks, store the run, and return it.
+        """Run a step after a miss in its memo, store the outcome, and return it.
 
-        The run makes the given choices, and takes the first option of any further ones. It first tries to
-        track single items of containers, and falls back to whole fields if the code refuses a proxy.
+        `choose` returns the given `choices`, and then its first option. The reads of single items are
+        recorded through proxies if possible. If the code fails with those, it runs again, and whole fields
+        are recorded.
         """
         if actor is not self._active:
             self._activate(actor)
@@ -292,9 +303,9 @@ class FastPath:
     def _run_in_all_orders(
         self, actor: _Actor, handles: Handles, invocation: Invocation, choices: Choices
     ) -> _Run:
-        """Run a step, repeat it in the other set orders that the budget allows, and return the run.
+        """Run a step, check that other iteration orders of its sets give the same outcome, and return that.
 
-        Raises NeedsSlowPathError if two orders give different results.
+        `OrderBudget` limits the orders that are tried. Raises NeedsSlowPathError if two outcomes differ.
         """
         runner = self.runner
         delta, options = self._run(actor, handles, invocation, choices, ())
@@ -314,10 +325,10 @@ class FastPath:
     def _run(
         self, actor: _Actor, handles: Handles, invocation: Invocation, choices: Choices, plan: Plan
     ) -> tuple[_Delta | None, list[Options]]:
-        """Run a step once, with the set orders of a plan.
+        """Run a step once, with the given results of `choose`, and the set iteration orders in `plan`.
 
-        Return its changes, or None if it is disabled, and the options of each `choose` beyond the given
-        choices.
+        Return its changes and messages, or None if it is disabled, and the options of each call of `choose`
+        beyond the given choices.
         """
         step = self._step
         runner = self.runner
@@ -344,7 +355,10 @@ class FastPath:
         return delta, step["options"]
 
     def _delta(self, actor: _Actor, result: object) -> _Delta:
-        """Return the changed fields and the messages of the run that has just returned `result`."""
+        """Return the changed fields and the sent messages of the step whose method has just returned.
+
+        Raises NeedsSlowPathError if the method's `result` is a value, which may be a mistake in the model.
+        """
         if result is not None and type(result) is not Sent:
             if type(result) is CoroutineType:
                 result.close()  # or Python would warn that it was never awaited

@@ -15,9 +15,10 @@ from seatrial.objects.system import System
 
 
 def parts_of(system: System, name: str, event: Event) -> Parts:
-    """Return the (process, event) pairs of the joint action in which a process handles an event.
+    """Return the (participant, event) pairs of the action in which the process `name` handles an event.
 
-    Its shared objects first pass their states to it, and receive their new states afterwards.
+    The pairs take effect in order, as one atomic step. The process's shared objects first pass their states
+    to it, and receive their new states afterwards.
     """
     shared = list(map(ProcessId, system.shared_objects[name]))
     record: Parts = ((system.mailbox, Passed()),) if system.mailbox else ()
@@ -31,7 +32,10 @@ def parts_of(system: System, name: str, event: Event) -> Parts:
 
 
 def delivery_action(system: System, message: Message, event: type[Receive] = Receive) -> Action:
-    """Return the action that delivers a message. It is disabled while the link is down."""
+    """Return the action that delivers a message. It is disabled while the link is down.
+
+    With `ReceiveOnce` as the `event`, the sender's record keeps the message, as for a duplicate.
+    """
     parts = parts_of(system, message.destination, event(message))
     if system.records_messages:
         parts = ((system.mailbox or message.source, Dequeue(message, stays=event is ReceiveOnce)), *parts)
@@ -54,7 +58,7 @@ def delivery_action(system: System, message: Message, event: type[Receive] = Rec
 
 
 def faults_of(system: System) -> Iterator[ActionKind]:
-    """Yield the kinds of fault that have a budget, and their repairs."""
+    """Yield an `ActionKind` for each fault that the system allows, and for healing cuts and partitions."""
     processes = [ProcessId(name) for name, value in system.participants.items() if isinstance(value, Process)]
 
     def lose(message: Message) -> Action:
@@ -112,7 +116,7 @@ def _spend_budget(system: System, counter: str, process: str = "") -> Parts:
 
 
 def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
-    """Return the kinds that cut and heal one link."""
+    """Return two kinds of action, "cut" and "heal", each with an action for every pair of processes."""
     kinds = []
     for kind, event, phrase in (("cut", Cut, "fails"), ("heal", Heal, "recovers")):
         actions = [
@@ -128,11 +132,14 @@ def _cuts(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
 
 
 MAX_PARTITIONED = 16
-"""Each way to split the processes in two is an action, so every process doubles their number."""
+"""The most processes in a system with partitions. Each one doubles the number of ways to split them."""
 
 
 def _partitions(system: System, processes: Sequence[ProcessId]) -> list[ActionKind]:
-    """Return the kinds that split the processes into two groups and reunite them."""
+    """Return two kinds of action: "partition", with one for each split into two groups, and "reunite".
+
+    Raises WrongUsage if there are more than `MAX_PARTITIONED` processes.
+    """
     if len(processes) > MAX_PARTITIONED:
         raise WrongUsage(
             f"partitions support at most {MAX_PARTITIONED} processes, but the system has {len(processes):,}; "

@@ -29,7 +29,10 @@ def network_of(system: System) -> Network:
 
 
 def field_bounds(system: System) -> tuple[Bound, ...]:
-    """Return a bound for each limit on a field or on links. Raises WrongUsage for an invalid limit."""
+    """Return a search bound for each of the system's `limits` on a field or on the length of a queue.
+
+    Raises WrongUsage for an invalid limit.
+    """
     limits = system.limits.items()
     bounds = [_bound(system, name, limit) for name, limit in limits if name not in NETWORK_MINIMUMS]
     if system.limits.get("link") is not None:
@@ -43,7 +46,10 @@ def field_bounds(system: System) -> tuple[Bound, ...]:
 
 
 def _target(system: System, name: str) -> tuple[list[str], list[str]]:
-    """Return the processes that a limit applies to, and the path to its attribute."""
+    """Parse the name of a limit, such as ``"servers.log"``, into the processes and the attribute path.
+
+    Raises WrongUsage if it names no process or no field.
+    """
     owner, *path = str(name).split(".")
     processes = system.groups.get(owner) or [
         process
@@ -87,7 +93,10 @@ def _bound(system: System, name: str, limit: Any) -> Bound:
 
 
 def _follow(name: str, value: Any, path: Sequence[str]) -> Any:
-    """Return a nested attribute, or 0 if an object on the path is absent."""
+    """Return the attribute of `value` at a dotted path, or 0 if one on the way is None or not set.
+
+    Raises WrongUsage, which mentions the limit `name`, if an attribute does not exist.
+    """
     for attribute in path:
         try:
             value = getattr(value, attribute)

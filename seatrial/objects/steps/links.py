@@ -1,7 +1,8 @@
-"""The links between processes. The engines' network is unordered, so local states keep the order in `links_`.
+"""Each sender's queues of messages in flight, which its state keeps in `links_`.
 
-If links are ordered, or a property reads the messages in flight, each sender records its own. That adds no
-states beyond the order itself.
+The engines' network is unordered, and properties of processes cannot see it. So if delivery is FIFO, or a
+property reads the messages in flight, each sender records its own. That adds no states beyond the order
+itself.
 """
 
 from collections import Counter
@@ -14,8 +15,11 @@ from seatrial.objects.state.scope import per_check
 from seatrial.objects.steps.events import Dequeue
 
 Links = Any
-"""A frozenset of (destination, queue), or () if there is no message. On an ordered link, the queue is a tuple
-of payloads. Otherwise it is a frozenset of (payload, number of copies)."""
+"""One sender's messages in flight: a frozenset of (destination, queue), or () if there is no message.
+
+With FIFO delivery, a queue is a tuple of payloads. Otherwise it is a frozenset of (payload, number of
+copies).
+"""
 
 _CACHE_SIZE = 1 << 14
 
@@ -40,7 +44,10 @@ def _links(queues: dict[ProcessId, list[Any]], *, ordered: bool) -> Links:
 
 @lru_cache(_CACHE_SIZE)
 def enqueue(links: Links, sends: Messages, *, ordered: bool, merges: bool) -> Links:
-    """Return a sender's links with new messages. With `merges`, those already in flight are skipped."""
+    """Return a sender's queues of messages in flight with `sends` appended.
+
+    With `merges`, a message is skipped if an equal one is already in its queue.
+    """
     queues = _queues(links)
     for message in sends:
         queue = queues.setdefault(message.destination, [])
@@ -51,7 +58,10 @@ def enqueue(links: Links, sends: Messages, *, ordered: bool, merges: bool) -> Li
 
 @lru_cache(_CACHE_SIZE)
 def dequeue(links: Links, event: Dequeue, *, ordered: bool) -> Links | None:
-    """Return a sender's links after a delivery, or None if the message is not the next on its link."""
+    """Return a sender's queues of messages in flight after one message is delivered.
+
+    The result is None if the message is not in flight or, with `ordered`, is not the first in its queue.
+    """
     queues = _queues(links)
     queue, payload = queues.get(event.message.destination, []), event.message.payload
     if payload not in (queue[:1] if ordered else queue):
@@ -61,9 +71,9 @@ def dequeue(links: Links, event: Dequeue, *, ordered: bool) -> Links | None:
 
 
 def drop(links: Links, message: Message, *, ordered: bool) -> dict[int, Links]:
-    """Return the sender's links after the loss of one copy of a message, by the position of that copy.
+    """Return a sender's queues after one copy of a message is lost, by that copy's position in its queue.
 
-    Positions count from 1. Of those that give equal links, only the first is included.
+    Positions count from 1. Of those that give equal queues, only the first is included.
     """
     queues, results = _queues(links), dict[Links, int]()
     queue = queues.get(message.destination, [])
@@ -75,13 +85,13 @@ def drop(links: Links, message: Message, *, ordered: bool) -> dict[int, Links]:
 
 
 def longest_queue(links: Links) -> int:
-    """Return the most messages that a sender has on one ordered link."""
+    """Return the length of the longest of a sender's FIFO queues of messages in flight."""
     return max([len(queue) for _, queue in links], default=0)
 
 
 @per_check
 def in_flight(source: ProcessId, links: Links) -> Messages:
-    """Return the messages of a sender by destination, and on an ordered link the oldest first."""
+    """Return the messages in a sender's queues, sorted by destination, and in a FIFO queue oldest first."""
     messages = []
     for destination, queue in sorted(links, key=lambda link: link[0]):
         calls = queue if type(queue) is tuple else sorted(Counter(dict(queue)).elements(), key=order_of)

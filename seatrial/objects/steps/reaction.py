@@ -54,7 +54,7 @@ from seatrial.objects.steps.step import (
 from seatrial.objects.system import State, System, with_links
 
 MAX_KEPT = 1 << 16
-"""How many results of steps with choices are kept, at least. An engine soon asks for each of them."""
+"""The size at which the cache of results of steps that call `choose` drops its older half."""
 
 MAX_STREAMED = 32
 """How many results of one step `Reactions.results` computes in a batch."""
@@ -65,7 +65,7 @@ _Found = Result | dict[Choices, Result] | None
 _Results = Callable[[StepStates, Event], _Found]
 
 _FIRST, _LAST = 0, -1
-"""Which of the states of a step is that of the reacting process or object; see `Reactions.reordered`."""
+"""The index in a step's states of the participant whose outcome is computed; see `Reactions.reordered`."""
 
 _DONE = Become(())
 _EVENTS = frozenset({Do, Chosen, With, Offer, Become, Receive, ReceiveOnce, Dequeue})
@@ -73,10 +73,13 @@ _EVENTS = frozenset({Do, Chosen, With, Offer, Become, Receive, ReceiveOnce, Dequ
 
 
 class Reactions:
-    """The transition function of a system. Raises WrongUsage for an ``async`` action."""
+    """The transition function of a system: it computes the outcome of an event in the state of a process.
+
+    The constructor raises WrongUsage if an action is ``async``.
+    """
 
     branch_of: Callable[[ProcessId, Event, Choices], Action]
-    """Returns the action in which a process makes some choices at an event. Set once the actions exist."""
+    """Returns the action for a process, an event and fixed results of `choose`. Set by `compile_system`."""
 
     def __init__(self, system: System) -> None:
         self._system = system
@@ -96,9 +99,9 @@ class Reactions:
         return self._react(process, local, event, self._results)
 
     def react_all(self, queries: Sequence[Query]) -> list[Any]:
-        """Return the outcome of each query, as `react` would, but in one batch of the fast path.
+        """Return the outcome of each (process, state, event) query, as `react` would, but faster.
 
-        The outcome is `UNDECIDED` for a query that needs the slow path.
+        The outcome is `UNDECIDED` for an unusual query, such as a step that fails. Pass that one to `react`.
         """
         outcomes: list[Any] = []
 
@@ -112,7 +115,7 @@ class Reactions:
                         append(step((local,), event, results))
                     else:
                         append(react(process, local, event, results))
-                except (Exception, ModelError):  # noqa: BLE001  # usually a detour; `react` reports any other
+                except (Exception, ModelError):  # noqa: BLE001  # `react` tries again, and reports it
                     append(UNDECIDED)
 
         if path := self.fast_path():
@@ -121,10 +124,10 @@ class Reactions:
         return outcomes + [UNDECIDED] * (len(queries) - len(outcomes))
 
     def reordered(self, parts: Parts) -> Parts:
-        """Return parts with the same effect, in which a process comes before its shared objects.
+        """Reorder an action's (participant, event) pairs, to put a process before its shared objects.
 
-        A shared object usually has far more states than a process. In this order, only the step itself is a
-        reaction that depends on them: otherwise passing the state on and writing it back are too.
+        The returned pairs have the same effect, but the engine has fewer outcomes to compute. A shared object
+        usually has far more states than a process, and in this order only the step itself depends on them.
         """
         for index, (first, event) in enumerate(parts):
             if type(event) is With:
@@ -135,7 +138,7 @@ class Reactions:
         return parts
 
     def fast_path(self) -> FastPath | None:
-        """Return the fast path of this system, or None if it is disabled or a step was too slow for it."""
+        """Return the memoizing step runner, or None if `FAST_PATHS` is off or a step has been too slow."""
         if not FAST_PATHS.get():
             return None
         runner = runner_for(self._roots)
@@ -144,7 +147,10 @@ class Reactions:
         return self._path if runner.is_open else None
 
     def _react(self, process: ProcessId, local: Local, event: Event, results: _Results) -> Outcome | None:  # noqa: PLR0911
-        """Dispatch an event by its type, and return the outcome. `results` runs a step's method."""
+        """Return the outcome of an event in a local state, or None if it is disabled.
+
+        `results` is called to run the model's method, if the event has one.
+        """
         system, kind = self._system, type(event)
         if kind is Offer:
             seen = (*event.seen, local)
@@ -167,12 +173,15 @@ class Reactions:
         return self._step((local,), event, results)
 
     def has_no_effect(self, local: State, event: Do, seen: StepStates) -> bool:
-        """Return whether an action can run to its end, but change and send nothing."""
+        """Return whether an action can run to its end, but change and send nothing.
+
+        `seen` has the states of the process's shared objects.
+        """
         found = self._results((local, *seen), event) if _can_run(local, event) else None
         return any(map(_is_idle, found.values())) if type(found) is dict else _is_idle(found)
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
-        """Yield each sequence of choices with which a step is enabled, and its result."""
+        """Yield each sequence of `choose` results with which a step is enabled, and the step's result."""
         done = 0
         if path := self.fast_path():
             walk = path.explore(states, event, [()])
@@ -186,14 +195,20 @@ class Reactions:
         yield from islice(self._steppers[states[0].place_].results(states, event), done, None)
 
     def all_results(self, states: StepStates, event: Event) -> dict[Choices, Result]:
-        """Return the result of each sequence of choices with which a step is enabled, on the slow path."""
+        """Run a step without memoization. Return its result for each enabled sequence of `choose` results.
+
+        If the step does something unsupported, the only result is a `Refusal`.
+        """
         try:
             return dict(self._steppers[states[0].place_].results(states, event))
         except WrongUsage as error:  # an error only if the search gets here
             return {(): Refusal(str(error))}
 
     def _results(self, states: StepStates, event: Event) -> _Found:
-        """Run a step on the fast path or, if that cannot handle it, on the slow path."""
+        """Run a step, memoized if possible. Return its result, or None if it is disabled.
+
+        If the step calls `choose`, return a dict with the result for each enabled sequence of choices.
+        """
         if path := self.fast_path():
             with suppress(NeedsSlowPathError):
                 return path.batch(partial(path.results, states, event))
@@ -205,8 +220,8 @@ class Reactions:
     ) -> Outcome | None:
         """Run a step of the process ``states[0]``, and return its outcome, or None if it is disabled.
 
-        The other states are those of its shared objects. `owner` is the index of the state whose reaction
-        this is: the outcome has its new value, and passes the other new states on.
+        The other states are those of its shared objects. The outcome's local state is the new value of
+        ``states[owner]``, and it forwards the other new states to the action's later participants.
         """
         system, local = self._system, states[0]
         choices: Choices = ()
@@ -237,9 +252,10 @@ class Reactions:
         return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
-        """Cache the results of a step that calls `choose`, for when its branches are taken.
+        """Cache a step's results for all sequences of `choose` results, which the engine will ask for next.
 
-        Return them by the snapshots of their choices.
+        Return them with the snapshots of the chosen options as keys. Anything but a dict is returned
+        unchanged.
         """
         if type(results) is dict and results:
             results = {snapshots_of(picks): result for picks, result in results.items()}
@@ -252,7 +268,10 @@ class Reactions:
     def _branch(
         self, states: StepStates, event: Event, results: Mapping[Choices, Result], owner: int
     ) -> Outcome | None:
-        """Return an outcome with an action for each sequence of choices of a step, or None if it has none."""
+        """Return an outcome that tells the engine to try one action for each sequence of `choose` results.
+
+        The result is None if no sequence is enabled. For an action method, those without effect are left out.
+        """
         process, keeps_idle = states[0].place_, type(event) is not Do
         branches = [
             self.branch_of(process, event, choices)
@@ -263,7 +282,7 @@ class Reactions:
         return Branching(unchanged.local, (), unchanged.passes, tuple(branches)) if branches else None
 
     def _drop(self, local: State, event: Drop | Chosen) -> Outcome | None:
-        """Remove a lost message from its sender's links, and return the outcome.
+        """Return the outcome that removes a lost message from its sender's queue of messages in flight.
 
         If it matters which of several copies is lost, the outcome has a branch for each position.
         """
@@ -278,10 +297,10 @@ class Reactions:
         return _relinked(local, next(iter(results.values()), None))
 
     def sending(self, effect: StepEffect) -> tuple[StepStates, Messages]:
-        """Return the new states and the messages of a step, adapted to the system's network.
+        """Return the new states and the messages of a step, adapted to the system's network options.
 
-        Anonymous messages lose their sender. Otherwise, they are added to the sender's links if it records
-        them.
+        With `anonymous_messages`, the messages lose their sender. Otherwise they are added to the sender's
+        queues, if the system records messages there.
         """
         system, (local, *shared), sends = self._system, effect.states, effect.sends
         if system.anonymous_messages:
@@ -292,9 +311,9 @@ class Reactions:
         return (local, *shared), sends
 
     def _passing(self, states: tuple[Any, ...], sends: Messages, owner: int) -> Outcome:
-        """Return an outcome whose local state is ``states[owner]``, and which writes back the others.
+        """Return an outcome whose local state is ``states[owner]``, and which sends the messages `sends`.
 
-        The other states are passed to the following parts of the action in a `Become` event.
+        It forwards the other states to the action's later participants, in a `Become` event.
         """
         others = states[1:] if owner == _FIRST else states[:-1]
         return Outcome(states[owner], sends, Become(others) if others else _DONE)
@@ -305,12 +324,12 @@ def _is_idle(result: object) -> bool:
 
 
 def _can_run(local: State, event: Event) -> bool:
-    """Return whether a process is running and, for a thread's step, at its position."""
+    """Return whether a process has not stopped and, for a thread's step, is paused at the right ``yield``."""
     return not local.is_stopped_ and (
         type(event) is not Do or event.at is None or event.at == getattr(local, "at", None)
     )
 
 
 def _relinked(local: State, links: Any) -> Outcome | None:
-    """Return the outcome that gives a state new links, or None if `links` is None."""
+    """Return an outcome that replaces a state's queues of messages in flight, or None if `links` is None."""
     return None if links is None else Outcome(with_links(local, links))

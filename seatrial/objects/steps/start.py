@@ -54,7 +54,11 @@ class Unstarted(Opaque):
 
 @frozen(cache_hash=True)
 class Start:
-    """The event that a system starts. `choices` has (process, method, values) for each method that chose."""
+    """The event that picks an initial state.
+
+    `choices` has (process, method, chosen values) for each `initially` method that made a choice. If it is
+    None, the outcome lists an action for each initial state.
+    """
 
     choices: frozenset[Any] | None = None
 
@@ -154,7 +158,7 @@ class _Starts:
         return len({outcome.local for outcomes, _, _ in sample for outcome in outcomes.values()}) > count
 
     def _extend(self, initial: _Initial, index: int) -> Iterator[_Initial]:
-        """Yield each result of applying the `initially` method at an index to a partial initial state.
+        """Run the `initially` method ``calls[index]`` on a partial initial state, and yield each result.
 
         The method runs again only if the states that it can read have changed since its last run.
         """
@@ -169,7 +173,11 @@ class _Starts:
             yield outcomes | changed, choices + choice, labels + label
 
     def _run(self, before: list[Outcome], index: int) -> Iterator[_Initial]:
-        """Run the `initially` method at an index, and yield the changed states, choices and labels."""
+        """Run the `initially` method ``calls[index]`` with all its arguments and results of `choose`.
+
+        `before` has the state and messages of its process and shared objects. For each run, yield those that
+        changed, the choices that it made, and their descriptions.
+        """
         name, events = self.calls[index]
         changes: list[_Initial] = []
         states = tuple([outcome.local for outcome in before])

@@ -1,4 +1,4 @@
-"""Run one step: load the states into the processes, call a method, and find the states that it leaves.
+"""The slow path: rebuild all fields from their snapshots, call a method, and take snapshots of the result.
 
 A step that calls `choose` runs once for each sequence of choices. A run takes the first option of every
 choice that it was not given, and records the others for later runs.
@@ -88,7 +88,7 @@ class Invocation:
 
 
 class Stepper:
-    """Runs the steps of one process on the slow path, which handles failures and explains errors."""
+    """Runs one process's steps without memoization. Unlike `FastPath`, it reports failures and errors."""
 
     def __init__(self, system: System, name: str) -> None:
         self._options_at_timeout: dict[tuple[StepStates, Event, Choices], list[Options]] = {}
@@ -100,12 +100,12 @@ class Stepper:
         self.invocation = partial(Invocation, system, self._processes[0])
 
     def activate(self) -> None:
-        """Let the process and its shared objects access their fields."""
+        """Allow access to the fields of the process and of its shared objects, for a step."""
         for activate in self._activations:
             activate()
 
     def deactivate(self) -> None:
-        """Turn the process and its shared objects back into references, whose fields are private."""
+        """Make the fields of the process and its shared objects private again, and calls to it messages."""
         for deactivate in self._deactivations:
             deactivate()
 
@@ -114,7 +114,7 @@ class Stepper:
         return tuple([Message(self._name, ProcessId(name), call) for name, call in outbox])
 
     def results(self, states: StepStates, event: Event) -> Iterator[tuple[Choices, Result]]:
-        """Yield each sequence of choices with which a step is enabled, in order, and its result.
+        """Yield each sequence of `choose` results with which a step is enabled, and the step's result.
 
         Raises WrongUsage if there are too many.
         """
@@ -143,7 +143,11 @@ class Stepper:
                 yield (), self._refusal(event, error)
 
     def explore(self, run: Callable[[Choices], _Run[Any]], event: Event) -> Iterator[tuple[Choices, Any]]:
-        """Call `run` for every sequence of choices, depth first, and yield the enabled ones with results."""
+        """Call `run` with every sequence of `choose` results, depth first.
+
+        Yield each sequence with which the step is enabled, and its result. Raises WrongUsage, which names the
+        method of `event`, if there are too many.
+        """
         pending, runs = list[Choices]([()]), 0
         while pending:
             choices, runs = pending.pop(), runs + 1
@@ -161,7 +165,7 @@ class Stepper:
                 yield choices, result
 
     def _results_in_any_order(self, states: StepStates, event: Event) -> list[tuple[Choices, Result]]:
-        """Return all results of a step whose options of `choose` depend on the order of a set.
+        """Return all results of a step in which the options of `choose` depend on a set's iteration order.
 
         The order may decide which choices lead to which result. Raises OrderError if it changes the set of
         results.
@@ -186,7 +190,10 @@ class Stepper:
         return self._outcome(event, run[0]), run[1]
 
     def _outcome(self, event: Event, result: Result | None) -> object:
-        """Return the part of a result that must be equal in all set orders, which omits an error's text."""
+        """Return a key for comparing a step's results between iteration orders of sets.
+
+        All failures have the same key, and an action without effect has that of a disabled one.
+        """
         if not isinstance(result, StepEffect):
             return result and Failure
         if isinstance(event, Do) and result.is_idle:
@@ -194,10 +201,10 @@ class Stepper:
         return result.states, self._system.sends_key(result.sends)
 
     def _attempt(self, states: StepStates, event: Event, choices: Choices, call: _Call) -> _Run[Result]:
-        """Run a step once with the given choices, from freshly thawed states.
+        """Run a step once on new copies of the states, with the given results of `choose`.
 
         Return its result, or None if it is disabled, and the options of each `choose` beyond the given
-        choices.
+        choices. The model's method is invoked through `call`, which checks that it is deterministic.
         """
         system, step, outbox = self._system, vars(STEP), list[tuple[ProcessId, Call]]()
         step["outbox"], step["references"], step["is_disabled"] = outbox, system.references, False
@@ -240,13 +247,16 @@ class Stepper:
             self._system.load(process, state, self._system.participants)
 
     def _store(self, states: StepStates) -> StepStates:
-        """Freeze the processes after a step. An unchanged process keeps its state object from `states`."""
+        """Return the processes' states after a step. An unchanged one keeps its object from `states`."""
         freezers = dict[str, Freezer]()
         frozen = map(partial(self._system.freeze, others=freezers), self._processes, states)
         return tuple([old if new == old else new for old, new in zip(states, frozen, strict=True)])
 
     def _call(self, event: Event, call: _Call) -> None:
-        """Apply an event to the process: stop it, crash it, or call its method through the guard `call`."""
+        """Apply an event to the process: stop it, crash and restart it, or run the event's method.
+
+        A method is invoked through `call`, which checks that it is deterministic.
+        """
         process = self._processes[0]
         if isinstance(event, Stop):
             object.__setattr__(process, "is_stopped", True)
@@ -264,7 +274,7 @@ class Stepper:
 
 
 def branches_after(choices: Choices, options: Iterable[Options]) -> tuple[Choices, list[Choices]]:
-    """Return the complete choices of a run, and the choice prefixes that remain to be run.
+    """Return all results of `choose` in a finished run, and the choice prefixes that remain to be run.
 
     The run was given `choices`, and took the first of each of the further `options`. The prefixes are in
     stack order, so the last is to be run first.
@@ -277,12 +287,12 @@ def branches_after(choices: Choices, options: Iterable[Options]) -> tuple[Choice
 
 
 def snapshots_of(picks: Iterable[Pick]) -> Choices:
-    """Return the choices of a run as actions and traces have them."""
+    """Return the snapshot of each chosen option, which is how actions and traces record choices."""
     return tuple([pick.snapshot for pick in picks])
 
 
 def is_too_large(choices: Choices, runs: int) -> bool:
-    """Return whether a step has too many choices in one run, or too many runs."""
+    """Return whether a step calls `choose` too often in one run, or needs too many runs for all options."""
     return len(choices) > MAX_CHOICES or runs > MAX_OUTCOMES
 
 
@@ -311,7 +321,7 @@ def _check_result(result: object, event: Event) -> None:
 
 
 def _describe(error: BaseException) -> str:
-    """Describe an exception by the last line outside seatrial that it passed."""
+    """Return a one-line description of an exception, located at the last line outside seatrial."""
     drop_internal_frames(error)
     text, hint = describe_exception(error), missing_attribute(error)
     return text if hint is None else text.replace(str(error), hint)

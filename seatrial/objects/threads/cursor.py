@@ -9,7 +9,10 @@ from seatrial.objects.state.reducers import VIEWS, dict_behind
 
 
 class Cursor:
-    """Iterates over a deque, or over one `part` of a dict: its keys, values or items."""
+    """A copyable iterator over a deque, or over the keys, values or items of a dict, as named by `part`.
+
+    Like the built-in iterators, it raises an error if the container changes size, also after being copied.
+    """
 
     def __init__(self, container: Any, part: str = "keys", index: int = 0) -> None:
         self.container, self.part, self.index = container, part, index

@@ -19,7 +19,10 @@ _ADAPTERS = frozenset({enumerate, zip, map, filter, *VIEWS, *DICT_ITERATORS, *LI
 
 
 class Loan:
-    """A stored reference into a shared object: a ``__reduce__`` recipe, whose arguments may be loans."""
+    """Stands for a shared object's field, or an iterator over one, in the saved variables of a paused thread.
+
+    It holds a ``__reduce__`` result that looks the object up again, whose arguments may be further instances.
+    """
 
     def __init__(self, *recipe: Any) -> None:
         self.recipe = recipe
@@ -40,7 +43,7 @@ class _Conversion:
         self._done: dict[int, tuple[Any, Any]] = {}
 
     def convert(self, value: Any) -> Any:
-        """Return the replacement for a value."""
+        """Return the replacement for the value of a thread's variable. Aliases get the same replacement."""
         if id(value) not in self._done:
             if type(value) is Frame:
                 value.variables = {name: self.convert(item) for name, item in value.variables.items()}
@@ -54,7 +57,10 @@ class _Conversion:
 
 
 class SharedReferenceEncoder(_Conversion):
-    """Replaces references to shared fields with loans, after a step."""
+    """After a step, replaces a thread's references to fields of shared objects with `Loan` placeholders.
+
+    Its snapshot would otherwise hold a separate copy of the field.
+    """
 
     def __init__(self, process: object) -> None:
         super().__init__()
@@ -101,7 +107,7 @@ class SharedReferenceEncoder(_Conversion):
 
 
 class SharedReferenceResolver(_Conversion):
-    """Replaces loans with the objects that they stand for, before a step."""
+    """Before a step, replaces the `Loan` placeholders in a thread's variables with the shared fields."""
 
     def _replace(self, value: Any) -> Any:
         if type(value) is not Loan:

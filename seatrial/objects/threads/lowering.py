@@ -62,7 +62,10 @@ class Lowering:
         self._numbers = count(1)
 
     def block(self, statements: list[ast.stmt]) -> list[ast.stmt]:
-        """Return equivalent statements with only plain ``yield`` statements. Unsupported ones are kept."""
+        """Return equivalent statements in which each ``yield`` is a statement, in simple control flow.
+
+        A statement that cannot be rewritten is kept, and is reported later.
+        """
         result: list[ast.stmt] = []
         for statement in statements:
             text = summary(statement)
@@ -91,7 +94,7 @@ class Lowering:
 
 
 def _delegate(statement: Any) -> list[Any]:
-    """Rewrite a statement that begins by evaluating ``yield from`` as a loop over a `Frame`.
+    """Rewrite a statement that begins by evaluating ``yield from`` as a loop with a plain ``yield``.
 
     Return the replacement statements, or an empty list if the statement has no such form.
     """
@@ -114,7 +117,10 @@ def _delegate(statement: Any) -> list[Any]:
 
 
 def _with(node: ast.With, number: str) -> list[Any]:
-    """Return the ``try`` statement, and the calls around it, that are equivalent to a ``with`` statement."""
+    """Return the ``try`` statement, and the calls around it, that are equivalent to a ``with`` statement.
+
+    `number` makes the names of the generated variables unique.
+    """
     item, *rest = node.items
     body = [ast.copy_location(ast.With(rest, node.body), node)] if rest else node.body
     target = item.optional_vars or ast.copy_location(ast.Name(generated_name("unused"), ast.Store()), node)
@@ -138,7 +144,10 @@ def _detach(clauses: list[Any], number: str) -> list[Any]:
 
 
 def _handlers(node: ast.Try, number: str) -> list[Any]:
-    """Return a ``try`` statement followed by those of its handlers that yield, or nothing if none does."""
+    """Rewrite a ``try`` statement so that the handlers that yield run after it, as ``if`` branches.
+
+    Return the new statements, or an empty list if no handler yields.
+    """
     yielding = [handler for handler in node.handlers if contains(handler.body, YIELDS)]
     for handler in yielding:
         inner = {*walk(part for part in walk(handler.body) if isinstance(part, ast.ExceptHandler))}
@@ -169,7 +178,11 @@ def _finally(node: ast.Try, number: str) -> list[Any]:
 
 
 class _Jumps(ast.NodeTransformer):
-    """Replaces each jump out of a block with a record of it and a ``break`` through all enclosing loops."""
+    """Rewrites each ``return``, ``break`` and ``continue`` that leaves a ``try`` body, to defer it.
+
+    The jump is recorded in a variable, and control breaks out to the ``finally`` code. `kinds` collects the
+    types of jump that were found.
+    """
 
     def __init__(self, number: str) -> None:
         self._number = number

@@ -40,7 +40,7 @@ from seatrial.objects.threads.syntax import (
 from seatrial.objects.threads.variables import live_variables
 
 START = "start"
-"""The position of a thread that has code before its first ``yield``."""
+"""The label of the ``yield`` that is inserted at the start of a thread that does not begin with one."""
 
 CALL = generated_name("call")
 """The variable with the `Frame` of a ``yield from`` in progress."""
@@ -117,7 +117,7 @@ class Resumable:
         return f"_{self._owner.lstrip('_')}{name}" if is_private else name
 
     def _compile(self, code: CodeType, tree: ast.FunctionDef, restored: list[str]) -> CodeType:
-        """Compile the rewritten function, with code that restores some variables, and return its code.
+        """Return the code of the rewritten function, with a prologue that loads the `restored` variables.
 
         It is compiled inside a function, for the closure, and inside a class, for private names.
         """
@@ -143,9 +143,10 @@ class Resumable:
     def resume(
         self, receiver: object, position: int, saved: dict[str, Any], closure: Mapping[str, CellType]
     ) -> Any:
-        """Run from a position with the `saved` variables. `receiver` is the first argument.
+        """Run the function from the ``yield`` numbered `position`, or from its start for 0, to the next one.
 
-        Return a `Suspension` at the next ``yield``, or the function's result if it ends.
+        `saved` has its local variables, `receiver` is its first argument, and `closure` has its free
+        variables. Return a `Suspension` at the next ``yield``, or the function's result if it ends.
         """
         cells = {
             name: saved.pop(key, None) or (CellType(saved[name]) if name in saved else CellType())
@@ -187,7 +188,10 @@ def _parameters(code: CodeType) -> tuple[str, ...]:
 
 
 def _separate_comprehensions(tree: ast.FunctionDef, captured: set[str]) -> None:
-    """Rename comprehension variables that shadow captured ones: `bytecode` cannot read that since 3.12."""
+    """Rename the comprehension variables that shadow a variable in `captured`, which closures use.
+
+    From Python 3.12, the `bytecode` library cannot read code that has both.
+    """
     for node in walk(tree.body):
         if isinstance(node, ast.ListComp | ast.SetComp | ast.DictComp):
             targets = walk(clause.target for clause in node.generators)
@@ -224,7 +228,10 @@ _helpers: dict[int, Resumable | str] = {}
 
 
 def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str:
-    """Compile a generator function for ``yield from``, or return why that is not possible."""
+    """Compile a generator function that a thread calls with ``yield from``, and cache the result.
+
+    If it cannot be made resumable, return the error message instead.
+    """
     if id(code) not in _helpers:
         register_code(code, namespace)
         hook = sys.getprofile()
@@ -241,7 +248,7 @@ def compile_helper(code: CodeType, namespace: dict[str, Any]) -> Resumable | str
 
 
 class Frame:
-    """The position and variables of a helper generator in ``yield from``, in a form that can be frozen."""
+    """Replaces a new generator in ``yield from`` with its position and variables, which can be stored."""
 
     def __init__(self, generator: Any) -> None:
         iter(generator)  # raises what ``yield from`` would
@@ -278,7 +285,10 @@ class Frame:
         return True
 
     def label(self, *, named_only: bool = False) -> str | None:
-        """Return the label of the current position."""
+        """Return the label of the ``yield`` at which the generator is paused.
+
+        With `named_only`, the result is None instead of a generated label such as ``"yield 2"``.
+        """
         return self._resumable().label(Suspension(self.position, self.variables), named_only=named_only)
 
 
@@ -308,4 +318,4 @@ _RUNTIME = SimpleNamespace(
     iter=iter,
     locals=locals,
 )
-"""What generated code uses. A model may shadow the built-in names."""
+"""The helpers that generated code calls. It cannot use built-in names, which a model may shadow."""

@@ -39,14 +39,17 @@ except $runtime.interruption():
 
 
 class Rewriting:
-    """Rewrites the statements of one lowered generator so that they can skip ahead to a ``yield``."""
+    """Rewrites a generator's statements so that they skip ahead to a given ``yield``, and return at the next.
+
+    The statements must have been simplified by `Lowering`.
+    """
 
     def __init__(self) -> None:
         self.yields: dict[ast.Yield, str] = {}
         """Each ``yield`` in order, with the text of the statement that follows it."""
 
     def block(self, block: Sequence[ast.stmt], following: str) -> list[ast.stmt]:
-        """Return a rewritten block. `following` is the text of the statement after it."""
+        """Return the resumable form of some statements. `following` is the text of the one after them."""
         texts = [*map(summary, block), following][1:]
         return [new for node, text in zip(block, texts, strict=True) for new in self._statement(node, text)]
 

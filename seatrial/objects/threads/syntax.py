@@ -74,7 +74,7 @@ def contains(nodes: Iterable[ast.AST], cls: Any) -> bool:
 
 
 def summary(statement: ast.stmt) -> str:
-    """Return the first line of a statement, for traces. For ``while True``, it is that of the body."""
+    """Return the first source line of a statement, for traces. For ``while True``, it is that of the body."""
     if hasattr(statement, "summary"):
         return str(statement.summary)
     if isinstance(statement, ast.While) and isinstance(statement.test, ast.Constant):
@@ -83,5 +83,5 @@ def summary(statement: ast.stmt) -> str:
 
 
 def iterator_name(loop: ast.For) -> str:
-    """Return the variable for the iterator of a loop. Nested loops have different columns."""
+    """Return the name of the generated variable for a loop's iterator, which is unique among nested loops."""
     return f"loop{loop.col_offset}_"

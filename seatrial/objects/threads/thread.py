@@ -32,20 +32,21 @@ DONE = "done"
 UNSET = Unset.UNSET
 
 _POSITION = generated_name("position")
-"""The number of the current ``yield``, in a thread whose `at` may be a label of a helper."""
+"""The variable that numbers the thread's own ``yield``, while `at` has a label inside ``yield from``."""
 
 _IS_RUNNING = ContextVar("is_running", default=False)
 
 Variables = dict[str, Any]
 Advance = Callable[[Any, str, Variables], tuple[str | None, Variables]]
-"""Takes a process from one label and its variables to the next."""
+"""Runs one step of a thread: maps the process, a label and variables to the next label and variables."""
 
 
 def make_thread(cls: type) -> None:
-    """Replace the action with ``yield``, if a class has one, and declare the fields that it needs.
+    """If a class has a generator action, replace it with a method that runs from one ``yield`` to the next.
 
-    The replacement has the attributes `stops`, the text of the next statement by label, and `fields`, the
-    initial values. Raises WrongUsage if the method cannot be resumed.
+    The class gains a field ``at`` for the position, and one for each local variable to keep. The new method
+    has the attributes `stops`, the text of the next statement by label, and `fields`, the initial values.
+    Raises WrongUsage if the generator cannot be resumed.
     """
     threads = {}
     for name in dict.fromkeys(name for base in cls.__mro__[:-1] for name in vars(base)):
@@ -78,10 +79,10 @@ def make_thread(cls: type) -> None:
 
 
 def link_threads(processes: Collection[object], shared: type, survey: ModelSurvey) -> None:
-    """Complete the threads of a system with facts that depend on the whole model.
+    """Give the threads of a system the information that requires an analysis of the whole model.
 
-    This records which fields of `shared` instances may be reassigned, and adds the ``yield`` labels of helper
-    generators to each thread that delegates. `survey` lists the code that the model can reach.
+    This records which fields of instances of the class `shared` may be reassigned. It also adds the ``yield``
+    labels of helper generators to each thread that uses ``yield from``. `survey` has the model's code.
     """
     for process in processes:
         if isinstance(process, shared):  # a `Loan` cannot refer to a field that may be reassigned
@@ -96,7 +97,7 @@ def link_threads(processes: Collection[object], shared: type, survey: ModelSurve
 
 
 def _is_step(method: object) -> bool:
-    """Return whether `_make_step` generated a method."""
+    """Return whether a method is one that `make_thread` has put in place of a generator."""
     return isinstance(method, FunctionType) and method.__globals__ is globals()
 
 
@@ -118,7 +119,11 @@ def _attribute_names(cls: type) -> Iterator[str]:
 
 
 def _make_step(method: Any, generator: FunctionType, taken: set[str]) -> Any:
-    """Return the method that takes one step of a thread."""
+    """Return a method that runs a thread from one ``yield`` to the next, and keeps its variables in fields.
+
+    `method` is the action, and `generator` the function behind its decorators. `taken` has the attribute
+    names that those fields must avoid.
+    """
     is_wrapped = _is_wrapper(method)
     if is_wrapped:
         inner = getattr(compile_helper(original_code(generator.__code__), generator.__globals__), "stops", ())

@@ -12,7 +12,7 @@ NONE: Names = frozenset()
 
 
 class _Exits(NamedTuple):
-    """The variables that are live after each kind of jump."""
+    """The variables that are live at the target of a ``break``, of a ``continue``, and of an exception."""
 
     on_break: Names = NONE
     on_continue: Names = NONE
@@ -21,7 +21,7 @@ class _Exits(NamedTuple):
 
 
 def live_variables(body: Sequence[ast.stmt]) -> dict[ast.AST, Names]:
-    """Return the live variables at each ``yield`` of a lowered function."""
+    """Return the variables that may be read after each ``yield``, in a body simplified by `Lowering`."""
     found: dict[ast.AST, Names] = {}
     _live_before(body, NONE, _Exits(), found)
     return found

@@ -373,7 +373,11 @@ class _Pool:
 
 
 def _store(store: Store) -> _Store:
-    """Project etcd. On Raft, the servers know the leader and the terms."""
+    """Return the part of etcd's state that a cluster's view shows: its members and the committed objects.
+
+    If etcd runs on the Raft model (`ReplicatedStore`), no member is marked as the leader here and every term
+    is 0. `_with_raft` fills those in from the Raft servers.
+    """
     data, is_abstract = committed(store), not isinstance(store, ReplicatedStore)
     leaders = {store.leader, *store.unaware} if is_abstract else ()
     return _Store(
