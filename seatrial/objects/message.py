@@ -153,7 +153,7 @@ COMPARISONS = frozenset({"__eq__", "__ne__", "__hash__", "__lt__", "__le__", "__
 
 
 def _is_comparing() -> bool:
-    """Return whether an attribute is read for a user's comparison, hash or formatting method."""
+    """Return whether the current attribute read comes from a comparison, hash or formatting method."""
     # Skip this function and its caller. The method may be a few calls further up, so try six frames.
     callers = islice(walk_stack(sys._getframe(2)), 6)  # noqa: SLF001  # a documented API
     return STEP.is_formatting or any(frame.f_code.co_name in COMPARISONS for frame, _ in callers)

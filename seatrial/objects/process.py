@@ -513,7 +513,7 @@ def _write_new(process: Participant, name: str, value: Any) -> None:
 
 
 def missing_attribute(error: BaseException) -> str | None:
-    """Describe an AttributeError about a process, with the nearest name. Return None for other errors."""
+    """Return a message with a spelling suggestion for an AttributeError on a process, and else None."""
     if not isinstance(error, AttributeError) or not isinstance(error.obj, Participant):
         return None
     names = [*map(str, object.__getattribute__(error.obj, "__dict__")), *handler_names(type(error.obj))]

@@ -162,7 +162,10 @@ class Scenario:
         return next(names, property_name(prop))
 
     def arguments(self, parameters: Mapping[str, Any]) -> dict[str, Any]:
-        """Convert parameters from their command-line names and integer values to the function's own."""
+        """Return the keyword arguments of the scenario function, given the parameters by command-line name.
+
+        Hyphens become underscores, and an integer becomes a bool where the default is one.
+        """
         return {
             name: type(parameter.default)(parameters[name.replace("_", "-")])
             for name, parameter in signature(self.make).parameters.items()

@@ -66,7 +66,11 @@ def durable_fields(cls: type) -> frozenset[str]:
 
 
 def check_durable_syntax(classes: list[type]) -> None:
-    """Raise WrongUsage if `Durable` is called, or may be in an ``__init__`` that has no source."""
+    """Raise WrongUsage if a class misuses `Durable` as a value, as in ``Durable[int](0)``.
+
+    It is also raised if no durable field is found, but one may be annotated in an ``__init__`` whose source
+    is not available.
+    """
     for cls in classes:
         for node in (node for base in user_bases(cls) for node in _syntax_nodes(base)):
             match node:

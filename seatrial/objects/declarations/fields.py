@@ -126,7 +126,7 @@ def classes_by_name(classes: Iterable[type]) -> dict[str, type]:
 
 
 def class_attribute(cls: type, name: str) -> Any:
-    """Return a class attribute without invoking descriptors, or UNKNOWN."""
+    """Return a class attribute without invoking descriptors, or the sentinel `UNKNOWN` if it is missing."""
     for base in cls.__mro__:
         if name in vars(base):
             return vars(base)[name]
@@ -220,7 +220,10 @@ def is_left_to_system(cls: type, name: str, field: DeclaredField) -> bool:
 
 
 def _as_dataclass(cls: type, fields: Mapping[str, DeclaredField], *, init: bool) -> Any:
-    """Return a dataclass with the same fields, whose constructor assigns UNKNOWN in place of defaults."""
+    """Return a new dataclass with the given fields of a process class, and with a constructor if `init`.
+
+    That constructor assigns the sentinel `UNKNOWN` to an omitted field, which gets its real default later.
+    """
     specifications = []
     for name, field in fields.items():
         pseudo_type, default = _pseudo_type(field), class_attribute(cls, name)

@@ -243,7 +243,10 @@ def _mode_of_layer(layer: object) -> str | None:
 
 
 def definitions_of(cls: type, name: str) -> Iterator[tuple[type, Any]]:
-    """Yield each wrapper and definition of a method with its class, in the order that a call passes them."""
+    """Yield (class, function) for each definition of a method in the MRO, and for each decorator on it.
+
+    The most derived class comes first, and within it the outermost wrapper.
+    """
     for base in cls.__mro__:
         if name in vars(base):
             if not _is_method(vars(base)[name]):  # ``finish = None`` removes an inherited action

@@ -73,7 +73,7 @@ def usage_of(cls: type) -> Usage:
 
 
 def _mutates(following: list[Instruction]) -> bool:
-    """Return whether two instructions change the value that was just loaded, or keep an alias of it."""
+    """Return whether the two instructions after an attribute load mutate the value, or store an alias."""
     first, last = following[0], following[-1]
     if first.kind is Op.ATTRIBUTE:
         return first.value in MUTATORS

@@ -120,7 +120,7 @@ class ExternalState:
         self._public.append((owner, _public_names(owner), prefix))
 
     def find_functions(self, code: CodeType) -> list[Any]:
-        """Return the functions and cache wrappers in the watched namespaces that have a code object."""
+        """Return the functions and cache wrappers in the watched namespaces whose code is `code`."""
         values = [value for owner, _ in self._namespaces.values() for value in _entries(owner).values()]
         found = [value for value in values if type(value) is FunctionType and value.__code__ is code]
         return found + [
@@ -173,7 +173,10 @@ class ExternalState:
         return any(isinstance(value, defaultdict) and name == label for value, _, name in self._containers)
 
     def _is_harmless(self, container: Any, saved: list[Any], contents: list[Any]) -> bool:
-        """Return whether a set was only rearranged, or an instance only gained cached properties."""
+        """Return whether a watched container's change from `saved` to `contents` cannot affect a result.
+
+        That is so if a set was only rearranged, or an instance's ``__dict__`` only gained cached properties.
+        """
         if isinstance(container, set):
             return container == set(saved)
         # The contents of a dict alternate between keys and values.
@@ -219,7 +222,7 @@ class ExternalState:
         )
 
     def _compile_test(self) -> Callable[[], bool]:
-        """Return a new `is_unchanged` function, which compares with the current contents."""
+        """Return a quick test of whether the watched objects still have their current contents."""
         containers = [container for container, _, _ in self._containers]
         dicts = [value for value in containers if isinstance(value, dict) and value]
         sized: list[Any] = [value for value in containers if type(value) in _CONTAINERS]

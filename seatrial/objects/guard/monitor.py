@@ -228,7 +228,7 @@ class Monitor:
             self._discovered.add(identity)
 
     def _on_result(self, frame: FrameType, result: Any) -> None:
-        """Watch a module that was just imported, or a result that is about to be cached."""
+        """Start watching a module whose import has ended, or the result that a cached function returns."""
         code = frame.f_code
         wrapper = self._external.caches[id(code)]
         if wrapper is None:
@@ -248,7 +248,7 @@ class Monitor:
         external.add(result, f"cached result of {code.co_name}")
 
     def _is_mutable(self, argument: Any) -> bool:
-        """Return whether an argument of a cached function can change while its cache entry stays."""
+        """Return whether a cached function's argument is, or contains, a process or a mutable instance."""
         if is_process(argument):
             return True
         if isinstance(argument, tuple | frozenset):

@@ -34,7 +34,7 @@ _UNORDERED_FUNCTIONS = frozenset({"frozenset", "len", "set", "sorted"})
 
 
 def may_observe_order(code: CodeType) -> bool:
-    """Return whether a function uses an instance dictionary for more than lookups, or may reach one."""
+    """Return whether some code may depend on the order of the keys in an instance's ``__dict__``."""
     if code.co_name == "__setstate__":  # copying an object passes its dictionary
         return True
     for part in nested_code(code):

@@ -218,7 +218,11 @@ def instructions_of(code: CodeType) -> list[Instruction]:
 
 @lru_cache(1024)
 def _instructions_of(code: CodeType, _identity: int) -> list[Instruction]:
-    """Memoize by identity too: code objects of different files can be equal."""
+    """Return the instructions of a code object, with a cache.
+
+    `_identity` is its id, which is part of the cache key because code objects of different files can be
+    equal.
+    """
     found, is_target = [], False
     for raw in dis.get_instructions(code):
         if raw.opname == "RETURN_CONST":  # only 3.12 and 3.13 fuse these two

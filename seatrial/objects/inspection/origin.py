@@ -84,7 +84,10 @@ def is_special_name(name: str) -> bool:
 
 
 def is_implicitly_called(name: str, member: object) -> bool:
-    """Return whether a member of a class is a user's special method, which Python calls by itself."""
+    """Return whether a class member is a hand-written special method, such as ``__eq__``.
+
+    Constructors and annotation functions do not count.
+    """
     if not (is_special_name(name) and callable(member)) or name in _NEVER_IMPLICIT:
         return False
     code = getattr(unwrap(member), "__code__", None)

@@ -223,7 +223,7 @@ class _Container:
 
 
 class _Fields(dict[str, Any]):
-    """The ``__dict__`` of a process as a property sees it. It stays empty: fields come from the row."""
+    """The ``__dict__`` of a process that a property gets. It stays empty, and reads go to the encoded row."""
 
     def __init__(self, learner: CheckLearner, name: str, side: int) -> None:
         system = learner.system

@@ -327,7 +327,7 @@ class Binder:
         return {process for name in roles for process in self._named(name)}.issuperset(instances)
 
     def _annotated(self, name: str, instances: tuple[str, ...]) -> Sequence[str]:
-        """Return the processes that a parameter takes, given the `instances` of its annotation.
+        """Return the processes that the parameter `name` ranges over, given those that match its annotation.
 
         This adds a warning if the parameter's name suggests other processes.
         """

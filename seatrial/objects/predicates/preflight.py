@@ -216,7 +216,10 @@ def _labels_tested(body: Body) -> Iterator[str]:
 
 
 def _lost_assertions(body: Body) -> bool:
-    """Return whether the source has an assert statement but the bytecode does not. pytest keeps them."""
+    """Return whether a function has ``assert`` statements that ``python -O`` would remove.
+
+    Those that pytest has rewritten are not removed.
+    """
     try:
         tree = ast.parse(dedent(inspect.getsource(body.code)))
     except (OSError, SyntaxError):

@@ -57,7 +57,7 @@ class PropertyDefinition:
 
     @property
     def description(self) -> str:
-        """The summary in its docstring, or its name in words."""
+        """The text for reports: the summary in the function's docstring, or else the name in words."""
         summaries = filter(None, map(description_of, layers(self.function)))
         return next(summaries, f"{self.name.replace('-', ' ').capitalize()}.")
 

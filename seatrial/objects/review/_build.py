@@ -42,7 +42,7 @@ def _could_act_on_others(process: Participant) -> bool:
 
 
 def _may_select(body: Body) -> bool:
-    """Return whether code has a condition, index, slice or operator, which may leave a process out."""
+    """Return whether a function has a condition, index, slice or operator, so that it may omit a process."""
     return any(
         op.family == "binary" or (op.kind in {Op.BRANCH, Op.JUMP_IF_TRUE, Op.CHANGE_ITEM} and not op.is_loop)
         for op in body.instructions

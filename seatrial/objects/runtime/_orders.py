@@ -19,7 +19,10 @@ def count_of_orders(size: int) -> int:
 
 
 def arranged(items: list[T], number: int) -> list[T]:
-    """Return items in the order with this number. Order 0 is the given one, and -1 is its reverse."""
+    """Return the permutation of `items` with this number: 0 is the given order, and -1 is its reverse.
+
+    Other numbers must be below ``count_of_orders(len(items))``.
+    """
     if number == 0:
         return items
     if number == -1:

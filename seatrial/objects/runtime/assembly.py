@@ -58,7 +58,10 @@ def assemble(program: Bytecode) -> CodeType:
 
 
 def _line_table(positions: Sequence[Position], previous_line: int) -> Iterator[int]:
-    """Encode the position of each code unit. The long form fits every position."""
+    """Yield the bytes of a ``co_linetable`` that gives each code unit its source position.
+
+    `previous_line` is the code's first line. All entries use CPython's long form, which fits every position.
+    """
     for (line, end_line, column, end_column), run in groupby(positions):
         for remaining in range(len([*run]), 0, -_MAX_UNITS):
             length = min(remaining, _MAX_UNITS) - 1

@@ -351,14 +351,14 @@ def _starts_generator(item: Any, items: list[Any], namespace: Mapping[str, Any])
 
 
 def _may_yield_class(item: Any, code: CodeType) -> bool:
-    """Return whether an instruction may be ``type(value)`` or ``value.__class__``."""
+    """Return whether an instruction may compute ``type(value)`` or ``value.__class__``."""
     if item.name == "CALL":
         return item.arg == 1 and "type" in code.co_names
     return item.name == "LOAD_ATTR" and item.arg in ("__class__", (False, "__class__"))
 
 
 def _split(item: Any) -> list[Any]:
-    """Split an instruction that pushes two values, so that each can be inspected."""
+    """Return the two instructions that a fused one such as ``LOAD_FAST_LOAD_FAST`` stands for, or [item]."""
     name = _opname(item)
     if name in _FUSED:
         return [Instr(*part, location=item.location) for part in zip(_FUSED[name], item.arg, strict=True)]

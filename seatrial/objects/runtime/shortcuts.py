@@ -196,7 +196,7 @@ on_finish(_changes_when_used.cache_clear)
 
 
 def are_interchangeable(equal: Sequence[Any]) -> bool:
-    """Return whether some equal values differ only in identity. ``1`` and ``True`` differ in type."""
+    """Return whether some equal values are indistinguishable except by identity, unlike 1 and True."""
     first = equal[0]
     cls = type(first)
     if all(value is first for value in equal):

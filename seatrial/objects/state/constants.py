@@ -60,7 +60,7 @@ def name_of(definition: Any) -> tuple[str, str]:
 
 
 def is_importable(definition: Any) -> bool:
-    """Return whether a class or function is found under its own name."""
+    """Return whether looking up a class's or function's module and qualified name gives the same object."""
     module, name = definition.__module__ or "builtins", definition.__qualname__
     try:
         return reduce(getattr, name.split("."), sys.modules.get(module)) is definition

@@ -16,7 +16,10 @@ from seatrial.objects.state.snapshot import Freezer
 
 
 def is_same(left: Any, right: Any) -> bool:  # noqa: PLR0911  # one case per kind of value
-    """Return ``left is right``. Raises ModelError if a snapshot may have changed the answer."""
+    """Return ``left is right`` for a model's values, or raise ModelError if the answer is unreliable.
+
+    States are copied between steps, so two equal values may have been one object in a real run.
+    """
     if left is right:
         return True
     cls = type(left)

@@ -14,7 +14,7 @@ F = TypeVar("F", bound=Callable[..., Any])
 
 @define(eq=False)
 class Scope:
-    """What snapshots need to know about one model, such as which objects keep their identity."""
+    """The per-model data that snapshots need, such as the objects that keep their identity when copied."""
 
     constants: dict[int, Constant] = Factory(dict)
     """The objects that keep their identity, by id."""
@@ -45,7 +45,7 @@ _caches: list[Any] = []
 
 
 def per_check(function: F) -> F:
-    """Memoize a function until the next check, before which classes may be patched."""
+    """Decorate a function with a cache that is cleared when a check starts, as classes may be patched."""
     _caches.append(lru_cache(10_000)(function))
     return cast("F", _caches[-1])
 

@@ -126,7 +126,7 @@ class Freezer:
             self._numbers[key] -= len(self._earlier)
 
     def freeze(self, value: Any, where: str = "it") -> Any:
-        """Return the snapshot of a value. Raises ModelError, which mentions `where`, if there is none."""
+        """Return the snapshot of a value. Raises ModelError, naming it as `where`, if it is not supported."""
         if type(value) in PLAIN:
             return value
         self._where = where

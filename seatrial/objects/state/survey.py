@@ -167,7 +167,7 @@ class ModelSurvey:
         constants.register([*definitions, *instances], is_new_model=is_new_model)
 
     def _is_in_model(self, value: Any) -> bool:
-        """Return whether the walk has found a value, or one of the items of that container."""
+        """Return whether the walk has found a value or, for a dict, list or tuple, a non-callable item."""
         members = value.values() if type(value) is dict else value if type(value) in {list, tuple} else ()
         return id(value) in self._found or any(
             id(member) in self._found and not callable(member) for member in members

@@ -145,7 +145,10 @@ class Dict(Opaque):
 
 
 def _sorted_by_process(pairs: tuple[tuple[Any, Any], ...]) -> tuple[tuple[Any, Any], ...]:
-    """Sort pairs again if their keys are processes, which symmetry reduction renames."""
+    """Return (key, value) snapshots sorted by key if all keys are processes, and otherwise unchanged.
+
+    Symmetry reduction renames processes, which would leave them out of order.
+    """
     if all(type(key) is Who for key, _ in pairs):
         return tuple(sorted(pairs, key=lambda pair: pair[0].name))
     return pairs

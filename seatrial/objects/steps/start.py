@@ -148,7 +148,7 @@ class _Starts:
                 yield initial
 
     def are_combinations(self, count: int) -> bool:
-        """Return whether several `initially` methods together produce over `count` local states.
+        """Return whether there are several `initially` methods, and they yield over `count` process states.
 
         Only the first ``2 * count`` initial states are examined.
         """

@@ -16,7 +16,10 @@ SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)
 
 
 def parse(code: CodeType, namespace: dict[str, Any]) -> ast.FunctionDef:
-    """Return the definition of a function, with the line numbers of its file or notebook cell."""
+    """Return the syntax tree of a function's ``def``, with the line numbers of its file or notebook cell.
+
+    Raises WrongUsage if the source is not available.
+    """
     linecache.checkcache(code.co_filename)
     lines = linecache.getlines(code.co_filename, namespace)
     try:

@@ -171,9 +171,9 @@ def _is_wrapper(method: Any) -> bool:
 
 
 def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], list[str]]:
-    """Compile a generator method, and return a function that runs it from one label to the next.
+    """Compile a generator method into a function that runs it from one ``yield`` to the next.
 
-    The other two results are the text of the next statement by label, and the variables to save.
+    Return that function, the text of the next statement by ``yield`` label, and the variables to save.
     """
     code = original_code(method.__code__)
     resumable = Resumable(code, method.__globals__, is_thread=True)
@@ -197,7 +197,7 @@ def _advance_directly(method: FunctionType) -> tuple[Advance, dict[str, str], li
 
 
 def _advance_through_wrapper(method: Any) -> Advance:
-    """Return a function that runs a decorated generator method from one label to the next."""
+    """Return a function that runs a decorated generator method from one ``yield`` to the next."""
 
     def advance(process: object, label: str, saved: Variables) -> tuple[str | None, Variables]:
         frame = saved.get(CALL)
