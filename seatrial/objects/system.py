@@ -570,10 +570,6 @@ class System:
             or self._references[name].is_watched(field)
         )
 
-    def count_constants_read(self) -> int:
-        """Return how many fields have been read by another process, and must therefore never change."""
-        return sum(len(reference.read) for reference in self._references.values())
-
     def check_private(self, before: State, after: State) -> None:
         """Raise ModelError if a step changed a field that another process has read or has an alias of."""
         name = before.place_
