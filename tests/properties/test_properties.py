@@ -81,8 +81,8 @@ CASES = [
     Case(raft_mutants.LosesLog, leader_completeness, ONE_WITH_CRASH, 5),
     Case(raft_mutants.LosesLog, state_machine_safety, ONE_WITH_CRASH, 6),
     Case(raft_mutants.AcceptsStaleLeader, state_machine_safety, THREE_REPLICATION, 15),
-    Case(raft_mutants.CommitsOnHalf, committed_on_majority, THREE_REPLICATION, 4),
-    Case(raft_mutants.AlwaysTruncates, committed_on_majority, THREE_REPLICATION, 11),
+    Case(raft_mutants.CommitsOnHalf, committed_on_majority, TWO_REPLICATION, 4),
+    Case(raft_mutants.AlwaysTruncates, committed_on_majority, TWO_REPLICATION, 9),
     Case(raft_mutants.ReportsLogLength, committed_on_majority, THREE_REPLICATION, 13),
     Case(raft_mutants.KeepsOnlyLatestEntry, leader_append_only, ONE_LONGER_LOG, 3),
     Case(raft_mutants.VotesTwice, one_vote_per_term, TWO_ELECTION, 3),
@@ -348,14 +348,14 @@ def test_servers_apply_the_same_entries() -> None:
 
 
 def test_committed_entry_needs_a_majority_of_disks() -> None:
-    """Two of three meet every majority, and so does one of two."""
+    """Two of three is a majority; one of two is not."""
     a = leader(N1, log=[1])
     a = evolve(a, history=committed(1, (1, ENTRY)))
     assert committed_on_majority((a, follower(N2), follower(N3))) == (
         "v1.1 (term 1) at index 1, committed in term 1 (as n1 knows), is on the disk of n1 only"
     )
     assert committed_on_majority((a, follower(N2, log=[1]), follower(N3))) is None
-    assert committed_on_majority((a, follower(N2))) is None
+    assert committed_on_majority((a, follower(N2))) is not None
 
 
 def test_committed_on_no_disk() -> None:

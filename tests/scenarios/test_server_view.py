@@ -1,19 +1,19 @@
 """Mutants that see their server, keep their own fields, or change what a rejection or a restart does."""
 
-from itertools import combinations
+import re
 
 import pytest
 from attrs import Factory, evolve, field, frozen
+from console import run_in_process
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import Discarded, InstallSnapshot
-from seatrial.model.raft.state import Committed, Durable, Entry, History, Role, Server, Volatile
+from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.sees_server import SeesServer
-from seatrial.properties.raft.safety import committed_on_majority
 
 
 class AcceptsStaleLeaderOnceCommitted(SeesServer):
@@ -196,37 +196,33 @@ def test_the_members_after_a_restart_last_until_the_next_change(features, is_cha
     assert ["n1", "n4" if is_changed else "n3"] == vote_requests(cluster, "n2")
 
 
-@pytest.mark.parametrize("size", range(1, 8))
-def test_a_commit_must_meet_every_majority(size):
-    entry = Entry(1, "v1")
-    history = History(committed=(Committed(1, entry, 1),))
-    for count in range(size + 1):
-        logs = [(entry,) if index < count else () for index in range(size)]
-        servers = tuple(
-            Server(f"n{index}", Durable(log=log), history=history) for index, log in enumerate(logs)
+class TwoOfFourCommit(Raft):
+    def commit_quorum(self):
+        return len(self.servers) - self.vote_quorum() + 1
+
+
+class OneOfFourCommits(Raft):
+    def commit_quorum(self):
+        return len(self.servers) - self.vote_quorum()
+
+
+def test_the_report_says_how_to_check_flexible_quorums(capsys):
+    def checked(mutant, *options):
+        bounds = ("--servers", 4, "--terms", 2, "--entries", 1, "--requests", 2, "--no-deepen", "--strict")
+        return run_in_process(
+            capsys, "check", "raft", "--mutant", f"{__name__}:{mutant.__name__}", *bounds, *options
         )
-        meets_all = all(any(quorum) for quorum in combinations(logs, size // 2 + 1))
-        assert meets_all == (committed_on_majority.check(servers) is None)
+
+    remedy = re.search(
+        r"stricter than safety.*?as in (.*?)\.", " ".join(checked(TwoOfFourCommit).out.split())
+    )
+    options = remedy[1].split()
+    assert 0 == checked(TwoOfFourCommit, *options).code
+    assert "VIOLATED: leader-completeness" in checked(OneOfFourCommits, *options).out
 
 
-def test_two_of_four_may_commit():
-    class Flexible(Raft):
-        def commit_quorum(self):
-            return len(self.servers) - self.vote_quorum() + 1
-
-    cluster = Cluster("raft", mutant=Flexible, servers=4)
-    cluster.elect("n1")
-    commit(cluster, "n2")
-    assert 1 == cluster["n1"].commit_index
-
-
-def test_the_report_says_that_larger_elections_are_not_credited():
-    class Flexible(Raft):
-        def vote_quorum(self):
-            return len(self.servers)
-
-        def commit_quorum(self):
-            return 1
-
-    with pytest.raises(CheckFailed, match=r"stricter\s+than\s+safety"):
-        check("raft", mutant=Flexible, deepen=False)
+@pytest.mark.parametrize("servers", [2, 4])
+def test_a_commit_on_half_of_the_disks_is_a_violation(servers):
+    """In one term, no other property notices that an acknowledged entry is lost."""
+    with pytest.raises(CheckFailed, match=r"VIOLATED:\s+committed-on-majority"):
+        check("raft", mutant="ack-before-fsync", servers=servers, terms=1, crashes=1, deepen=False)

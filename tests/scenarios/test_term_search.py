@@ -84,12 +84,9 @@ def test_a_larger_check_finds_figure_8(given):
     assert " without " in replay(trace).finding
 
 
-class FewerThanHalfCommit(Raft):
-    """The quorum is right for an odd number of servers."""
-
+class HalfCommits(Raft):
     def commit_quorum(self):
-        size = len(self.servers)
-        return size // 2 + 1 if size % 2 else size // 2 - 1
+        return (len(self.servers) + 1) // 2
 
 
 class ChecksTermOfLastEntry(Raft):
@@ -114,8 +111,10 @@ def test_a_plain_check_sends_batches():
 
 
 def test_a_plain_check_replicates_among_an_even_number():
-    report = check("raft", mutant=FewerThanHalfCommit, violates="committed-on-majority")
-    assert 0 == report.trace.parameters["servers"] % 2
+    assert (
+        0
+        == check("raft", mutant=HalfCommits, violates="committed-on-majority").trace.parameters["servers"] % 2
+    )
 
 
 @pytest.mark.parametrize(

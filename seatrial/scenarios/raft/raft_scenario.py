@@ -47,12 +47,15 @@ _CHECK_QUORUM_RULES = frozenset(
 )
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
 
-LARGER_ELECTIONS = say(
-    "{} assumes that any majority can elect a leader, so it is stricter than safety if elections need more "
-    "votes. To leave it out, name the other properties, as in {}.",
+STRICTER_THAN_SAFETY = say(
+    "{} is stricter than safety: fewer servers may commit if every quorum that elects includes one of them. "
+    "To leave it out, give {} the other properties, as in {}.",
     Identifier("committed-on-majority"),
-    Identifier("--property leader-completeness --property state-machine-safety"),
+    Identifier("seatrial check"),
+    Identifier("--property election-safety --property leader-completeness --property state-machine-safety"),
 )
+
+_COMMIT_QUORUM_RULES = frozenset({"commit_quorum", "is_replicated"})
 
 NO_STEERING = say("the rules read self.server, so any runs listed as steered were only random")
 
@@ -221,9 +224,8 @@ def _members(values: Mapping[str, Any]) -> int:
 
 
 def _mutant_notes(protocol: type) -> Iterator[Note]:
-    rules = set(own_rules(protocol))
-    if rules & {"vote_quorum", "vote_result"} and rules & {"commit_quorum", "is_replicated"}:
-        yield Note(NoteKind.REMARK, LARGER_ELECTIONS)
+    if _COMMIT_QUORUM_RULES.intersection(own_rules(protocol)):
+        yield Note(NoteKind.REMARK, STRICTER_THAN_SAFETY)
     if issubclass(protocol, SeesServer):  # the report of a check has the doubt of that search instead
         yield Note(NoteKind.METHOD, NO_STEERING, outputs=Output.SUMMARY)
 
