@@ -33,6 +33,7 @@ LONGER_LOGS: ParameterValues = {"terms": 2, "entries": 2, "requests": 2}
 THREE_LEADERS: ParameterValues = {"terms": 3, "entries": 1, "requests": 2}
 THREE_LOGS: ParameterValues = {"terms": 3, "entries": 2, "requests": 3}
 ONE_CHANGE: ParameterValues = {"terms": 2, "entries": 2, "requests": 0, "changes": 1}
+ONE_GROWS: ParameterValues = {"servers": 2, "members": 1, "learners": 0, "entries": 3, "requests": 2}
 FIGURE_8: ParameterValues = {"terms": 4, "entries": 1, "requests": 2}
 FIVE_SERVERS: ParameterValues = {"servers": 5, "terms": 3, "entries": 2, "requests": 4, "in-flight": None}
 
@@ -96,6 +97,10 @@ PREVOTE_TESTS = (
 )
 
 LEARNER_TESTS = (mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),)
+
+RESTART_TESTS = (
+    mutation_test(membership.RestartWithInitialMembers, committed_on_majority, ONE_GROWS, crashes=1),
+)
 
 SINGLE_CHANGE_TESTS = (mutation_test(membership.ReconfigBeforeOwnTermCommit, leader_completeness, {}),)
 

@@ -33,6 +33,7 @@ from seatrial.scenarios.raft.mutation_tests import (
     LEARNER_TESTS,
     PREVOTE_TESTS,
     RAFT_TESTS,
+    RESTART_TESTS,
     SINGLE_CHANGE_TESTS,
 )
 from seatrial.scenarios.raft.parameters import (
@@ -150,7 +151,7 @@ CHANGE = evolve(
         reachability.configuration_changed,
         membership.committed_on_majority,
     ),
-    mutation_tests=LEARNER_TESTS,
+    mutation_tests=(*LEARNER_TESTS, *RESTART_TESTS),
     protocol=SingleChange,
     check_parameters=validate_membership,
     never=("entry-overwritten", "split-vote"),

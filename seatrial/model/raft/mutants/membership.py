@@ -65,6 +65,14 @@ class LearnerCampaigns(SingleChange):
         return super().may_campaign(server, role) or (is_unsure and role is not Role.LEADER)
 
 
+@mutant("restart-with-initial-members", cites="Raft paper §6; d-engine#431")
+class RestartWithInitialMembers(SingleChange):
+    """A server that restarts takes its members from its configuration file. It counts outdated quorums."""
+
+    def configuration_after_restart(self, logged: Configuration) -> Configuration:
+        return self.initial
+
+
 @mutant("removed-leader-stays", cites="Raft paper §6")
 class RemovedLeaderStays(JointConsensus):
     """A leader does not step down after its removal. A server outside the cluster goes on committing."""

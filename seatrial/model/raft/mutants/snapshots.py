@@ -44,6 +44,14 @@ class SnapshotKeepsConflictingSuffix(Snapshots):
         return log[snapshot.index :]
 
 
+@mutant("rejection-deletes-log", cites="Raft paper, Figure 2 (AppendEntries 2); openraft#511")
+class RejectionDeletesLog(Snapshots):
+    """A follower that rejects an append deletes its log. It loses entries that it has acknowledged."""
+
+    def log_after_rejection(self, log: Log, prev_log_index: int) -> Log:
+        return ()
+
+
 @mutant("empty-append-instead-of-snapshot", cites="Raft paper §7; willemt/raft#118")
 class EmptyAppendInsteadOfSnapshot(UnbatchedSnapshots):
     """A leader sends an empty AppendEntries instead of its snapshot. A follower that trusts the leader's
