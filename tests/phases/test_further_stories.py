@@ -29,6 +29,11 @@ class TransfersToLearners(Transfer):
         return target != leader
 
 
+class CountsOldEntriesOnceWarm(SeesServer):
+    def is_committed_by_counting(self, entry, current_term):
+        return entry.term == current_term or self.server.commit_index > 0
+
+
 def sampler_of(scenario, mutant, servers):
     given = {"servers": servers}
     _, sampler = next(sampled_checks(make_case(scenario, given, mutant), given))
@@ -38,6 +43,7 @@ def sampler_of(scenario, mutant, servers):
 @pytest.mark.parametrize(
     ("scenario", "mutant", "servers", "name"),
     [
+        ("raft", CountsOldEntriesOnceWarm, 3, "leader-completeness"),
         ("raft+read-index", ReadsShareARound, 4, "linearizable"),
         ("raft+snapshots", OldSnapshotUnanswered, 3, "followers-catch-up"),
         ("raft+transfer+single-change+learners", TransfersToLearners, 3, "a-transfer-completes"),

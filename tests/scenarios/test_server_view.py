@@ -6,14 +6,17 @@ import pytest
 from attrs import Factory, evolve, field, frozen
 from console import run_in_process
 
-from seatrial import CheckFailed, Cluster, WrongUsage, check
+from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, check
+from seatrial.checker.case import make_case
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import Discarded, InstallSnapshot
 from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.variants.membership import SingleChange
+from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.scenarios.raft._mutant_features import feature_scenarios
 
 
 class AcceptsStaleLeaderOnceCommitted(SeesServer):
@@ -102,8 +105,66 @@ def test_the_report_says_that_the_search_term_by_term_does_not_apply():
 
 
 def test_the_view_is_refused_outside_a_step():
-    with pytest.raises(WrongUsage, match="outside a server's step"):
+    with pytest.raises(WrongUsage, match="read it only in a rule"):
         AcceptsStaleLeaderOnceCommitted(("n1", "n2")).accepts_leader(1, 2)
+
+
+class ForgetsTheBase(Raft):
+    def vote_is_free(self, voted_for, candidate):
+        return self.server.voted_for is None
+
+
+class MisspellsAField(SeesServer):
+    def vote_is_free(self, voted_for, candidate):
+        return self.server.term > 1
+
+
+@pytest.mark.parametrize(
+    ("mutant", "remedy"),
+    [(ForgetsTheBase, "derive the class from"), (MisspellsAField, "has id, current_term")],
+)
+def test_a_mistake_with_the_view_is_no_violation(mutant, remedy):
+    with pytest.raises(WrongUsage, match=remedy):
+        check("raft", mutant=mutant)
+
+
+def test_a_timeout_is_not_described_from_a_blank_server():
+    class SkipsLaterPreVotes(PreVote, SeesServer):
+        def campaign_role(self):
+            return Role.CANDIDATE if self.server.log else super().campaign_role()
+
+    system = make_case("raft+pre-vote", {}, SkipsLaterPreVotes).system
+    timeouts = next(kind for kind in system.kinds if kind.name == "time-out")
+    assert "n1 times out" == timeouts.static[0].description
+
+
+def test_a_bug_that_needs_a_heartbeat_to_a_lagging_follower_is_found():
+    class HeartbeatCommitsTail(SeesServer):
+        def follower_commit_index(self, commit_index, leader_commit, last_new_index):
+            if not self.server.message.entries:
+                last_new_index = len(self.server.log)
+            return super().follower_commit_index(commit_index, leader_commit, last_new_index)
+
+    assert ["raft-heartbeats"] == feature_scenarios(HeartbeatCommitsTail)
+    with pytest.raises(CheckFailed, match="VIOLATED"):
+        check("raft-heartbeats", mutant=HeartbeatCommitsTail)
+
+
+@pytest.mark.parametrize("bases", [(SeesServer,), (SeesServer, PreVote), (PreVote, SeesServer)])
+@pytest.mark.parametrize("features", ["pre-vote", "pre-vote+single-change+learners", "pre-vote+snapshots"])
+def test_a_mutant_keeps_its_fields_and_its_view_with_other_features(bases, features):
+    @frozen
+    class TakesOneEntry(*bases):
+        room: int = 1
+
+        def accepts_requests(self, role):
+            return super().accepts_requests(role) and len(self.server.log) < self.room
+
+    cluster = Cluster(f"raft+{features}", mutant=TakesOneEntry)
+    cluster.elect("n1")
+    cluster.request("n1")
+    with pytest.raises(NotPossible):
+        cluster.request("n1")
 
 
 @frozen

@@ -1,10 +1,15 @@
 """The part of a server's state that a real server knows. See `variants.sees_server`."""
 
-from typing import Any
+from typing import TYPE_CHECKING, Any, NoReturn
 
-from attrs import frozen
+from attrs import fields_dict, frozen
 
+from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.state import Log, Progress, Role, ServerId
+
+
+class NotInViewError(WrongUsage, AttributeError):
+    """A rule reads something that it cannot see. That is a mistake in the rule, and no bug of a server."""
 
 
 @frozen(cache_hash=True, kw_only=True)
@@ -34,3 +39,9 @@ class ServerView:
     progress: frozenset[Progress]
     message: Any
     sender: ServerId | None
+
+    if not TYPE_CHECKING:  # a type checker would accept every name
+
+        def __getattr__(self, name: str) -> NoReturn:
+            names = ", ".join(fields_dict(ServerView))
+            raise NotInViewError(f"self.server has no attribute {name!r}; it has {names}")

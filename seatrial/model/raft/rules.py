@@ -10,7 +10,7 @@ from typing import Self
 from attrs import field, frozen
 
 from seatrial.core.rule import RulesMeta, rule
-from seatrial.model.raft._server_view import ServerView
+from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.answers import why_meaningless
 from seatrial.model.raft.figure_2 import FIGURE_2
 from seatrial.model.raft.messages import AppendEntriesResponse, Payload, RequestVote, RequestVoteResponse
@@ -50,6 +50,16 @@ class Raft(metaclass=RulesMeta):
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``
+
+    @property
+    def server(self) -> ServerView:
+        """The server that asks the rule, as it was when its step began. Only `SeesServer` has this view."""
+        if self.view_ is None:
+            raise NotInViewError(
+                f"{type(self).__name__} cannot see self.server; read it only in a rule, and derive the class "
+                "from seatrial.model.raft.variants.sees_server.SeesServer"
+            )
+        return self.view_
 
     # Cluster membership
 

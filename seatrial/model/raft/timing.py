@@ -17,7 +17,7 @@ from attrs import frozen
 from seatrial.core.faults import ENVIRONMENT, AreCut, Link
 from seatrial.core.process import Event, ProcessId
 from seatrial.core.system import Action, ActionKind
-from seatrial.model.raft._observing import observing
+from seatrial.model.raft._server_view import NotInViewError
 from seatrial.model.raft.events import (
     DoesNotLead,
     ElectionTimeout,
@@ -27,7 +27,7 @@ from seatrial.model.raft.events import (
     SharedTimeout,
 )
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role, Server, ServerId
+from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.support.former import former_fields
 from seatrial.support.text import say
@@ -113,8 +113,10 @@ class TimedActions:
         return Action("time-out", parts, description="all servers time out at the same moment")
 
     def _elections(self, server: ServerId) -> Iterator[Action]:
-        rules = observing(self.rules, Server(server), ElectionTimeout())
-        template = TIMEOUT_DESCRIPTIONS[rules.campaign_role()]
+        try:
+            template = TIMEOUT_DESCRIPTIONS[self.rules.campaign_role()]
+        except NotInViewError:  # the role depends on the server's state, which an action does not know
+            template = "{} times out"
         for peer_guards, link_guard, label in self._guards(server):
             parts = ((server, ElectionTimeout()), *link_guard, *peer_guards)
             yield Action("time-out", parts, description=say(template, label))

@@ -11,6 +11,7 @@ from seatrial.model.raft.variants.membership import JointAfterCommit, Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads
+from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.registry.catalogue import find_mutant, find_protocol, find_scenario, reference_name, scenarios
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import is_reference
@@ -25,6 +26,9 @@ PRESETS: dict[type, str] = {
 
 _LEARNERS = frozenset({Feature.SINGLE_CHANGE, Feature.LEARNERS})
 _LEASES = frozenset({Feature.PRE_VOTE, Feature.CHECK_QUORUM})
+
+_APPEND_RULES = frozenset({"match_term", "log_after_append", "follower_commit_index", "index_to_acknowledge"})
+"""With a view, these can single out a heartbeat to a peer that lacks entries, which plain Raft never sends."""
 
 PARTNERS = (
     (Feature.ETCD, _LEASES),
@@ -113,6 +117,8 @@ def feature_scenarios(protocol: type) -> list[str]:
     the rule, so it would replace the partner's behaviour and be blamed for the result.
     """
     own = declared_features(protocol)
+    if not own and issubclass(protocol, SeesServer) and _APPEND_RULES.intersection(own_rules(protocol)):
+        return ["raft-heartbeats"]
     presets = {name: declared_features(cls) for cls, name in PRESETS.items() if issubclass(protocol, cls)}
     if own in presets.values():
         return list(presets)

@@ -8,8 +8,9 @@ own, and changes the configuration in its side's favour.
 For example, n1 wins with votes from n2 and n3, and replicates an entry only to n2. Then n4 wins with n3 and
 n5, and writes a conflicting entry. Other stories imitate an operator, whose group keeps its quorum.
 
-The *further* stories, which follow the first ones of a size, add rarer events. The group may have a past, a
-server may hear old messages again, and the network may repeat a message until it has no more effect.
+The *further* stories, which follow the first ones of a size, add rarer events. The group may have a past, two
+rivals may lead in turn, a server may hear old messages again, and the network may repeat a message until it
+has no more effect.
 
 The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
 the tuning half of ``benchmarks/raft/feature_mutants.py``. None affects soundness.
@@ -75,6 +76,8 @@ class Story:
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
         if has_features and self._random.random() < 0.35:
             self._maintain(operations)
+        elif self._is_further and not has_features and self._random.random() < 0.5:
+            self._duel()
         else:
             self._alternate(operations)
         # A recovery delivers every delayed message, which repairs what only a loss would break.
@@ -120,6 +123,26 @@ class Story:
             self._side = set(self._names) - self._side
             if random.random() < 0.15:
                 self._split()
+
+    def _duel(self) -> None:
+        """Let two rivals lead in turn. Each either keeps a new entry to itself, or replicates its old ones.
+
+        Without features, nearly every operation of `_alternate` is a write, so it rarely does the latter.
+        """
+        random = self._random
+        rivals = random.sample(self._names, min(2, len(self._names)))
+        self._side = set()
+        for turn in range(random.randint(3, 5)):
+            actor = rivals[turn % len(rivals)]
+            self._reachable = set(self._names)
+            self._work(actor, 1)  # a deposed leader steps down
+            self._partition(actor, needs_quorum=True)
+            self._campaign(actor)
+            if random.random() < 0.6:
+                self._write(actor)
+            else:
+                self._work(actor, max(ROUNDS))
+            self._try_stale_servers()
 
     def _maintain(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
         """Operate a group that keeps its quorum, while one server after another falls behind."""

@@ -59,6 +59,11 @@ _COMMIT_QUORUM_RULES = frozenset({"commit_quorum", "is_replicated"})
 
 NO_STEERING = say("the rules read self.server, so any runs listed as steered were only random")
 
+WEAKER_SEARCHES = say(
+    "The searches are weaker with {}. If the arguments of a rule are enough, write the bug without it.",
+    Identifier("SeesServer"),
+)
+
 _SERVERS_NEEDED = {
     2: (
         *("leader-replaced", "leader-deposed", "split-vote", "log-matching"),
@@ -116,7 +121,7 @@ class RaftScenario(Scenario):
             for text in size_lesson(_members(context.parameters)):
                 yield Note(NoteKind.CONCLUSION, text)
         if context.mutant and is_reference(context.mutant):
-            yield from _mutant_notes(find_protocol(context.mutant))
+            yield from _mutant_notes(find_protocol(context.mutant), is_survivor=context.is_survivor)
         if context.is_survivor and context.mutant:
             for text in self._omitted_features(context.mutant):
                 yield Note(NoteKind.SURVIVOR, text)
@@ -223,11 +228,13 @@ def _members(values: Mapping[str, Any]) -> int:
     return int(values.get("members", values.get("servers", 3)))
 
 
-def _mutant_notes(protocol: type) -> Iterator[Note]:
+def _mutant_notes(protocol: type, *, is_survivor: bool) -> Iterator[Note]:
     if _COMMIT_QUORUM_RULES.intersection(own_rules(protocol)):
         yield Note(NoteKind.REMARK, STRICTER_THAN_SAFETY)
     if issubclass(protocol, SeesServer):  # the report of a check has the doubt of that search instead
         yield Note(NoteKind.METHOD, NO_STEERING, outputs=Output.SUMMARY)
+        if is_survivor:
+            yield Note(NoteKind.SURVIVOR, WEAKER_SEARCHES)
 
 
 def _feature_hint(protocol: type) -> str:
@@ -259,5 +266,12 @@ def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
         if name not in rules_of(target):
             raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
     if issubclass(protocol, SeesServer):
-        target = type(target.__name__, (SeesServer, target), {"__module__": __name__, "__slots__": ()})
+        target = _with_view(target)
     return transplant(own, target) if own else None
+
+
+def _with_view(rules: type) -> type:
+    if rules is Raft:
+        return SeesServer
+    # In the other order, attrs would put the fields of `Raft` after those of the variant.
+    return type(rules.__name__, (rules, SeesServer), {"__module__": __name__, "__slots__": ()})
