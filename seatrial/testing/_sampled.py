@@ -1,5 +1,6 @@
 """The sampled searches that follow the examples of a `Fuzz` test."""
 
+from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
@@ -7,7 +8,7 @@ from attrs import evolve
 
 from seatrial.checker._finding import Samples
 from seatrial.checker.case import build_case, try_related
-from seatrial.checker.fuzzing._escalation import escalate
+from seatrial.checker.fuzzing._escalation import escalate, has_users_code
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -18,7 +19,7 @@ from seatrial.core._note import Note, NoteKind, Output
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Model, Models
-from seatrial.testing.sizes import weight
+from seatrial.testing.sizes import InvalidCombination, weight
 
 ESCALATION_SHARE = 0.4
 """The effort with which a default test spends the fault budgets, as a share of that of a check."""
@@ -33,7 +34,8 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, i
     model = models.select(max(coverage.sizes, key=weight))
     if models.sizes.scenario.sampled_groups({}):
         _sample_sizes(models, model, coverage, effort)
-    else:
+    elif has_users_code(model.case) and model.case.scenario.failure_model():
+        model = _largest_model(models, model)
         goals = [goal.name for goal in model.case.scenario.settled_goals()]
         never = fuzz.never if model.recovery else goals
         coverage.samples = escalate(
@@ -62,6 +64,18 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, i
     if not finding.is_unsafe and fuzz.recovery_steps is None:
         lines.append("To skip the check for stalls, set recovery_steps = 0.")
     coverage.notes.append(Note(finding.note_kind, "\n".join(lines), outputs=Output.WARNING))
+
+
+def _largest_model(models: Models, tried: Model) -> Model:
+    """Return the model for the largest valid size that the strategies can give, or else one that was `tried`.
+
+    The few examples of a cluster may all be too small to spend a budget. This choice is also the same in each
+    test run, which matters because Hypothesis does not store the failures of these searches.
+    """
+    for size in sorted(models.sizes.samples, key=weight, reverse=True):
+        with suppress(InvalidCombination):
+            return models.select(size)
+    return tried
 
 
 def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:

@@ -12,8 +12,8 @@ of examples, each as a Hypothesis state machine of its own. A default test of ``
 3. 20 examples that a search steers to deep states;
 4. 100 examples with the default bounds.
 
-A default test of a whole cluster runs 100 sequences of incidents instead, and then one example like those of
-the last series.
+A default test of a whole cluster runs 100 sequences of incidents instead, and then examples like those of the
+last series: one, or six if the sequences cannot do all that the test asks for.
 
 The search for rare states, the check for vacuity and the sampled searches follow. The first failure ends the
 test.
@@ -45,6 +45,7 @@ from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing._incident_machine import IncidentMachine, NoSequences
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
     DrawingMachine,
@@ -314,8 +315,7 @@ class _Runner:
             self._run_all_series(wide)
             self._search_rare_states(models, self._coverage.first)
             self._search_rare_states(wide, self._coverage.wide)
-            with self._explaining(models):
-                self._coverage.assert_not_vacuous()
+            self._check_vacuity()
             if self._generates(self._settings):
                 run_sampled_searches(models, self._coverage, self._effort(), is_strict=is_strict)
             samples = self._coverage.samples or Samples()
@@ -332,6 +332,19 @@ class _Runner:
             clear_state_caches()
         self._coverage.assert_reached()
         self._coverage.conclude(is_strict=is_strict)
+
+    def _check_vacuity(self) -> None:
+        """Fail if the test was vacuous, or if the search that decides it finds a violation."""
+        __tracebackhide__ = True
+        try:
+            with self._explaining(self._models):
+                self._coverage.assert_not_vacuous()
+        except Violated as failure:
+            if disabled_kinds(self._models.fuzz.weights):
+                failure.add_note(
+                    "A search found this, and ignored the weights. To remove a fault, set its bound to 0."
+                )
+            raise
 
     def _effort(self) -> float:
         """Return this test's time budget or number of examples, as a multiple of the default."""
@@ -555,17 +568,16 @@ class _Runner:
     def _sequences_suffice(self) -> bool:
         """Return whether the sequences of incidents have done all that the test asks for.
 
-        They check no liveness property, and do routine work in a fixed order, whatever its weights. They may
-        also have missed a witness, or the precondition of an invariant, that long runs reach.
+        They do routine work in a fixed order, whatever its weights. Only the built-in properties are known to
+        be tested as well that way: one of the user's may need a rare race, or a check of liveness.
         """
         model = self._models.current
         if model is None or model.target.sequences is None or self._has_chosen_length():
             return False
         weighted = {kind for kind, weight in model.target.weights.items() if weight != 1}
         return (
-            not model.target.liveness
+            not model.case.added
             and weighted.issubset(model.target.sequences.procedure.incidents)
-            and self._models.evaluated.issuperset(model.case.added)
             and not self._coverage.missed_witnesses()
         )
 

@@ -33,7 +33,7 @@ Size = tuple[tuple[str, Any], ...]
 """Pairs of a drawn parameter's name, as the user spelt it, and its value, in the scenario's order."""
 
 SAMPLES = 200
-"""The number of draws from which the shrinker learns the values that the strategies can give."""
+"""The number of draws from which a test learns the values that the strategies can give."""
 
 
 class InvalidCombination(WrongUsage):
@@ -150,7 +150,7 @@ class Sizes:
 
     def smaller(self, size: Size, tried: Sequence[Size], name: str) -> Iterator[Size]:
         """Yield some sizes that can be drawn, in which the value of `name` is lower; lowest first."""
-        known, current = [dict(other) for other in (*self._samples, *tried)], dict(size)
+        known, current = [dict(other) for other in (*self.samples, *tried)], dict(size)
         lower = [other for other in known if name in other and rank(other[name]) < rank(current[name])]
         if self._are_linked:  # a value may be possible only together with the others that were drawn
             candidates = {
@@ -165,9 +165,10 @@ class Sizes:
             index += max(1, min(index // 2, (len(ordered) - index) // 2))  # skip through a wide range
 
     @cached_property
-    def _samples(self) -> list[Size]:
+    def samples(self) -> list[Size]:
         """Sizes drawn from `strategy` with a fixed seed, since Hypothesis cannot list its values."""
-        assert self.strategy is not None
+        if self.strategy is None:
+            return []
         samples: list[Size] = []
 
         @seed(0)

@@ -15,6 +15,7 @@ from seatrial.checker.fuzzing._incidents import Sequences, Trial
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.whole import failure_model
+from seatrial.testing._sampled import ESCALATION_SHARE
 
 STACKED = "kubernetes-stacked"
 HOSTS = ["cp1", "cp2", "cp3", "w1", "w2", "w3"]
@@ -72,6 +73,14 @@ def test_the_budget_of_cuts_is_spent_and_kept(budget, is_found):
         return not all(worker.is_cut_off for worker in cluster.workers)
 
     assert is_found == bool(finding_of(a_worker_is_connected, effort=0.2, cuts=budget, deaths=0))
+
+
+def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypatch):
+    def a_kubelet_runs(cluster):
+        return any(worker.runs("kubelet") for worker in cluster.workers)
+
+    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
+    assert finding_of(a_kubelet_runs, effort=ESCALATION_SHARE, stops=3, deaths=0, cuts=0)
 
 
 def test_faults_of_several_kinds_are_mixed():

@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition
 
-from seatrial import CheckFailed, Cluster, Fuzz
+from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
 from seatrial.checker.fuzzing.recovery_check import recovery_check
@@ -142,6 +142,30 @@ def test_a_heavy_kind_is_taken_more_often(make, monkeypatch):
     monkeypatch.setattr(Sequences, "take", record)
     statistics_of(make(parameters=SMALL, weights={"cut-link": 100}, recovery_steps=0))
     assert kinds.count("cut-link") > 2 * kinds.count("die")
+
+
+def test_an_unknown_weight_lists_the_faults(make):
+    with pytest.raises(WrongUsage, match=r"(?s)no action kind 'crash'.* die \(a host fails\)"):
+        statistics_of(make(weights={"crash": 0}))
+
+
+def test_a_search_that_ignores_a_weight_says_so(make):
+    chosen = settings(max_examples=1, stateful_step_count=2, database=None)
+    failure = failure_of(
+        make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)]), "few-are"
+    )
+    assert "ignored the weights" in failure.__notes__[-1]
+
+
+def test_the_budgets_are_spent_at_the_largest_size_even_if_no_example_has_drawn_it(make):
+    def a_worker_of_nine_is_missing(cluster):
+        return len(cluster.workers) < 9 or down(cluster) < 2
+
+    chosen = settings(max_examples=1, stateful_step_count=2, database=None)
+    members = {"parameters": {"workers": st.integers(1, 9)}, "recovery_steps": 0}
+    test = make(settings=chosen, properties=[a_worker_of_nine_is_missing], **members)
+    failure_of(test, "a-worker-of-nine")
+    assert 9 not in test.fuzzed["sizes"]["workers"]
 
 
 def test_a_test_that_rules_out_routine_work_has_no_sequences(make):
@@ -297,7 +321,7 @@ def long_runs(monkeypatch):
 
 def test_stored_long_runs_are_replayed_at_their_full_length(make, long_runs):
     """Release 0.8 stored runs of 50 rules, whereas a default test now generates a shorter one."""
-    statistics_of(make(settings=UNCHOSEN, weights={"die": 2}, properties=[fewer_down_than(9)]))
+    statistics_of(make(settings=UNCHOSEN, weights={"die": 2}))
     assert [(True, 6, 50), (False, 1, 25)] == long_runs
 
 
@@ -306,19 +330,13 @@ def goes_on(_):
     return None
 
 
-@precondition(lambda self: down(self.cluster) > 9)
-@invariant()
-def rarely_applies(self):
-    assert self.cluster.hosts
-
-
 @pytest.mark.parametrize(
     "members",
     [
         {"properties": [goes_on]},
         {"weights": {"watch": 0.1}},
         {"reaches": ["write-acknowledged"], "parameters": {"batches": 0}},
-        {"rarely_applies": rarely_applies},
+        {"properties": [fewer_down_than(9)]},
     ],
 )
 def test_all_long_runs_follow_for_a_setting_that_the_sequences_do_not_satisfy(make, long_runs, members):
@@ -383,8 +401,9 @@ def test_the_story_of_a_lambda_is_python(make):
 
 
 def test_a_race_is_said_to_need_its_trace(make):
-    heading, _ = story_in(failure_of(make(100, mutant="requests-outlive-host"), "requests-die"))
-    assert NEEDS_TRACE == heading
+    heading, lines = story_in(failure_of(make(100, mutant="requests-outlive-host"), "requests-die"))
+    assert f"{NEEDS_TRACE} Its incidents are:" == heading
+    assert lines.endswith(")\n")
 
 
 @pytest.mark.parametrize("scenario", [STACKED, "kubernetes-external"])

@@ -25,7 +25,7 @@ from seatrial.registry.modules import is_reference
 from seatrial.support.collector import collecting_rarely
 
 COMBINATION_STEPS = 16_000
-"""The steps for the combinations of one kind of fault without a pause. They cover any 4 of 17 hosts."""
+"""The steps for the combinations of one kind of fault without a pause. They cover any 4 of 22 hosts."""
 
 SETTLED_COMBINATION_STEPS = 35_000
 """The same with a pause after each combination. They cover any 4 of 9 hosts."""
@@ -107,16 +107,18 @@ class _Runs:
         end = self._sequences.run.actions_taken + steps * self._effort
         combinations: list[tuple[int, ...]] = [()]
         for combination in combinations:  # the list grows
+            self._sequences.begin()
+            for index in combination:
+                self._sequences.take(faults[index])
             for index in range(max(combination, default=-1) + 1, len(faults)):
                 if self._sequences.run.actions_taken >= end:
                     return
-                self._sequences.begin()
-                extended = (*combination, index)
-                if all(self._take([faults[member]]) for member in extended):
-                    combinations.append(extended)
-                    self.count += 1
-                    if settles:
-                        self._sequences.take(Trial())
+                with self._sequences.undoing():
+                    if self._take([faults[index]]):
+                        combinations.append((*combination, index))
+                        self.count += 1
+                        if settles:
+                            self._sequences.take(Trial())
 
     def _fail_over(self, series: Iterable[Action]) -> None:
         self._sequences.begin()

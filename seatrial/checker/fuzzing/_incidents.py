@@ -5,8 +5,8 @@ Every action checks the safety properties, and a full pause checks the goals. No
 the case, but a `Script` or a `Trial` may, as a recovery does.
 """
 
-from collections.abc import Collection, Sequence
-from contextlib import suppress
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager, suppress
 from math import inf
 from random import Random
 
@@ -123,6 +123,15 @@ class Sequences:
         if isinstance(step, Trial):  # its requests were undone, but may have exceeded the bounds
             self.run.forget_evaluations()
         self.run.record_coverage(self.reached, self.evaluated)
+
+    @contextmanager
+    def undoing(self) -> Iterator[None]:
+        """Undo the steps that a block takes, unless they fail."""
+        steps = self.steps.copy()
+        length = self.run.length
+        yield
+        self.steps = steps
+        self.run.rewind(length)
 
     def actions(self) -> tuple[Action, ...]:
         """Return the actions of the current sequence, after those that `begin` has reused."""

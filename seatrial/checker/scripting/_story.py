@@ -17,7 +17,7 @@ from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
 
 REPRODUCES = "These lines reproduce the failure in a test:"
-NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it. Its incidents are:"
+NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it."
 
 
 def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_importable: bool) -> str:
@@ -37,10 +37,17 @@ def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_im
     stories = [teller.calls_in([*start, *run]) for run in runs]
     variants = (variant for story in stories for variant in _variants(story))
     calls = next(filter(teller.reproduce, variants), None)
-    if calls is None:
-        return "\n    ".join([f"{NEEDS_TRACE}\n", *teller.lines_of(stories[0])])
-    shrink_list(calls, teller.reproduce)
-    return "\n    ".join([f"{REPRODUCES}\n", *teller.reproduce(calls)])
+    if calls is not None:
+        shrink_list(calls, teller.reproduce)
+        return _block(REPRODUCES, teller.reproduce(calls))
+    if all(call == SETTLE for call in stories[0]):
+        return NEEDS_TRACE
+    return _block(f"{NEEDS_TRACE} Its incidents are:", teller.lines_of(stories[0]))
+
+
+def _block(sentence: str, lines: Sequence[str]) -> str:
+    """Return a sentence and some indented lines, which a blank line sets apart from the next note."""
+    return "\n    ".join([f"{sentence}\n", *lines]) + "\n"
 
 
 def _variants(calls: list[Call]) -> Iterator[list[Call]]:

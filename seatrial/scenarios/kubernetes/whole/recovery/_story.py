@@ -13,6 +13,7 @@ from seatrial.properties.kubernetes.view import KubernetesView
 
 _PODS = "[(pod.node, pod.phase) for pod in cluster.pods]"
 _RUNNING = "list(cluster.running)"
+_ROUTED = "[host.name for host in cluster.hosts if host.routes]"
 _ROUTES = "[list(host.routes) for host in cluster.hosts]"
 
 OBSERVATIONS = {
@@ -22,8 +23,8 @@ OBSERVATIONS = {
     "nodes-converge": ["[node.name for node in cluster.nodes if node.is_ready]"],
     "pods-converge": [_RUNNING, _PODS],
     "endpoints-converge": ["list(cluster.endpoints)"],
-    "routes-converge": ["list(cluster.balancer or ())", _ROUTES],
-    "routes-survive": [_ROUTES],
+    "routes-converge": ["list(cluster.balancer or ())", _ROUTED, _ROUTES],
+    "routes-survive": [_ROUTED, _ROUTES],
     "pods-fit": [_PODS],
     "backup-restores": ["list(cluster.objects)", _PODS],
 }
