@@ -155,8 +155,12 @@ class Coverage:
         is raised.
         """
         __tracebackhide__ = True
-        models, missing, excused = self._models, list[str](), set[str]()
-        sizes = sorted(self.sizes, key=weight, reverse=True) or ([()] if models.sizes.strategy is None else [])
+        models = self._models
+        missing: list[str] = []
+        excused: set[str] = set()
+        sizes = sorted(self.sizes, key=weight, reverse=True)
+        if not sizes and models.sizes.strategy is None:
+            sizes = [()]
         for size in sizes[:MAX_SEARCHED_SIZES]:
             case = models.select(size).case
             unexercised = find_unexercised(

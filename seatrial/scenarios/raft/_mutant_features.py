@@ -28,7 +28,7 @@ _LEARNERS = frozenset({Feature.SINGLE_CHANGE, Feature.LEARNERS})
 _LEASES = frozenset({Feature.PRE_VOTE, Feature.CHECK_QUORUM})
 
 _APPEND_RULES = frozenset({"match_term", "log_after_append", "follower_commit_index", "index_to_acknowledge"})
-"""With a view, these can single out a heartbeat to a peer that lacks entries, which plain Raft never sends."""
+"""With a view, these can single out a heartbeat to a lagging peer, which plain Raft never sends."""
 
 PARTNERS = (
     (Feature.ETCD, _LEASES),
