@@ -199,7 +199,7 @@ class Case:
 
     @property
     def chosen_parameters(self) -> Mapping[str, int | None]:
-        """The values from which to build this case again: its `parameters`, and its `choices`."""
+        """The values that rebuild this case: `parameters`, plus capacities explicitly set to the default."""
         return self.choices.added_to(self.parameters, self.scenario)
 
     @property
@@ -414,7 +414,7 @@ def recorded_case(trace: Trace) -> Case:
 
 
 def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
-    """Return the parameters of a trace, with those that it has fixed at their defaults."""
+    """Return a trace's parameter values, including capacities that the user had set to their defaults."""
     return Choices(trace.fixed).added_to(scenario.from_stored(trace.parameters), scenario)
 
 

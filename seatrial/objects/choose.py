@@ -216,7 +216,7 @@ def _built_in_options(data: bytes) -> _Options | None:
 
 
 def _snapshots(items: Sequence[Any]) -> list[Any]:
-    """Return the snapshot of each option of `choose`. Equal but separate mutable objects differ in it."""
+    """Return a snapshot of each option of `choose`. Equal but separate mutable objects get different ones."""
     snapshots, twins = [], dict[Any, dict[int, int]]()
     for item in items:
         freezer = Freezer(message=True)

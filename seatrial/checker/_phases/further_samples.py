@@ -65,7 +65,10 @@ def sample(question: Question, known: Known) -> Known:
 
 
 def _rounds(question: Question) -> Iterator[tuple[float, Limits]]:
-    """Yield the effort and the limits of each round. With a time limit, they go on until half has passed."""
+    """Yield, for each round of random runs, the share of their budget used by its end, and its limits.
+
+    If the check fills a time limit, further rounds double the share until half of that limit has passed.
+    """
     memory = question.later_limits.memory
     for share in ROUNDS:
         yield share, Limits(memory=memory)

@@ -28,7 +28,7 @@ class Extent(Enum):
 
 @frozen(kw_only=True)
 class Question:
-    """The settings of a check. `request.question_of` builds them, and describes those that are not listed.
+    """The settings of a check. `request.question_of` builds it, and documents the other attributes.
 
     Attributes:
         settings: The model to check.

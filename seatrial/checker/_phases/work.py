@@ -24,13 +24,13 @@ NEW_VALUE = 350
 
 @define
 class Work:
-    """The work that the searches and the random runs of a check have done so far."""
+    """The estimated cost of a check's searches and random runs so far, in units of about a microsecond."""
 
     spent: float = 0
 
 
 def work_of(report: Report) -> float:
-    """Estimate the work of a search from its counts."""
+    """Estimate the cost of a finished search from its counts, in units of about a microsecond."""
     result = report.result
     if result.method:  # it may have run in another process, so its new values are not known
         return SEARCH + result.transitions * REDUCED_TRANSITION

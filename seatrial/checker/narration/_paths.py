@@ -32,7 +32,10 @@ _Change = tuple[str, Any, Any]
 
 
 def changes_by_path(before: State, after: State) -> tuple[FieldChange, ...]:
-    """Return the smallest changes that turn one state of a process into another."""
+    """Return the differences between two states of a process, each named by a path such as ``log[2].term``.
+
+    A container is reported whole if that is easier to read, for example if its items have moved.
+    """
     return tuple(change for name, _ in after.shown_() for change in _changes_of(name, before, after))
 
 
@@ -90,7 +93,10 @@ def _differences(path: str, old: Any, new: Any, visited: set[tuple[int, int]]) -
 
 
 def _differ_only_in_parts(old: Any, new: Any, before: Any, after: Any) -> bool:
-    """Return whether changes to `_parts` describe two values of one class, given with their snapshots."""
+    """Return whether to report a change item by item, instead of showing the whole value.
+
+    `old` and `new` are values of one class, and `before` and `after` are their snapshots.
+    """
     if Constant in {type(before), type(after)}:
         return False
     if isinstance(old, dict):
@@ -111,7 +117,7 @@ def _differ_only_in_parts(old: Any, new: Any, before: Any, after: Any) -> bool:
 
 
 def _parts(value: Any) -> dict[str, Any]:
-    """Return the items and attributes of a value, by the text that extends a path to them."""
+    """Return the items and attributes of a value, keyed by path suffixes such as ``[0]`` and ``.term``."""
     parts = {}
     if isinstance(value, dict):
         parts = {_subscript(key): item for key, item in value.items()}

@@ -38,7 +38,10 @@ def event_command(trace: Trace, scenario: Scenario) -> str | None:
 
 
 def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str, Any], int]]:
-    """Yield the fewest parameters, and the number of events, from which a search derives those of a trace."""
+    """Yield each number of events with which a search derives a trace's parameter values.
+
+    Each pair has the parameters that the user must give, without the needless ones, and then that number.
+    """
     model = scenario.failure_model()
     stored = scenario.with_defaults(scenario.from_stored(trace.parameters))
     if model is None or scenario.is_outdated(stored):

@@ -89,7 +89,9 @@ class Arrival(NamedTuple):
 
 
 class Graph:
-    """The settled states of a case. The user's properties of one state are checked only in those.
+    """The settled states of a case, and the incidents that lead from one to another.
+
+    The user's properties of a single state are checked only in settled states.
 
     Args:
         case: A case with the parameters that its failure model asks for.

@@ -1,4 +1,4 @@
-"""`Choices`, the record of which settings the user gave."""
+"""`Choices`, which tells a parameter that the user set to its default from one that was left unset."""
 
 from collections.abc import Collection, Mapping
 from typing import Any
@@ -11,13 +11,16 @@ from seatrial.core.scenario import Scenario
 
 @frozen
 class Choices:
-    """Which settings the user gave, among those that a case or a trace omits because they have their default.
+    """Records what it means that a case or a trace omits a parameter.
 
-    Release 0.7 changed the meaning of two such omissions, so an older file does not say which meaning it has.
+    Parameters with their default value are omitted, whether or not the user set them. The difference matters
+    for ``capacity``, which a search may raise only if it is unset. Release 0.7 also changed what an omitted
+    ``capacity`` or ``health-check`` means, and an older trace does not say which meaning it has.
 
     Attributes:
-        fixed: The capacities that the user has set to their defaults. Searches may raise any other.
-        ambiguous: The parameters that an older file leaves open, each with its other possible value.
+        fixed: The capacity parameters that the user explicitly set to their defaults.
+        ambiguous: The name of each parameter whose omission from an older trace has two meanings, with the
+            value that it had before release 0.7.
     """
 
     fixed: tuple[str, ...] = ()
@@ -25,19 +28,19 @@ class Choices:
 
     @classmethod
     def read(cls, trace: Trace, scenario: Scenario, given: Collection[str] = ()) -> "Choices":
-        """Return the choices of a trace. A parameter that the user has now `given` is not ambiguous."""
+        """Return the `Choices` that a trace stores. A parameter that is now `given` is not ambiguous."""
         known = {*trace.fixed, *trace.defaults, *given}
         readings = scenario.former_readings(trace.parameters).items()
         return cls(trace.fixed, tuple(item for item in readings if item[0] not in known))
 
     def written_to(self, trace: Trace, scenario: Scenario) -> Trace:
-        """Return a trace that records these choices."""
+        """Return a copy of a trace whose fields `fixed` and `defaults` store this object for `read`."""
         others = {*self.fixed, *dict(self.ambiguous)}
         defaults = tuple(name for name in scenario.former_readings(trace.parameters) if name not in others)
         return evolve(trace, fixed=self.fixed, defaults=defaults)
 
     def added_to(self, values: Mapping[str, Any], scenario: Scenario) -> Mapping[str, Any]:
-        """Return parameter values together with those that are `fixed`."""
+        """Return `values` plus the default of each omitted parameter that the user had set explicitly."""
         if not self.fixed:
             return values
         defaults = scenario.with_defaults(values)

@@ -23,8 +23,9 @@ COLLECTIONS: dict[Any, type] = {
 def wire(name: str, field: str, processes: Mapping[str, Participant]) -> Any:
     """Return the process, or the collection of processes, that the annotation of a field asks for.
 
-    `name` is the process that has the field. Raises WrongUsage if the annotation names no process class, or
-    if it needs one process and there is not exactly one.
+    `name` is the process that has the field, and is never in the result. An optional field without a match
+    gets None. Raises WrongUsage if the annotation names no process class, or if it needs one process and
+    there is not exactly one.
     """
     cls = type(processes[name])
     hint, owner, _ = fields_of(cls)[field]

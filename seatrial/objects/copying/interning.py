@@ -539,7 +539,10 @@ def _has_plain_attributes(cls: type) -> bool:
 
 
 def _items_in(cls: type, handles: Sequence[Handle]) -> Iterable[tuple[Handle, Handle]]:
-    """Return the handles of a container's (key, item) pairs, from the arguments in `InternedValue.key`."""
+    """Return a container's (key, item) pairs as handles. The keys of a list or tuple are its indexes.
+
+    `handles` is the container's `InternedValue.key` without its first element.
+    """
     if cls is list or cls is tuple:
         return enumerate(handles)
     if cls is UnorderedDict:

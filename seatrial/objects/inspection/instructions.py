@@ -239,7 +239,7 @@ def _instructions_of(code: CodeType, _identity: int) -> list[Instruction]:
 
 
 def nested_code(code: CodeType) -> Iterator[CodeType]:
-    """Yield some code as the user wrote it, and all that is nested in it."""
+    """Yield a code object and all code objects nested in it, each without instrumentation."""
     code = original_code(code)
     yield code
     for constant in code.co_consts:

@@ -366,7 +366,7 @@ class Binder:
         return Group(members, container)
 
     def _instances(self, hint: Any) -> tuple[str, ...] | None:
-        """Return the processes that match an annotation, or None if it does not describe a process."""
+        """Return the names of the processes that match an annotation, or None if it describes no process."""
         origins = (get_origin(option) or option for option in _alternatives(hint))
         classes = [cls for cls in origins if isinstance(cls, type) and cls not in {object, Any}]
         found = tuple(

@@ -97,7 +97,7 @@ def only_computes(ops: Sequence[Instruction], code: CodeType, namespace: Namespa
 
 
 def is_pure_callee(value: object) -> bool:
-    """Return whether calling a value has no side effects, as for a pure helper or a dataclass."""
+    """Return whether a value is a user's function without side effects, a dataclass or a named tuple."""
     if type(value) is FunctionType:
         code = original_code(value.__code__)
         return is_user_code(code, value.__globals__) and not may_have_effects(code, value.__globals__)
@@ -303,7 +303,7 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
 
 
 def _in_any_order(result: Any, attempt: Attempt) -> Any:
-    """Return a set that was built in only one order, as a `StateSet` if its own order could depend on that.
+    """Return a set that was filled in only one order, as a `StateSet` if that may affect its iteration.
 
     The checker then controls the iteration order of the result.
     """

@@ -303,7 +303,7 @@ class FastPath:
     def _run_in_all_orders(
         self, actor: _Actor, handles: Handles, invocation: Invocation, choices: Choices
     ) -> _Run:
-        """Run a step, check that other iteration orders of its sets give the same outcome, and return that.
+        """Run a step and return its outcome, after checking that other iteration orders of its sets agree.
 
         `OrderBudget` limits the orders that are tried. Raises NeedsSlowPathError if two outcomes differ.
         """

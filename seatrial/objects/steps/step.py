@@ -311,7 +311,10 @@ def _positional_parameters(cls: Any, name: str) -> tuple[str, ...]:
 
 
 def _check_result(result: object, event: Event) -> None:
-    """Raise ModelError if a step returned a coroutine or a generator, or a handler returned a value."""
+    """Raise ModelError if a step's return value is a coroutine or a generator, or comes from a handler.
+
+    The caller must skip None and `Sent`, which any step may return.
+    """
     if isinstance(result, Coroutine | Generator):
         result.close()
     if isinstance(result, Coroutine | Generator | AsyncGenerator):

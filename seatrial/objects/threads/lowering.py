@@ -96,7 +96,8 @@ class Lowering:
 def _delegate(statement: Any) -> list[Any]:
     """Rewrite a statement that begins by evaluating ``yield from`` as a loop with a plain ``yield``.
 
-    Return the replacement statements, or an empty list if the statement has no such form.
+    A ``while`` only has its test moved into its body, so the result must be rewritten again. Return the new
+    statements, or an empty list for ``while ... else`` and for a statement that begins differently.
     """
     parent, attribute, node = None, "", statement
     if isinstance(node, ast.AugAssign) and isinstance(node.target, ast.Name):
