@@ -28,7 +28,7 @@ class ReportHooks:
         return ()
 
     def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
-        """Return sentences that keep a check without a violation from being misread."""
+        """Return the caveats of a check that found no violation. `has_moved` is whether it took a step."""
         return ()
 
     def survivor_remarks(self, mutant: str) -> Sequence[str]:

@@ -285,7 +285,7 @@ class Case:
         for ignored in self.scenario.ignored_declarations(self.whole_system):
             if ignored.may_hide_violation and not is_unsafe:
                 raise WrongUsage(str(ignored))
-            warn_without_raising(type(ignored)(f"{ignored}\n{STRICT_HINT}"), stacklevel=1)
+            warn_without_raising(type(ignored)(f"{ignored}. {STRICT_HINT}"), stacklevel=1)
 
     def survival_note(self, runs: int) -> Note:
         """Return the note "It also survived in <this scenario>", for the main report of a mutant."""

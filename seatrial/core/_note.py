@@ -110,8 +110,7 @@ class Note:
         kind: Its subject.
         text: The statement.
         remedy: A command that shows or checks the subject, or the option that changes an assumption.
-        outputs: The outputs that may select it. Restrict them only if another note has the wording of the
-            others.
+        outputs: Where the note may appear. Leave out an output only if another note says the same there.
     """
 
     kind: NoteKind

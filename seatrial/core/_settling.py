@@ -12,12 +12,12 @@ from seatrial.core.system import Action
 
 @frozen(kw_only=True)
 class SettlingProcedure(Procedure):
-    """A procedure with `settle` and `probe`, and with the other parts that random sequences of incidents use.
+    """A recovery `Procedure` that also supports random sequences of incidents: faults, repairs and requests.
 
     Attributes:
         races: The names of scripts with badly timed requests.
-        disturb: Runs one of those, or some `fault_scripts`, from the current state. It returns the same as
-            `recover`.
+        disturb: Runs one of the `races`, or some `fault_scripts`, from the current state. It returns the
+            first unmet goal as a `Stall`, or None.
         weights: For some kinds of incident, a factor for how likely they are.
         write_kind: The kind of incident with which a user's request begins.
         call_of: Returns the verb that comes closest to an incident, given the view of the initial state.

@@ -39,7 +39,10 @@ class _Record:
 
 
 class SlideCache:
-    """The slides of the site in a directory. The `repr` of `options` has all other settings of the build."""
+    """Caches a site's slides, so that a build can reuse them if only sentences have changed.
+
+    `options` holds any other settings that affect the slides. Its `repr` is part of the cache's key.
+    """
 
     def __init__(
         self, site: Path, traces: Path, paths: Sequence[Path], courses: Sequence[Course], options: object

@@ -145,6 +145,11 @@ def test_an_ignored_declaration_fails_a_strict_check(tmp_path):
         fuzz(tmp_path, scenario=lamp, strict=True)
 
 
+def test_the_warning_of_an_ignored_declaration_is_one_plain_line(capsys):
+    result = run_in_process(capsys, "check", f"{__name__}:lamp")
+    assert "). To fail for this, pass --strict" in result.err
+
+
 def test_a_parameter_named_strict_keeps_its_meaning(capsys):
     assert {"strict": 1} == check(own_switch, strict=True).case.parameters
     result = run_in_process(capsys, "check", f"{__name__}:own_switch", "--strict", "1", "--format", "json")

@@ -340,7 +340,7 @@ def test_a_program_can_list_the_warnings_of_a_report():
         case = check(model_of(make)).case
     listed = case.scenario.ignored_declarations(case.whole_system)
     assert len(listed) == 3
-    assert [(IgnoredDeclaration, f"{ignored}\n{STRICT_HINT}") for ignored in listed] == [
+    assert [(IgnoredDeclaration, f"{ignored}. {STRICT_HINT}") for ignored in listed] == [
         (warning.category, str(warning.message)) for warning in caught
     ]
 

@@ -29,7 +29,7 @@ def with_order_budget(system: System, engine: Engine, search: Callable[[], Resul
         result = search()
     lines = tuple(sorted(budget.sampled_lines))
     if lines and result.violation is None:  # a passing test shows no report
-        warn_without_raising(f"{describe_sampled_orders(lines)}\n{STRICT_HINT}", stacklevel=1)
+        warn_without_raising(f"{describe_sampled_orders(lines)} {STRICT_HINT}", stacklevel=1)
     return evolve(result, sampled_orders=lines)
 
 
