@@ -17,7 +17,7 @@ from seatrial.checker.citation import make_citation
 from seatrial.checker.narration.narrative import Moment
 from seatrial.checker.trace.file import load
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.picture import Fact, Host, Part, Route
+from seatrial.core.picture import Fact, Host, Part, Route, skip_missing_stops
 from seatrial.core.picture import Picture as StatePicture
 from seatrial.registry.components import COMPONENTS
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
@@ -133,20 +133,20 @@ def _still(screen: Screen, entry: GalleryEntry, moment: Moment) -> Drawing:
 
 def _describe(picture: StatePicture) -> Iterator[str]:
     """Yield the contents of a picture in words: each host, the way of a request, and the facts."""
-    names = {}
+    names = {picture.client: picture.client}
     for host in hosts_of(picture):
         names.update(dict.fromkeys(host.ids, host.name))
         parts = []
         for part in host.parts:
             names.update(dict.fromkeys(part.ids, say("{} ({})", part.name, host.name)))
+            if host.is_down and part.shape == "program":
+                continue
             notes = clauses(*part.notes, part.stands_out and picture.star, part.is_down and say("down"))
             parts.append(say("{} ({})", part.name, notes) if notes else part.name)
-        contents = say("down") if host.is_down else clauses(host.note, *parts)
-        yield say("{}: {}", host.name, contents)
-    for hop in picture.routes:
-        if hop.number:
-            ends = joined(" → ", (names.get(stop, Identifier(stop)) for stop in hop.stops))
-            yield clauses(ends, hop.is_refused and say("stops here"))
+        yield say("{}: {}", host.name, clauses(say("down") if host.is_down else host.note, *parts))
+    for hop in skip_missing_stops((route for route in picture.routes if route.number), names):
+        ends = joined(" → ", (names.get(stop, Identifier(stop)) for stop in hop.stops))
+        yield clauses(ends, hop.is_refused and say("stops here"))
     yield from (fact.text for fact in picture.facts)
 
 

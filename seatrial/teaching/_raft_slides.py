@@ -96,12 +96,13 @@ class RaftSlides:
         ]
         writes = _latest_writes(history) if "client" in focus else {}
         ending = script["ending"] if step == script["steps"] else None
+        rings = {name: min(left / FULL_RING, 1) for name, left in script["rings"][step].items()}
         markup = fragment(
             "servers",
             servers=servers,
             points=points,
             angle=lambda offset: round(degrees(phase(offset))),
-            rings={name: min(left / FULL_RING, 1) for name, left in script["rings"][step].items()},
+            rings=rings,
             links=[(*ends, frozenset(ends) in cuts) for ends in combinations(names, 2)],
             packets=packets,
             clients={_corner(points[name], len(names)): (name, *write) for name, write in writes.items()},
@@ -112,14 +113,26 @@ class RaftSlides:
             identifier=self._replayed.trace.id,
             pair=Bilingual,
         )
-        return Drawing(markup, joined("; ", self._describe(history[-1], packets, writes)))
+        description = self._describe(history, rings if "timers" in focus else {}, packets, writes)
+        return Drawing(markup, joined("; ", description))
 
     def _describe(
-        self, moment: Moment, packets: Sequence[Mapping[str, Any]], writes: Mapping[str, tuple[str, bool]]
+        self,
+        history: Sequence[Moment],
+        rings: Mapping[str, float],
+        packets: Sequence[Mapping[str, Any]],
+        writes: Mapping[str, tuple[str, bool]],
     ) -> Iterator[str]:
         describer = self._timeline.describer
-        for server in moment.servers:
-            yield say("{}: {}", server.id, describer.state(server.id, server, server).summary)
+        moment = history[-1]
+        for index, server in enumerate(moment.servers):
+            details = [describer.state(server.id, server, server).summary]
+            votes = _votes_cast(history, index)
+            if len(votes) > 1:  # the server's state has only the last one
+                details.append(say("voted for {}", votes))
+            if server.id in rings:
+                details.append(say("{}% of its election timer left", round(100 * rings[server.id])))
+            yield say("{}: {}", server.id, clauses(*details))
         for ends in describer.cuts(moment.state.locals):
             yield say("{}: {}", Identifier("–".join(ends)), say("cut link"))  # noqa: RUF001  # as in the player
         for packet in packets:
@@ -127,7 +140,8 @@ class RaftSlides:
             yield say("{}: {}", Identifier(" → ".join(packet["ends"])), meaning)
         for name, (value, is_answered) in writes.items():
             outcome = say("acknowledged") if is_answered else say("no answer")
-            yield say("{}: {}", say("client"), clauses(say("write {}", value), name, outcome))
+            route = joined(" → ", (say("client"), name))
+            yield say("{}: {}", route, clauses(say("write {}", value), outcome))
 
 
 def _position(turns: float) -> Point:

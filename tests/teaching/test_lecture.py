@@ -363,6 +363,7 @@ def test_each_screen_changes_something_and_its_sentence_is_news(lecture, site):
 @pytest.mark.parametrize(
     ("lecture", "name", "shown", "absent"),
     [
+        (LECTURE, "master", "★ acts as the leader", None),
         (LECTURE, "kubelet", "container runtime", None),
         (LECTURE, "kube-proxy", "kube-proxy", "container runtime"),
         (LECTURE, "three-masters", "load balancer", "acts as the leader"),
@@ -420,6 +421,11 @@ def test_shortest_ring_runs_out_first_and_a_heartbeat_refills_a_ring(site):
 @pytest.mark.parametrize(
     ("name", "words"),
     [
+        ("api-server", ["kubectl → apiserver (cp1)"]),
+        ("no-replacement", ["w1: down, p1 (not running"]),
+        ("timers", ["commit 0, 12% of its election timer left; n2"]),
+        ("commit", ["client → n1: write v1, acknowledged"]),
+        ("two-leaders", ["voted for n1 and n3"]),
         ("dead-backend", ["cp1: down", "load balancer → apiserver (cp1), stops here"]),
         ("no-quorum", ["→ etcd (cp3), stops here", "etcd has no quorum"]),
         ("refused", ["n1: down", "n3: candidate of term 2", "n2 → n3: vote refused"]),
@@ -558,6 +564,10 @@ SMALLEST_POINTS = """() => {
   return Math.min(...texts.filter((element) => element.getBoundingClientRect().width > 1).map(points));
 }"""
 
+OVERFLOWING_VOTES = """() => [...document.querySelectorAll(".ballot")]
+  .filter(({ children: [box, text] }) => text.getBBox().width > box.getBBox().width - 8)
+  .map((ballot) => ballot.textContent)"""
+
 CRASHES = {
     "predict-stacked": ("[data-name=cp3] > button", "[data-name=cp3].down"),
     "proof": ("[data-name=cp4] > button", "[data-name=cp4].down"),
@@ -638,10 +648,13 @@ def test_handout_has_legible_text_and_ends_a_page_after_each_question(open_page,
     page.emulate_media(media="print")
     smallest = page.evaluate(SMALLEST_POINTS)
     assert smallest >= 7
+    assert 688 == page.evaluate("document.documentElement.scrollWidth")  # or else the browser shrinks it
+    assert [] == page.evaluate(OVERFLOWING_VOTES)
     breaks = page.eval_on_selector_all(
-        "#screens > li", "all => all.map(li => getComputedStyle(li).breakAfter)"
+        "#screens > li",
+        "all => all.map(li => getComputedStyle(li)).map(style => [style.breakBefore, style.breakAfter])",
     )
-    assert [screen.predict for screen in lecture.screen] == [value == "page" for value in breaks]
+    assert [screen.predict for screen in lecture.screen] == [pair == ["avoid", "page"] for pair in breaks]
 
 
 @with_site
