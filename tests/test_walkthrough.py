@@ -86,7 +86,7 @@ def test_the_walkthrough(directory):
 
 
 def test_grading_a_run_and_writing_a_lesson(directory):
-    assert [0, 1, 0, 0, 0, 0] == follow("guides/teaching.md", directory)
+    assert [0, 1, 0, 1, 0, 0] == follow("guides/teaching.md", directory)
     assert "When is there no leader?" in (directory / "site/lesson-new-leader.html").read_text("utf-8")
 
 

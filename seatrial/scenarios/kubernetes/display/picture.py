@@ -170,7 +170,7 @@ class ClusterPicture:
         )
         if any(address not in names for address in addresses):
             return say("{}", [*pods])  # with "and", so that the next pod is not taken for the stale one
-        return joined(", ", pods) or say("nobody")
+        return joined(", ", sorted(pods)) or say("nobody")
 
     def _components(self, host: HostView) -> Iterator[Part]:
         """Yield a box for each program on a host. Three or more controllers in the same state share a box."""
