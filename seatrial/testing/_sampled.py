@@ -1,28 +1,34 @@
-"""The sampled searches that follow the examples of a `Fuzz` test."""
+"""The sampled searches that follow the examples of a `Fuzz` test.
 
+Hypothesis does not store their failures. Their seeds and sizes therefore do not depend on the examples, so
+that the next run of the test finds the same failure.
+"""
+
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from itertools import chain
 from pathlib import Path
 
 from attrs import evolve
 
-from seatrial.checker._finding import Samples
 from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing._escalation import escalate, has_users_code
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
-from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.testing.counterexample import explain_finding, save_trace
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Model, Models
-from seatrial.testing.sizes import InvalidCombination, weight
+from seatrial.testing.sizes import InvalidCombination, Size, weight
 
 ESCALATION_SHARE = 0.4
 """The effort with which a default test spends the fault budgets, as a share of that of a check."""
+
+MAX_SIZES = 4
+"""The budgets are spent at each of up to this many sizes. Of more, the smallest and the largest are used."""
 
 
 def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, is_strict: bool) -> None:
@@ -33,14 +39,10 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, i
         return
     model = models.select(max(coverage.sizes, key=weight))
     if models.sizes.scenario.sampled_groups({}):
-        _sample_sizes(models, model, coverage, effort)
+        sizes = reversed(models.sizes.with_largest_budgets())
+        _sample_sizes(models, next(_valid_models(models, sizes), model), coverage, effort)
     elif has_users_code(model.case) and model.case.scenario.failure_model():
-        model = _largest_model(models, model)
-        goals = [goal.name for goal in model.case.scenario.settled_goals()]
-        never = fuzz.never if model.recovery else goals
-        coverage.samples = escalate(
-            model.case, never, disabled_kinds(fuzz.weights), effort * ESCALATION_SHARE
-        )
+        _spend_budgets(models, model, coverage, effort * ESCALATION_SHARE)
     finding = coverage.samples.finding if coverage.samples else None
     if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
         raise KeyboardInterrupt
@@ -66,16 +68,33 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, i
     coverage.notes.append(Note(finding.note_kind, "\n".join(lines), outputs=Output.WARNING))
 
 
-def _largest_model(models: Models, tried: Model) -> Model:
-    """Return the model for the largest valid size that the strategies can give, or else one that was `tried`.
-
-    The few examples of a cluster may all be too small to spend a budget. This choice is also the same in each
-    test run, which matters because Hypothesis does not store the failures of these searches.
-    """
-    for size in sorted(models.sizes.samples, key=weight, reverse=True):
+def _valid_models(models: Models, sizes: Iterable[Size]) -> Iterator[Model]:
+    """Yield the model of each size whose values do not contradict each other."""
+    for size in sizes:
         with suppress(InvalidCombination):
-            return models.select(size)
-    return tried
+            yield models.select(size)
+
+
+def _spend_budgets(models: Models, tried: Model, coverage: Coverage, effort: float) -> None:
+    """Spend a cluster's fault budgets at several sizes, up to a finding. `tried` is a fallback.
+
+    The largest size is not enough, because a budget may suffice to lose all workers only of a small cluster.
+    """
+    fuzz = models.fuzz
+    goals = [goal.name for goal in tried.case.scenario.settled_goals()]
+    never = fuzz.never if tried.recovery else goals
+    sizes = models.sizes.with_largest_budgets()
+    if len(sizes) <= MAX_SIZES:
+        chosen = list(_valid_models(models, sizes)) or [tried]
+    else:
+        chosen = [next(_valid_models(models, order), tried) for order in (sizes, reversed(sizes))]
+    for model in chosen:
+        samples = escalate(model.case, never, disabled_kinds(fuzz.weights), effort)
+        if samples is None:
+            continue
+        coverage.add_samples(samples)
+        if samples.finding or samples.stop:
+            break
 
 
 def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
@@ -97,9 +116,7 @@ def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: floa
         )
         if samples is None:
             continue
-        earlier = coverage.samples or Samples()
-        calls = most_deviating(earlier.rule_calls, samples.rule_calls)
-        coverage.samples = evolve(samples, searches=(*earlier.searches, *samples.searches), rule_calls=calls)
+        coverage.add_samples(samples)
         coverage.sampled_scenarios.append(case.name)
         if samples.finding or samples.stop:
             break

@@ -213,7 +213,7 @@ def _describe_scope(group: Group) -> Iterator[str]:
         more_runs = _total(samples, "runs")
         recoveries = _total(samples, "recoveries")
         if all(sample.get("added_properties") for sample in samples):
-            yield f"up to each fault budget: {more_runs} more runs"
+            yield f"up to each fault budget: {more_runs:,} more runs"
         else:
             yield f"sampled with the built-in properties: {more_runs} more runs, {recoveries} with a recovery"
     if others := _names(group, "also sampled"):

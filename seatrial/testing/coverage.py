@@ -3,6 +3,8 @@
 from collections import Counter
 from collections.abc import Mapping
 
+from attrs import evolve
+
 from seatrial.checker._finding import Samples, recovery_notes
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
@@ -10,7 +12,7 @@ from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
-from seatrial.checker.monitoring.deviation import RuleCalls
+from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.core._note import CAVEATS, STRICT_CODES, Note, NoteKind, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
@@ -139,6 +141,12 @@ class Coverage:
                     key = "never_owed" if prop.name in waiting else "triggered"
                     self._goals.setdefault(key, set()).add(prop.name)
 
+    def add_samples(self, samples: Samples) -> None:
+        """Add the results of a sampled search to those of the earlier ones, which had no finding."""
+        earlier = self.samples or Samples()
+        calls = most_deviating(earlier.rule_calls, samples.rule_calls)
+        self.samples = evolve(samples, searches=(*earlier.searches, *samples.searches), rule_calls=calls)
+
     def add_failure(self, failure: Failure) -> None:
         """Record the violated property and the steps of a counterexample.
 
@@ -151,8 +159,8 @@ class Coverage:
         """Raise CheckFailed if the test was vacuous.
 
         It was if no run took a step or evaluated one of the user's properties, or if a short search shows
-        that a required witness, property or action cannot occur. If that search finds a violation, `Violated`
-        is raised.
+        that a required witness, property or action cannot occur. If that search finds a violation that the
+        weights allow, `Violated` is raised.
         """
         __tracebackhide__ = True
         models = self._models
@@ -174,7 +182,10 @@ class Coverage:
                 )
             confirmed, violation = confirm_vacuity(case, {*unexercised} - excused, self._optional)
             if violation is not None:
-                raise Violated(violation)
+                kinds = {action.kind for action in violation.actions}
+                if kinds.isdisjoint(disabled_kinds(models.fuzz.weights)):
+                    raise Violated(violation)
+                confirmed = ()  # the search has ended too early to show that anything cannot occur
             case.review(None)
             excused |= {*unexercised} - {*confirmed}
             missing = [name for name in dict.fromkeys([*missing, *confirmed]) if name not in excused]

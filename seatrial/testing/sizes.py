@@ -150,7 +150,7 @@ class Sizes:
 
     def smaller(self, size: Size, tried: Sequence[Size], name: str) -> Iterator[Size]:
         """Yield some sizes that can be drawn, in which the value of `name` is lower; lowest first."""
-        known, current = [dict(other) for other in (*self.samples, *tried)], dict(size)
+        known, current = [dict(other) for other in (*self._samples, *tried)], dict(size)
         lower = [other for other in known if name in other and rank(other[name]) < rank(current[name])]
         if self._are_linked:  # a value may be possible only together with the others that were drawn
             candidates = {
@@ -164,11 +164,24 @@ class Sizes:
             yield ordered[index]
             index += max(1, min(index // 2, (len(ordered) - index) // 2))  # skip through a wide range
 
-    @cached_property
-    def samples(self) -> list[Size]:
-        """Sizes drawn from `strategy` with a fixed seed, since Hypothesis cannot list its values."""
+    def with_largest_budgets(self) -> list[Size]:
+        """Return sizes that can be drawn, smallest first. They are the same in each run of a test.
+
+        Each fault budget has its highest value, unless the drawn values depend on each other.
+        """
         if self.strategy is None:
-            return []
+            return [()]
+        if self._are_linked:
+            return sorted(dict.fromkeys(self._samples), key=weight)
+        faults = {name for p in self.scenario.parameters if p.is_fault for name in (p.name, p.shown_name)}
+        drawn = sorted((pair for size in self._samples for pair in size), key=lambda pair: rank(pair[1]))
+        highest = {name: value for name, value in drawn if name.replace("_", "-") in faults}
+        return sorted({tuple((dict(size) | highest).items()) for size in self._samples}, key=weight)
+
+    @cached_property
+    def _samples(self) -> list[Size]:
+        """Sizes drawn from `strategy` with a fixed seed, since Hypothesis cannot list its values."""
+        assert self.strategy is not None
         samples: list[Size] = []
 
         @seed(0)

@@ -75,12 +75,31 @@ def test_the_budget_of_cuts_is_spent_and_kept(budget, is_found):
     assert is_found == bool(finding_of(a_worker_is_connected, effort=0.2, cuts=budget, deaths=0))
 
 
+def a_kubelet_runs(cluster):
+    return any(worker.runs("kubelet") for worker in cluster.workers)
+
+
+def a_worker_is_ready(cluster):
+    return all(node.is_ready for node in cluster.nodes) or any(
+        node.is_ready for node in cluster.nodes if node.name.startswith("w")
+    )
+
+
+@pytest.mark.parametrize(("claim", "workers"), [(a_kubelet_runs, 5), (a_worker_is_ready, 3)])
+def test_the_same_program_stops_on_every_worker(monkeypatch, claim, workers):
+    monkeypatch.setattr(_escalation, "COMBINATION_STEPS", 0)
+    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
+    assert finding_of(claim, effort=ESCALATION_SHARE, stops=workers, workers=workers, deaths=0, cuts=0)
+
+
 def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypatch):
-    def a_kubelet_runs(cluster):
-        return any(worker.runs("kubelet") for worker in cluster.workers)
+    def one_of_three_runs(cluster):
+        return (
+            cluster["w1"].runs("runtime") or cluster["w2"].runs("kube-proxy") or cluster["w3"].runs("runtime")
+        )
 
     monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
-    assert finding_of(a_kubelet_runs, effort=ESCALATION_SHARE, stops=3, deaths=0, cuts=0)
+    assert finding_of(one_of_three_runs, effort=ESCALATION_SHARE, stops=3, deaths=0, cuts=0)
 
 
 def test_faults_of_several_kinds_are_mixed():

@@ -149,23 +149,25 @@ def test_an_unknown_weight_lists_the_faults(make):
         statistics_of(make(weights={"crash": 0}))
 
 
-def test_a_search_that_ignores_a_weight_says_so(make):
+def test_the_search_for_vacuity_reports_no_run_with_a_weight_of_zero(make):
     chosen = settings(max_examples=1, stateful_step_count=2, database=None)
-    failure = failure_of(
-        make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)]), "few-are"
-    )
-    assert "ignored the weights" in failure.__notes__[-1]
+    test = make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)], recovery_steps=0)
+    assert "die" not in statistics_of(test)["taken"]
 
 
-def test_the_budgets_are_spent_at_the_largest_size_even_if_no_example_has_drawn_it(make):
-    def a_worker_of_nine_is_missing(cluster):
-        return len(cluster.workers) < 9 or down(cluster) < 2
+@pytest.mark.parametrize(("most", "workers"), [(9, 2), (9, 9), (4, 3)])
+def test_the_highest_budgets_are_spent_at_sizes_that_no_example_has_drawn(make, monkeypatch, most, workers):
+    """The only example has two workers, and a budget of 0."""
 
+    def few_are_down(cluster):
+        return len(cluster.workers) != workers or down(cluster) < 3
+
+    monkeypatch.setattr(fuzz_module._Runner, "_run_series", lambda *_: None)
     chosen = settings(max_examples=1, stateful_step_count=2, database=None)
-    members = {"parameters": {"workers": st.integers(1, 9)}, "recovery_steps": 0}
-    test = make(settings=chosen, properties=[a_worker_of_nine_is_missing], **members)
-    failure_of(test, "a-worker-of-nine")
-    assert 9 not in test.fuzzed["sizes"]["workers"]
+    parameters = {"worker_nodes": st.integers(2, most), "host_failures": st.integers(0, 3), "cuts": 0}
+    test = make(settings=chosen, parameters=parameters, properties=[few_are_down], recovery_steps=0)
+    failure = failure_of(test, "few-are-down")
+    assert "Found by a sampled search" in failure.__notes__[1]
 
 
 def test_a_test_that_rules_out_routine_work_has_no_sequences(make):

@@ -6,7 +6,9 @@ may miss it. The runs here are sequences of incidents, as `_incidents` plays the
 1. Every combination of faults of one kind, smallest first, such as each set of up to four dead hosts.
 2. The scenario's series of failovers.
 3. Each kind of incident again and again, until a bound stops it.
-4. Random sequences, as in `Fuzz`, but longer.
+4. As many similar faults as a budget allows, such as the loss of every kubelet. A large budget has too many
+   combinations to try them all.
+5. Random sequences, as in `Fuzz`, but longer.
 
 No incident exceeds a bound of the case. The effort is a number of steps, so that every machine agrees.
 """
@@ -94,6 +96,7 @@ class _Runs:
             self._repeat(kind)
         for actions in faults:
             self._combine(actions, SETTLED_COMBINATION_STEPS, settles=True)
+            self._take_similar(actions)
         end = self._progress() + RANDOM_STEPS * self._effort
         while causes and self._progress() < end:
             self._play_at_random()
@@ -119,6 +122,23 @@ class _Runs:
                         self.count += 1
                         if settles:
                             self._sequences.take(Trial())
+
+    def _take_similar(self, faults: Sequence[Action]) -> None:
+        """Begin a run with each fault, and spend the budget on those that follow it in alphabetical order.
+
+        That order puts similar faults together, such as "kubelet on w1 stops" and "kubelet on w2 stops".
+        """
+        faults = sorted(faults, key=str)
+        end = self._sequences.run.actions_taken + SETTLED_COMBINATION_STEPS * self._effort
+        for start, first in enumerate(faults):
+            self._sequences.begin()
+            if not self._take([first]):
+                continue
+            self.count += 1
+            for fault in faults[start + 1 :]:
+                self._take([fault])
+            if self._sequences.run.actions_taken < end:
+                self._sequences.take(Trial())
 
     def _fail_over(self, series: Iterable[Action]) -> None:
         self._sequences.begin()
