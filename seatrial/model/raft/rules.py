@@ -5,7 +5,7 @@ network or to history variables. The event handlers in `elections` and `replicat
 """
 
 from collections.abc import Collection
-from typing import Self
+from typing import TYPE_CHECKING, Self
 
 from attrs import field, frozen
 
@@ -51,15 +51,16 @@ class Raft(metaclass=RulesMeta):
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``
 
-    @property
-    def server(self) -> ServerView:
-        """The server that asks the rule, as it was when its step began. Only `SeesServer` has this view."""
-        if self.view_ is None:
-            raise NotInViewError(
-                f"{type(self).__name__} cannot see self.server; read it only in a rule, and derive the class "
-                "from seatrial.model.raft.variants.sees_server.SeesServer"
-            )
-        return self.view_
+    if not TYPE_CHECKING:  # a type checker would accept every name
+
+        def __getattr__(self, name: str) -> object:
+            """Explain a missing view. A property would take the name from a mutant's own helper."""
+            if name == "server":
+                raise NotInViewError(
+                    f"{type(self).__name__} cannot see self.server; read it only in a rule, and derive the "
+                    "class from seatrial.model.raft.variants.sees_server.SeesServer"
+                )
+            return object.__getattribute__(self, name)
 
     # Cluster membership
 

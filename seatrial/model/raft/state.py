@@ -29,12 +29,22 @@ class Value(str):
 
 
 class Role(TextEnum):
-    """The three server states of §5.1, plus PreVote's pre-candidate."""
+    """The three server states of §5.1, plus PreVote's pre-candidate.
+
+    A role equals its text, as it does in a `Cluster`. Otherwise ``role == "leader"`` would disable a mutant.
+    """
 
     FOLLOWER = "follower"
     PRE_CANDIDATE = "pre-candidate"
     CANDIDATE = "candidate"
     LEADER = "leader"
+
+    # Deriving from str instead would change how roles are encoded, and with that the trace ids.
+    def __eq__(self, other: object) -> bool:
+        return self is other or self._value_ == other
+
+    def __hash__(self) -> int:
+        return hash(self._value_)
 
 
 @frozen(cache_hash=True)

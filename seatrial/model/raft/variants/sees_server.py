@@ -5,6 +5,7 @@ still blames the rule that deviated. It is opt-in, because the term-by-term sear
 only its arguments.
 """
 
+from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.rules import Raft
 
 
@@ -21,3 +22,10 @@ class SeesServer(Raft):
     """
 
     __slots__ = ()
+
+    @property
+    def server(self) -> ServerView:
+        """The server that asks the rule, as it was when its step began."""
+        if self.view_ is None:
+            raise NotInViewError  # `Raft.__getattr__` explains it
+        return self.view_
