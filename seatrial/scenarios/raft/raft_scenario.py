@@ -17,9 +17,11 @@ from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
 from seatrial.model.raft.features import VARIANTS, Feature
-from seatrial.model.raft.quorum import tolerated
+from seatrial.model.raft.group import RaftBounds, servers_of
+from seatrial.model.raft.quorum import VoteResult, majority, tolerated
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
+from seatrial.model.raft.timing import subsets
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.model.raft.variants.sees_server import SeesServer
@@ -54,8 +56,6 @@ STRICTER_THAN_SAFETY = say(
     Identifier("seatrial check"),
     Identifier("--property election-safety --property leader-completeness --property state-machine-safety"),
 )
-
-_COMMIT_QUORUM_RULES = frozenset({"commit_quorum", "is_replicated"})
 
 NO_STEERING = say("the rules read self.server, so any runs listed as steered were only random")
 
@@ -121,7 +121,7 @@ class RaftScenario(Scenario):
             for text in size_lesson(_members(context.parameters)):
                 yield Note(NoteKind.CONCLUSION, text)
         if context.mutant and is_reference(context.mutant):
-            yield from _mutant_notes(find_protocol(context.mutant), is_survivor=context.is_survivor)
+            yield from _mutant_notes(find_protocol(context.mutant), context)
         if context.is_survivor and context.mutant:
             for text in self._omitted_features(context.mutant):
                 yield Note(NoteKind.SURVIVOR, text)
@@ -228,13 +228,27 @@ def _members(values: Mapping[str, Any]) -> int:
     return int(values.get("members", values.get("servers", 3)))
 
 
-def _mutant_notes(protocol: type, *, is_survivor: bool) -> Iterator[Note]:
-    if _COMMIT_QUORUM_RULES.intersection(own_rules(protocol)):
+def _mutant_notes(protocol: type, context: ReportContext) -> Iterator[Note]:
+    if _has_flexible_quorums(protocol, _members(context.parameters)):
         yield Note(NoteKind.REMARK, STRICTER_THAN_SAFETY)
     if issubclass(protocol, SeesServer):  # the report of a check has the doubt of that search instead
         yield Note(NoteKind.METHOD, NO_STEERING, outputs=Output.SUMMARY)
-        if is_survivor:
+        if context.is_survivor:
             yield Note(NoteKind.SURVIVOR, WEAKER_SEARCHES)
+
+
+def _has_flexible_quorums(protocol: type, voters: int) -> bool:
+    """Return whether a mutant commits without a majority, but never on servers that an election can omit."""
+    if not {"commit_quorum", "is_replicated"}.intersection(own_rules(protocol)):
+        return False
+    servers = servers_of(RaftBounds(servers=voters))
+    try:
+        rules = protocol(servers)
+        quorums = [frozenset(group) for group in subsets(servers) if rules.is_replicated(frozenset(group))]
+        results = [rules.vote_result(frozenset(servers) - quorum, frozenset()) for quorum in quorums]
+    except Exception:  # noqa: BLE001  # the user's rules may fail outside a step, which must not cost the report
+        return False
+    return VoteResult.WON not in results and any(len(quorum) < majority(voters) for quorum in quorums)
 
 
 def _feature_hint(protocol: type) -> str:
