@@ -34,6 +34,18 @@ class CountsOldEntriesOnceWarm(SeesServer):
         return entry.term == current_term or self.server.commit_index > 0
 
 
+class CountsOldEntriesAfterSnapshot(Snapshots, SeesServer):
+    def is_committed_by_counting(self, entry, current_term):
+        return entry.term == current_term or self.server.snapshot_index > 0
+
+
+class HeartbeatCommitsTailOnceWarm(SeesServer):
+    def follower_commit_index(self, commit_index, leader_commit, last_new_index):
+        if commit_index > 0 and not self.server.message.entries:
+            last_new_index = len(self.server.log)
+        return super().follower_commit_index(commit_index, leader_commit, last_new_index)
+
+
 def sampler_of(scenario, mutant, servers):
     given = {"servers": servers}
     _, sampler = next(sampled_checks(make_case(scenario, given, mutant), given))
@@ -44,6 +56,8 @@ def sampler_of(scenario, mutant, servers):
     ("scenario", "mutant", "servers", "name"),
     [
         ("raft", CountsOldEntriesOnceWarm, 3, "leader-completeness"),
+        ("raft+snapshots", CountsOldEntriesAfterSnapshot, 3, "leader-completeness"),
+        ("raft-heartbeats", HeartbeatCommitsTailOnceWarm, 3, "state-machine-safety"),
         ("raft+read-index", ReadsShareARound, 4, "linearizable"),
         ("raft+snapshots", OldSnapshotUnanswered, 3, "followers-catch-up"),
         ("raft+transfer+single-change+learners", TransfersToLearners, 3, "a-transfer-completes"),
@@ -52,8 +66,7 @@ def sampler_of(scenario, mutant, servers):
 def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, name):
     sampler = sampler_of(scenario, mutant, servers)
     failures = (sampler.sample(seed, recovers=name != "linearizable", is_further=True) for seed in range(600))
-    failure = next(filter(None, failures))
-    assert name == failure.property
+    failure = next(failure for failure in failures if failure and failure.property == name)
     assert name == sampler.repeat(failure.story, failure.seed).property
 
 

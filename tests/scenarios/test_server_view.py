@@ -16,7 +16,7 @@ from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.sees_server import SeesServer
-from seatrial.scenarios.raft._mutant_features import feature_scenarios
+from seatrial.registry.catalogue import find_scenario
 
 
 class AcceptsStaleLeaderOnceCommitted(SeesServer):
@@ -128,6 +128,52 @@ def test_a_mistake_with_the_view_is_no_violation(mutant, remedy):
         check("raft", mutant=mutant)
 
 
+class HasServerMethod(Raft):
+    def server(self):
+        return "n2"
+
+    def may_campaign(self, server, role):
+        return server != self.server()
+
+
+@frozen
+class HasServerField(Raft):
+    server: str = "n2"
+
+    def may_campaign(self, server, role):
+        return server != self.server
+
+
+class SetsServer(Raft):
+    def __init__(self, *args, **kwargs):
+        super().__init__(*args, **kwargs)
+        object.__setattr__(self, "server", "n2")
+
+    def may_campaign(self, server, role):
+        return server != self.server
+
+
+@pytest.mark.parametrize("mutant", [HasServerMethod, HasServerField, SetsServer])
+def test_a_mutant_without_the_view_may_have_its_own_server(mutant):
+    """Release 0.8 left that name free."""
+    cluster = Cluster("raft", mutant=mutant)
+    cluster.elect("n1")
+    with pytest.raises(NotPossible):
+        cluster.time_out("n2")
+
+
+@pytest.mark.parametrize(
+    "is_candidate", [lambda role: role == "candidate", lambda role: role in {"candidate", "pre-candidate"}]
+)
+def test_a_role_equals_its_text(is_candidate):
+    class CandidateVotesAgain(SeesServer):
+        def vote_is_free(self, voted_for, candidate):
+            return is_candidate(self.server.role) or super().vote_is_free(voted_for, candidate)
+
+    with pytest.raises(CheckFailed, match="one-vote-per-term"):
+        check("raft", mutant=CandidateVotesAgain)
+
+
 def test_a_timeout_is_not_described_from_a_blank_server():
     class SkipsLaterPreVotes(PreVote, SeesServer):
         def campaign_role(self):
@@ -138,14 +184,17 @@ def test_a_timeout_is_not_described_from_a_blank_server():
     assert "n1 times out" == timeouts.static[0].description
 
 
-def test_a_bug_that_needs_a_heartbeat_to_a_lagging_follower_is_found():
-    class HeartbeatCommitsTail(SeesServer):
+@pytest.mark.parametrize("bases", [(SeesServer,), (PreVote, SeesServer)])
+def test_a_bug_that_needs_a_heartbeat_to_a_lagging_follower_is_found(bases):
+    class HeartbeatCommitsTail(*bases):
         def follower_commit_index(self, commit_index, leader_commit, last_new_index):
             if not self.server.message.entries:
                 last_new_index = len(self.server.log)
             return super().follower_commit_index(commit_index, leader_commit, last_new_index)
 
-    assert ["raft-heartbeats"] == feature_scenarios(HeartbeatCommitsTail)
+    assert "raft-heartbeats" in [
+        other.name for other in find_scenario("raft").scenarios_for(HeartbeatCommitsTail)
+    ]
     with pytest.raises(CheckFailed, match="VIOLATED"):
         check("raft-heartbeats", mutant=HeartbeatCommitsTail)
 
@@ -280,6 +329,25 @@ def test_the_report_says_how_to_check_flexible_quorums(capsys):
     options = remedy[1].split()
     assert 0 == checked(TwoOfFourCommit, *options).code
     assert "VIOLATED: leader-completeness" in checked(OneOfFourCommits, *options).out
+
+
+class AllCommit(Raft):
+    def commit_quorum(self):
+        return len(self.servers)
+
+
+@pytest.mark.parametrize(
+    ("mutant", "servers", "is_shown"),
+    [
+        (TwoOfFourCommit, 4, True),
+        (TwoOfFourCommit, 3, False),
+        (OneOfFourCommits, 4, False),
+        (AllCommit, 4, False),
+    ],
+)
+def test_only_flexible_quorums_get_the_note(mutant, servers, is_shown):
+    case = make_case("raft", {"servers": servers}, mutant)
+    assert is_shown == any("stricter than safety" in note.text for note in case.all_notes())
 
 
 @pytest.mark.parametrize("servers", [2, 4])

@@ -27,7 +27,16 @@ PRESETS: dict[type, str] = {
 _LEARNERS = frozenset({Feature.SINGLE_CHANGE, Feature.LEARNERS})
 _LEASES = frozenset({Feature.PRE_VOTE, Feature.CHECK_QUORUM})
 
-_APPEND_RULES = frozenset({"match_term", "log_after_append", "follower_commit_index", "index_to_acknowledge"})
+_APPEND_RULES = frozenset(
+    {
+        "skips_consistency_check",
+        "match_term",
+        "log_after_rejection",
+        "log_after_append",
+        "follower_commit_index",
+        "index_to_acknowledge",
+    }
+)
 """With a view, these can single out a heartbeat to a lagging peer, which plain Raft never sends."""
 
 PARTNERS = (
@@ -60,6 +69,8 @@ def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]
         return []
     if is_reference(name):
         selected = feature_scenarios(protocol)
+        if issubclass(protocol, SeesServer) and _APPEND_RULES.intersection(own_rules(protocol)):
+            selected.insert(0, "raft-heartbeats")
     else:
         selected = [next(other.name for other in scenarios() if other.find_mutation_test(name))]
     candidates = map(find_scenario, dict.fromkeys([scenario.name, "raft", *selected]))
@@ -117,8 +128,6 @@ def feature_scenarios(protocol: type) -> list[str]:
     the rule, so it would replace the partner's behaviour and be blamed for the result.
     """
     own = declared_features(protocol)
-    if not own and issubclass(protocol, SeesServer) and _APPEND_RULES.intersection(own_rules(protocol)):
-        return ["raft-heartbeats"]
     presets = {name: declared_features(cls) for cls, name in PRESETS.items() if issubclass(protocol, cls)}
     if own in presets.values():
         return list(presets)

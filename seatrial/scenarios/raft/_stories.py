@@ -76,7 +76,7 @@ class Story:
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
         if has_features and self._random.random() < 0.35:
             self._maintain(operations)
-        elif self._is_further and not has_features and self._random.random() < 0.5:
+        elif self._is_further and self._random.random() < (0.2 if has_features else 0.5):
             self._duel()
         else:
             self._alternate(operations)
@@ -127,7 +127,7 @@ class Story:
     def _duel(self) -> None:
         """Let two rivals lead in turn. Each either keeps a new entry to itself, or replicates its old ones.
 
-        Without features, nearly every operation of `_alternate` is a write, so it rarely does the latter.
+        Figure 8 needs both. `_alternate` rarely does the latter, since most of its operations add an entry.
         """
         random = self._random
         rivals = random.sample(self._names, min(2, len(self._names)))
@@ -143,6 +143,10 @@ class Story:
             else:
                 self._work(actor, max(ROUNDS))
             self._try_stale_servers()
+        # The loser now hears of a commit while its log still conflicts.
+        self._commit(actor, self._reachable)
+        self._reachable = set(self._names)
+        self._work(actor, max(ROUNDS))
 
     def _maintain(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
         """Operate a group that keeps its quorum, while one server after another falls behind."""
@@ -500,6 +504,8 @@ class Story:
 
         A heartbeat rarely changes anything, so most are left out.
         """
+        if self._is_further and "heartbeat" in self._kinds and self._random.random() < 0.3:
+            self._take(leader.id, events.SendHeartbeat(peer))
         for event in (SendTimeoutNow, service.Confirm, SendSnapshot):
             self._take(leader.id, event(peer))
         progress = leader.progress_of(peer)
