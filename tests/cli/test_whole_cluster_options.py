@@ -66,7 +66,8 @@ def test_the_verdict_counts_the_actions_that_never_occurred(capsys):
     )
     verdict, rest = " ".join(result.out.split()).split(" kinds of step.")
     assert "host-died" in verdict
-    assert ("restart-container" in verdict, "restart-container" in rest) == (False, True)
+    assert "restart-container" not in verdict + rest
+    assert "a kubelet restarts a container" in rest
 
 
 def test_the_picture_of_a_review_has_the_placement_of_its_outage(capsys):

@@ -16,7 +16,7 @@ from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import subject_of, suggest_never
 from seatrial.render.text.survivor import describe_exposure, describe_survivor
-from seatrial.support.text import Identifier, listed, say
+from seatrial.support.text import Identifier, joined, listed, say
 
 
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
@@ -85,7 +85,8 @@ def _caveats(report: SimulationReport) -> Iterator[Note]:
     if off := faults_never_taken(report.case, report.plan.weights):
         yield Note(NoteKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
     if untaken := _untaken_cluster_actions(report):
-        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", names_of(untaken)))
+        descriptions = joined(", ", untaken.values())
+        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", descriptions))
     if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses
         yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(missed)))
     recoveries = [Note(NoteKind.RECOVERY, line) for line in _recoveries(report)]
@@ -189,11 +190,12 @@ def _briefly_unexercised(report: SimulationReport) -> str:
     return listed(items)
 
 
-def _untaken_cluster_actions(report: SimulationReport) -> list[str]:
-    """Return the actions that a whole cluster never took. Names such as ``end`` would puzzle in a verdict."""
+def _untaken_cluster_actions(report: SimulationReport) -> dict[str, str]:
+    """Describe, by name, each action that a whole cluster never took. A name such as ``end`` says little."""
     if report.case.scenario.failure_model() is None:
-        return []
-    return [kind.name for kind in report.case.system.kinds if kind.name in report.unexercised]
+        return {}
+    kinds = report.case.system.kinds
+    return {kind.name: kind.description for kind in kinds if kind.name in report.unexercised}
 
 
 def _describe_shrinking(report: SimulationReport) -> str:
