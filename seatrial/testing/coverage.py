@@ -159,8 +159,8 @@ class Coverage:
         """Raise CheckFailed if the test was vacuous.
 
         It was if no run took a step or evaluated one of the user's properties, or if a short search shows
-        that a required witness, property or action cannot occur. If that search finds a violation that the
-        weights allow, `Violated` is raised.
+        that a required witness, property or action cannot occur. If that search finds a violation, `Violated`
+        is raised.
         """
         __tracebackhide__ = True
         models = self._models
@@ -182,10 +182,7 @@ class Coverage:
                 )
             confirmed, violation = confirm_vacuity(case, {*unexercised} - excused, self._optional)
             if violation is not None:
-                kinds = {action.kind for action in violation.actions}
-                if kinds.isdisjoint(disabled_kinds(models.fuzz.weights)):
-                    raise Violated(violation)
-                confirmed = ()  # the search has ended too early to show that anything cannot occur
+                raise Violated(violation)
             case.review(None)
             excused |= {*unexercised} - {*confirmed}
             missing = [name for name in dict.fromkeys([*missing, *confirmed]) if name not in excused]

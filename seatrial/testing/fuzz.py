@@ -45,6 +45,7 @@ from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing._incident_machine import IncidentMachine, NoSequences
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
     DrawingMachine,
@@ -314,8 +315,7 @@ class _Runner:
             self._run_all_series(wide)
             self._search_rare_states(models, self._coverage.first)
             self._search_rare_states(wide, self._coverage.wide)
-            with self._explaining(models):
-                self._coverage.assert_not_vacuous()
+            self._check_vacuity()
             if self._generates(self._settings):
                 run_sampled_searches(models, self._coverage, self._effort(), is_strict=is_strict)
             samples = self._coverage.samples or Samples()
@@ -332,6 +332,19 @@ class _Runner:
             clear_state_caches()
         self._coverage.assert_reached()
         self._coverage.conclude(is_strict=is_strict)
+
+    def _check_vacuity(self) -> None:
+        """Fail if the test was vacuous, or if the search that decides it finds a violation."""
+        __tracebackhide__ = True
+        try:
+            with self._explaining(self._models):
+                self._coverage.assert_not_vacuous()
+        except Violated as failure:
+            if disabled_kinds(self._models.fuzz.weights):
+                failure.add_note(
+                    "A search found this, and ignored the weights. To remove a fault, set its bound to 0."
+                )
+            raise
 
     def _effort(self) -> float:
         """Return this test's time budget or number of examples, as a multiple of the default."""

@@ -149,10 +149,11 @@ def test_an_unknown_weight_lists_the_faults(make):
         statistics_of(make(weights={"crash": 0}))
 
 
-def test_the_search_for_vacuity_reports_no_run_with_a_weight_of_zero(make):
+def test_a_search_that_ignores_a_weight_says_so(make):
+    """Release 0.8 failed this test too, so the violation must not be dropped."""
     chosen = settings(max_examples=1, stateful_step_count=2, database=None)
-    test = make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)], recovery_steps=0)
-    assert "die" not in statistics_of(test)["taken"]
+    test = make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)])
+    assert "ignored the weights" in failure_of(test, "few-are").__notes__[-1]
 
 
 @pytest.mark.parametrize(("most", "workers"), [(9, 2), (9, 9), (4, 3)])
