@@ -47,7 +47,9 @@ def has_users_code(case: Case) -> bool:
 def escalate(
     case: Case, never: Collection[str], disabled: Collection[str] = (), effort: float = 1.0
 ) -> Samples | None:
-    """Make the runs, and return their counts with the first failure, which is shrunk.
+    """Test a user's property or mutant with runs that use up the fault budgets.
+
+    Return the numbers of runs and steps, and the first failure after shrinking.
 
     Args:
         case: The model. The result is None unless it has code of the user's, and can settle.
@@ -102,7 +104,7 @@ class _Runs:
             self._play_at_random()
 
     def _progress(self) -> int:
-        """Return the steps so far. A run counts as one too, so that even impossible ones use up a share."""
+        """Return the number of actions plus the number of runs, so that an empty run also uses up effort."""
         return self._sequences.run.actions_taken + self.count
 
     def _combine(self, faults: Sequence[Action], steps: int, *, settles: bool) -> None:

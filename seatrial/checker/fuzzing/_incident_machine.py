@@ -84,7 +84,7 @@ class IncidentMachine(RuleBasedStateMachine):
                 self.sequences.begin()
 
     def _end(self) -> None:
-        """Finish the current sequence unless it has failed, and report it."""
+        """Finish the current sequence unless it has failed, and pass its result to `on_run_end`."""
         sequence = self.sequence
         if sequence is None:  # the example had no valid size, or has failed between two sequences
             return

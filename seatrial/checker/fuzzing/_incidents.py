@@ -64,12 +64,12 @@ def settling_procedure(case: Case) -> SettlingProcedure | None:
 
 
 class Sequences:
-    """Plays one sequence after another.
+    """Plays sequences of incidents (faults, repairs and requests) and pauses, one at a time.
 
     Args:
-        check: Supplies the model, the goals and the run. Its procedure must be a `SettlingProcedure`. It
-            must not check a recovery between two sequences, because they keep their first steps in its run.
-        disabled: The action kinds that are no incidents.
+        check: Supplies the model, the goals and the run. Its procedure must be a `SettlingProcedure`. Do
+            not check a recovery with it between two sequences, because they reuse the first steps of its run.
+        disabled: The action kinds that must not be used as incidents.
 
     Attributes:
         steps: The current sequence.
@@ -99,7 +99,10 @@ class Sequences:
         self.run.clear()
 
     def begin(self) -> None:
-        """Begin a new sequence where the system has first settled. Like `take`, this raises SequenceError."""
+        """Begin a new sequence in the state that the initial state settles to.
+
+        Raises SequenceError if settling violates a property or leaves a goal unmet.
+        """
         if self._start is None or self.run.is_full:
             self.begin_unsettled()
             self.take(SETTLE)
@@ -115,7 +118,10 @@ class Sequences:
         self._start = None
 
     def take(self, step: Step) -> None:
-        """Add a step to the sequence. Raises SequenceError if it fails."""
+        """Perform a step and add it to the sequence. Raises SequenceError if it fails.
+
+        A pause directly after `SETTLE` is skipped.
+        """
         if isinstance(step, Pause) and self.steps[-1:] == [SETTLE]:
             return
         if self._failure_of(step):

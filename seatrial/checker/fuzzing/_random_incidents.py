@@ -92,7 +92,10 @@ class RandomSequence:
         return self._possible(self._causes) or self._possible(self._repairs) or [SETTLE]
 
     def take(self, step: Step) -> None:
-        """Take one of the steps from `offer`, and let some time pass, or none."""
+        """Take a step from `offer`, and perhaps pause.
+
+        Occasionally, up to `MAX_SPREE` more incidents of the same kind follow.
+        """
         self._take_and_pause(step)
         if isinstance(step, Action) and self._random.random() < SPREE_RATE:
             kinds = [kind for kind in self._sequences.kinds if kind.name == step.kind]

@@ -2,7 +2,7 @@
 
 With many kinds of action, a random choice rarely finishes what an earlier one has begun. These turns are like
 a hand-written test instead: partition the network, perform an operation, and let the system settle. The rates
-were tuned on the first group of ``benchmarks/raft/reported_bugs.py``.
+were tuned on the first group of the benchmark ``reported_bugs.py``.
 """
 
 from collections.abc import Collection, Hashable, Iterable, Sequence

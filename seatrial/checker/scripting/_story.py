@@ -21,13 +21,14 @@ NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces
 
 
 def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_importable: bool) -> str:
-    """Return a sentence and the lines of a failure's story.
+    """Return a note with `Cluster` calls that reproduce a failure, or one that says the trace is needed.
 
     Args:
         case: The user's model. It must have a `settling_procedure`.
         failed: The name of the property or goal.
         runs: Runs that fail it, from the case's initial state. The first is the one in the trace.
-        is_importable: Whether a property of the user's also fails when it is imported by its name.
+        is_importable: Whether the user's property still fails when it is imported by name, without the
+            test's fixtures. If so, the story refers to it by its import path.
 
     Raises:
         Violated: The initial state fails already, so there is no story.
