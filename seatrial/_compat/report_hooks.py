@@ -12,7 +12,7 @@ from seatrial.support.text import Identifier, Text
 
 
 class ReportHooks:
-    """The base class of `Scenario` that has those hooks, and turns their lines into notes."""
+    """The base class of `Scenario` with the report hooks of release 0.8, whose lines become notes."""
 
     __slots__ = ()
 

@@ -16,7 +16,10 @@ OUTPUT_OPTIONS = ("-o", "--output")
 
 
 def review_document(report: Report, answer: Answer, form: str | None, language: str | None) -> str | None:
-    """Return the report as Markdown or HTML, or None if it has no such document."""
+    """Return the report as a document for a design review, in the `form` "markdown" or "html".
+
+    Return None for any other form, or unless `_is_about_design` accepts the report.
+    """
     if form not in {"markdown", "html"} or not _is_about_design(report):
         return None
     from seatrial.render._review import review_markdown, review_of  # noqa: PLC0415  # slow to import
@@ -31,7 +34,11 @@ def review_document(report: Report, answer: Answer, form: str | None, language: 
 
 
 def _is_about_design(report: Report) -> bool:
-    """Return whether a report is about the design of a whole cluster, and not about a bug in its rules."""
+    """Return whether a report suits a design review.
+
+    It must be about the current model of a whole cluster. If it has a trace, that must come from a search of
+    failures without a mutant.
+    """
     case = report.case
     if case.scenario.failure_model() is None or case.is_outdated:
         return False

@@ -145,10 +145,14 @@ def select(notes: Iterable[Note], output: Output, kinds: Iterable[NoteKind] = No
 
 
 def texts_of(notes: Iterable[Note]) -> list[str]:
-    """Return the text of each note, followed by its remedy if it has one."""
+    """Return a flat list with the text of each note and then, as a separate item, its remedy if any."""
     return [text for note in notes for text in (note.text, note.remedy) if text]
 
 
 def with_line(note: Note, line: str) -> list[Note]:
-    """Return a note for the rows of a report, and another for the labelled `line` that says the same."""
+    """Return two copies of a note, so that piped output can word it differently.
+
+    The first appears in a terminal and in JSON. The second has the text `line`, such as "not checked: ...",
+    and appears only in `Output.LINE`.
+    """
     return [evolve(note, outputs=Output.TERMINAL | Output.JSON), evolve(note, text=line, outputs=Output.LINE)]

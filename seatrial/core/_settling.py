@@ -15,7 +15,7 @@ class SettlingProcedure(Procedure):
     """A recovery `Procedure` that also supports random sequences of incidents: faults, repairs and requests.
 
     Attributes:
-        races: The names of scripts with badly timed requests.
+        races: The names of scripts that each force one unlucky timing, such as late heartbeats.
         disturb: Runs one of the `races`, or some `fault_scripts`, from the current state. It returns the
             first unmet goal as a `Stall`, or None.
         weights: For some kinds of incident, a factor for how likely they are.

@@ -36,7 +36,7 @@ class Section:
 
 @frozen(kw_only=True)
 class Review:
-    """The content of the document, in the order of its parts.
+    """The content of a whole cluster's design review, which Markdown and HTML both show.
 
     Attributes:
         headline: The verdict line.
@@ -62,7 +62,7 @@ class Review:
 
 
 def review_of(report: Report, answer: Answer, command: str, version: str) -> Review:
-    """Arrange the notes of a report for the document."""
+    """Build the content of a design review from a report and its answer."""
     layout = report.survival.layout if report.survival else ()
     sentences = texts_of(select(answer.notes, Output.JSON, FINDINGS | REMARKS))
     caveats = [note for note in select(answer.notes, Output.JSON, LABELS) if note.text not in sentences]
@@ -107,7 +107,7 @@ def _story(trace: Trace) -> Section:
 
 
 def review_markdown(review: Review, language: str) -> str:
-    """Return the document as Markdown, with a table as GitHub and GitLab read it."""
+    """Return a design review as Markdown, with a table as GitHub and GitLab read it."""
     return printable("\n\n".join(_blocks(review, language)))
 
 

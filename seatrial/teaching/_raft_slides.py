@@ -59,9 +59,10 @@ class RaftSlides:
         return encode_run(self._timeline)
 
     def draw(self, screen: Screen, step: int, player: str | None) -> Drawing | None:
-        """Return the drawing of a screen, or None if it is not about Raft. `player` is the live page's URL.
+        """Draw a screen as a quorum table, an exercise, or the Raft servers after `step` steps of the trace.
 
-        Raises WrongUsage for an unknown focus or exercise.
+        Return None if the screen needs the servers, but the animation cannot play the trace up to that step.
+        `player` is the live page's URL. Raises WrongUsage for an unknown focus or exercise.
         """
         if screen.members:
             rows = [(size, majority(size), tolerated(size)) for size in screen.members]

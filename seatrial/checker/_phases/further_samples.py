@@ -31,7 +31,11 @@ ROUNDS = (0.25, 1)
 
 
 def sample(question: Question, known: Known) -> Known:
-    """Continue the sampled searches of the user's scenario and of the related ones."""
+    """Make more sampled runs of a user's mutant that has survived so far, and add them to the report.
+
+    The runs cover the user's scenario and the related scenarios, which have the features that the mutant
+    changes. They end early at a limit, or at a finding that decides the verdict.
+    """
     report = known.report
     applies = question.extent.deepens and is_reference(report.case.mutant) and is_open(report)
     if not applies or known.samples is None or report.cut_short_by:
@@ -65,9 +69,10 @@ def sample(question: Question, known: Known) -> Known:
 
 
 def _rounds(question: Question) -> Iterator[tuple[float, Limits]]:
-    """Yield, for each round of random runs, the share of their budget used by its end, and its limits.
+    """Yield, for each round of sampled runs, the share of their budget used by its end, and its limits.
 
-    If the check fills a time limit, further rounds double the share until half of that limit has passed.
+    If `Question.fills_time_limit` is true, extra rounds follow until half of the time limit is left. Each of
+    them doubles the share.
     """
     memory = question.later_limits.memory
     for share in ROUNDS:
@@ -82,7 +87,7 @@ def _rounds(question: Question) -> Iterator[tuple[float, Limits]]:
 
 
 def _with_new_count(report: Report, case: Case, before: Samples, after: Samples) -> Report:
-    """Update the note that counts the runs of a related scenario."""
+    """Update the run count in the report's survival note for `case`, and the report's `rule_calls`."""
     old = case.survival_note(before.runs)
     notes = tuple(case.survival_note(after.runs) if note == old else note for note in report.case.notes)
     calls = most_deviating(report.rule_calls, after.rule_calls)
@@ -90,7 +95,10 @@ def _with_new_count(report: Report, case: Case, before: Samples, after: Samples)
 
 
 def _with_result(question: Question, known: Known, report: Report, samples: Samples) -> Known:
-    """Replace the samples of a report. An earlier finding already has its note."""
+    """Return `known` with `report` as its report, and with `samples` in place of the earlier samples.
+
+    A new finding adds a note or becomes the verdict. One that `report` already has gets no second note.
+    """
     earlier = finding_of(report)
     is_known = earlier is not None and samples.finding is earlier
     new = evolve(samples, finding=None) if is_known else samples

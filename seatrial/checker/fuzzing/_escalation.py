@@ -6,8 +6,8 @@ may miss it. The runs here are sequences of incidents, as `_incidents` plays the
 1. Every combination of faults of one kind, smallest first, such as each set of up to four dead hosts.
 2. The scenario's series of failovers.
 3. Each kind of incident again and again, until a bound stops it.
-4. As many similar faults as a budget allows, such as the loss of every kubelet. A large budget has too many
-   combinations to try them all.
+4. As many similar faults as a budget allows, such as stopping one program on every host. A large budget has
+   too many combinations to try them all.
 5. Random sequences, as in `Fuzz`, but longer.
 
 No incident exceeds a bound of the case. The effort is a number of steps, so that every machine agrees.
@@ -78,7 +78,7 @@ def escalate(
 
 
 class _Runs:
-    """Makes the runs, and counts them in `count`. A failure raises SequenceError."""
+    """Plays the runs of `escalate`, and counts them in `count`. A failure raises SequenceError."""
 
     def __init__(self, sequences: Sequences, effort: float) -> None:
         self.count = 0
@@ -108,7 +108,10 @@ class _Runs:
         return self._sequences.run.actions_taken + self.count
 
     def _combine(self, faults: Sequence[Action], steps: int, *, settles: bool) -> None:
-        """Try each combination of `faults` that the bounds allow, smallest first, for a number of steps."""
+        """Try each combination of `faults` that the bounds allow, smallest first, for a number of steps.
+
+        With `settles`, a `Trial` follows each combination.
+        """
         end = self._sequences.run.actions_taken + steps * self._effort
         combinations: list[tuple[int, ...]] = [()]
         for combination in combinations:  # the list grows
@@ -128,7 +131,7 @@ class _Runs:
     def _take_similar(self, faults: Sequence[Action]) -> None:
         """Begin a run with each fault, and spend the budget on those that follow it in alphabetical order.
 
-        That order puts similar faults together, such as "kubelet on w1 stops" and "kubelet on w2 stops".
+        That order puts similar faults together, such as those that stop one program on different hosts.
         """
         faults = sorted(faults, key=str)
         end = self._sequences.run.actions_taken + SETTLED_COMBINATION_STEPS * self._effort

@@ -22,7 +22,10 @@ from seatrial.checker.start import follow
 
 
 class NoSequences(BaseException):
-    """Ends the series for a model that has none. Hypothesis would take an `Exception` for a failure."""
+    """Stops an `IncidentMachine` that cannot play sequences, for example because its model cannot settle.
+
+    It is not an `Exception`, because Hypothesis would report that as a failure of the test.
+    """
 
 
 class IncidentMachine(RuleBasedStateMachine):
@@ -106,7 +109,7 @@ class IncidentMachine(RuleBasedStateMachine):
 
     @contextmanager
     def _shrinking(self) -> Iterator[None]:
-        """Turn the failure of a sequence into that of a test, after shrinking it."""
+        """Catch a SequenceError in a block, shrink the sequence, and raise the error that fails the test."""
         try:
             yield
         except SequenceError:

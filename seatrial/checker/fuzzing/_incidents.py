@@ -37,12 +37,16 @@ class Pause:
 
 @frozen
 class Trial:
-    """The system settles, and must answer the requests that it owes. Those are undone afterwards."""
+    """A step in which the system settles, and must then serve test requests, such as a write.
+
+    A request is tried only if goals are checked, and if a correct system would serve it with the current
+    faults. It is undone afterwards.
+    """
 
 
 @frozen
 class Script:
-    """One of the scenario's races runs, or some of its fault scripts."""
+    """A step that runs scripted actions: one of `SettlingProcedure.races`, or some of its `fault_scripts`."""
 
     names: tuple[str, ...]
     seed: int
@@ -67,8 +71,9 @@ class Sequences:
     """Plays sequences of incidents (faults, repairs and requests) and pauses, one at a time.
 
     Args:
-        check: Supplies the model, the goals and the run. Its procedure must be a `SettlingProcedure`. Do
-            not check a recovery with it between two sequences, because they reuse the first steps of its run.
+        check: Supplies the model and the goals. Its procedure must be a `SettlingProcedure`. The actions are
+            taken on `check.run`. Nothing else may use that between two sequences, because `begin` rewinds it
+            to the settled state instead of settling again.
         disabled: The action kinds that must not be used as incidents.
 
     Attributes:
@@ -140,11 +145,11 @@ class Sequences:
         self.run.rewind(length)
 
     def actions(self) -> tuple[Action, ...]:
-        """Return the actions of the current sequence, after those that `begin` has reused."""
+        """Return the actions of the current sequence, without those by which `begin` settled the system."""
         return tuple(self.run.actions[self._start :])
 
     def _failure_of(self, step: Step) -> Finding | None:
-        """Add a step to the sequence, and return its failure, if any."""
+        """Perform a step and add it to the sequence. Return its violation or unmet goal, if any."""
         self.steps.append(step)
         try:
             stall = self._perform(step)

@@ -53,10 +53,10 @@ OFFERED = 2
 class RandomSequence:
     """Extends the current sequence of `sequences`: call `offer` and `take` in turn, and then `finish`.
 
-    The scenario's races and fault scripts run only if goals are checked, since they can exceed the bounds.
+    A `Script` is offered only if goals are checked, since it can exceed the bounds.
 
     Args:
-        sequences: The player.
+        sequences: Performs the chosen steps.
         random: The source of all choices but the caller's.
         weights: By action kind, a factor for how likely it is.
     """
@@ -76,7 +76,10 @@ class RandomSequence:
         self._has_opening = self._has_scripts and random.random() < OPENING_RATE
 
     def offer(self) -> Sequence[Step]:
-        """Return the incidents that could come next. If the budgets are spent, that is only a pause."""
+        """Return candidates for the next step: incidents, one `Script`, or `SETTLE` if nothing is possible.
+
+        This may first extend the sequence by a user's write, so that the next fault strikes during the write.
+        """
         random = self._random
         procedure = self._sequences.procedure
         is_opening = self._has_opening and self._sequences.steps == [SETTLE]

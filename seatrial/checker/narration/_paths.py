@@ -40,9 +40,10 @@ def changes_by_path(before: State, after: State) -> tuple[FieldChange, ...]:
 
 
 def with_changed_parts(message: str, first: State, before: State, after: State) -> str:
-    """Return a property's default message, with only the changed parts of a process's long values.
+    """Shorten a violation's message, by replacing each long field of a process with its changed parts.
 
-    For a property of states, these are the parts that have changed since the `first` state of the run.
+    Only the generated phrases ``p.log is ...`` and ``p.log was ... and is ...`` are replaced. The former
+    compares `after` with the process's `first` state in the run, and the latter compares it with `before`.
     """
     process = after.place_
     for name, _ in after.shown_():

@@ -16,7 +16,7 @@ from seatrial.render.text.survival import table_headings
 
 
 def review_html(review: _review.Review, report: Report, language: str | None) -> str:
-    """Return the page. Without a `language`, it opens in that of the browser."""
+    """Return a design review as an HTML page. Without a `language`, it opens in that of the browser."""
     return render(
         "review.html.jinja",
         to_bilingual(_review.TITLE),

@@ -23,7 +23,10 @@ class Failovers(Coincidences):
     """Generates the failures and repairs for `Procedure.failovers`."""
 
     def series(self) -> Iterator[Iterator[Action]]:
-        """Yield two series for each role: one that begins with crashes, and one that begins with cuts."""
+        """Yield two series of actions for each role, such as the etcd leader or the active scheduler.
+
+        One crashes each successive holder of the role, and then isolates each. The other isolates first.
+        """
         holders: tuple[Holder, ...] = (
             self._etcd_leader,
             partial(self._lease_holder, Role.SCHEDULER),
