@@ -51,6 +51,20 @@ class TextEnum(Enum):
         return str(self.value)
 
 
+class ArgumentEnum(TextEnum):
+    """An enumeration that rules get as an argument. A member equals its text.
+
+    Otherwise ``role == "leader"`` would always be false, and a mutant with that condition would pass.
+    Deriving from str instead would change how the members are encoded, and with that the trace ids.
+    """
+
+    def __eq__(self, other: object) -> bool:
+        return self is other or (isinstance(other, str) and self._value_ == other)
+
+    def __hash__(self) -> int:
+        return hash(self._value_)
+
+
 class ProcessId(str):
     """The name of a process. A subclass of str, so that symmetry reduction can find ids inside values.
 

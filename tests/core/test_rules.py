@@ -8,9 +8,11 @@ from typing import Any
 import pytest
 from attrs import frozen
 
+from seatrial import CheckFailed, check
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import Mutant, Rule, mutant, mutant_of, mutants_in, overridden, rule, rules_of
+from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.model.raft.rules import Raft
@@ -253,3 +255,13 @@ def test_mutant_may_add_helpers_and_fields() -> None:
 def test_protocol_is_not_a_mutant_of_itself() -> None:
     with pytest.raises(TypeError, match="Raft overrides none"):
         mutant_of(Raft, name="raft")
+
+
+@pytest.mark.parametrize("is_failed", [lambda state: state == "failed", lambda state: state in {"failed"}])
+def test_the_argument_of_a_rule_equals_its_text(is_failed):
+    class LeavesFailedContainers(Kubernetes):
+        def should_restart_container(self, state):
+            return not is_failed(state) and super().should_restart_container(state)
+
+    with pytest.raises(CheckFailed, match="failed-containers-are-restarted"):
+        check("kubernetes-no-control-plane", mutant=LeavesFailedContainers, deepen=False)

@@ -5,12 +5,12 @@ A sandbox holds the address that the pod's containers share. It keeps running wh
 
 from attrs import frozen
 
-from seatrial.core.process import TextEnum, replace
+from seatrial.core.process import ArgumentEnum, replace
 from seatrial.model.kubernetes.api.objects import Address, NodeName
 from seatrial.support.text import joined, say
 
 
-class State(TextEnum):
+class State(ArgumentEnum):
     """The state of a container."""
 
     STARTING = "starting"

@@ -11,7 +11,10 @@ Rules = TypeVar("Rules", bound=Raft)
 
 
 def begin_misconfiguration(rules: Raft, log: Log, volatile: Volatile) -> Volatile:
-    """Note in the state after a restart that its configuration differs from that of the log, if it does."""
+    """Return a restarted server's volatile state, with a `Misconfiguration` if it has one.
+
+    It has one if `configuration_after_restart` returns a membership other than the one in its log.
+    """
     if not isinstance(rules, Membership):
         return volatile
     logged = rules.configuration(log, volatile.commit_index)
@@ -22,7 +25,10 @@ def begin_misconfiguration(rules: Raft, log: Log, volatile: Volatile) -> Volatil
 
 
 def as_misconfigured(rules: Rules, server: Server) -> Rules:
-    """Return the rules under the configuration from a server's restart, while that lasts."""
+    """Return the rules with the wrong membership that a server adopted at its restart, if there is one.
+
+    The rules are unchanged if their membership is no longer the one that the log had at that restart.
+    """
     wrong = server.volatile and server.volatile.misconfiguration_
     if wrong and isinstance(rules, Membership) and rules.current == wrong.logged:
         servers = tuple(sorted(wrong.used.voters | wrong.used.outgoing))
@@ -31,7 +37,7 @@ def as_misconfigured(rules: Rules, server: Server) -> Rules:
 
 
 def end_misconfiguration(rules: Raft, outcome: Outcome) -> Outcome:
-    """Forget a configuration from the restart once the log has given the server another."""
+    """Clear a server's `Misconfiguration` if the membership in its log has changed since its restart."""
     server = outcome.local
     volatile = server.volatile
     if volatile is None or volatile.misconfiguration_ is None:

@@ -12,7 +12,11 @@ Rules = TypeVar("Rules", bound=Raft)
 
 
 def observing(rules: Rules, server: Server, event: Event, snapshot_index: int = 0) -> Rules:
-    """Return the rules for one step of a server. If the handlers of features nest, the outermost decides."""
+    """Return the rules with `SeesServer.server` set to a view of this server and event.
+
+    Other rules are returned unchanged. So are rules that already have a view, which the handler of a feature
+    such as snapshots sets before it calls the basic handler.
+    """
     if not isinstance(rules, SeesServer) or rules.view_ is not None:
         return rules
     return replace(rules, view_=_view_of(server, event, snapshot_index))

@@ -11,7 +11,7 @@ from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.guard import MeaninglessAnswerError
-from seatrial.core.process import ProcessId, TextEnum
+from seatrial.core.process import ArgumentEnum, ProcessId
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
 
@@ -28,23 +28,13 @@ class Value(str):
     __slots__ = ()
 
 
-class Role(TextEnum):
-    """The three server states of §5.1, plus PreVote's pre-candidate.
-
-    A role equals its text, as it does in a `Cluster`. Otherwise ``role == "leader"`` would disable a mutant.
-    """
+class Role(ArgumentEnum):
+    """The three server states of §5.1, plus PreVote's pre-candidate."""
 
     FOLLOWER = "follower"
     PRE_CANDIDATE = "pre-candidate"
     CANDIDATE = "candidate"
     LEADER = "leader"
-
-    # Deriving from str instead would change how roles are encoded, and with that the trace ids.
-    def __eq__(self, other: object) -> bool:
-        return self is other or self._value_ == other
-
-    def __hash__(self) -> int:
-        return hash(self._value_)
 
 
 @frozen(cache_hash=True)
