@@ -257,7 +257,9 @@ def test_protocol_is_not_a_mutant_of_itself() -> None:
         mutant_of(Raft, name="raft")
 
 
-@pytest.mark.parametrize("is_failed", [lambda state: state == "failed", lambda state: state in {"failed"}])
+@pytest.mark.parametrize(
+    "is_failed", [lambda state: state == "failed", lambda state: state in {"failed", "dead"}]
+)
 def test_the_argument_of_a_rule_equals_its_text(is_failed):
     class LeavesFailedContainers(Kubernetes):
         def should_restart_container(self, state):
