@@ -16,6 +16,7 @@ ROW = "seatrial row"
 """The user property of a test report that holds its `Row`."""
 
 WIDTH = 100
+TABLE_WIDTH = 120
 MAX_GAPS = 2
 """The number of uncovered items that a row of the table names. It only counts the others."""
 
@@ -93,23 +94,30 @@ def name_of(test: str) -> str:
 
 def table_lines(rows: Sequence[tuple[str, Row]]) -> Iterator[str]:
     """Yield the lines of the summary table: a heading, and a line for each test's name and row."""
-    optional = ["failure sequences", "faults"] if any("sequences" in row for _, row in rows) else []
-    cells = [["test", "runs", *optional, "steps", "situations", "not covered"]]
+    optional = ["sequences", "faults"] if any("sequences" in row for _, row in rows) else []
+    cells = [["test", "runs", *optional, "steps", "situations"]]
+    gaps = [["not covered"]]
     for name, row in rows:
         reached, total = row["situations"]
-        gaps = [*dict.fromkeys([*row["gaps"], *(f"fault {name} (off)" for name in row["faults_off"])])]
-        named = ", ".join(gaps[:MAX_GAPS])
-        if not row["steps"]:
-            named = "everything"
-        elif len(gaps) > MAX_GAPS:
-            named += f" and {len(gaps) - MAX_GAPS} more"
+        uncovered = [*row["gaps"], *(f"fault {name} (off)" for name in row["faults_off"])]
+        gaps.append([*dict.fromkeys(uncovered)] if row["steps"] else ["everything"])
         counts = [f"{count:,}" for count in row.get("sequences", ())] or [""] * len(optional)
         situations = f"{reached} of {total}" if total else ""
-        cells.append([name, f"{row['runs']:,}", *counts, f"{row['steps']:,}", situations, named])
+        cells.append([name, f"{row['runs']:,}", *counts, f"{row['steps']:,}", situations])
     widths = [max(map(len, column)) for column in zip(*cells, strict=True)]
-    for name, *numbers, named in cells:
-        aligned = (number.rjust(width) for number, width in zip(numbers, widths[1:], strict=False))
-        yield "  ".join([name.ljust(widths[0]), *aligned, named]).rstrip()
+    for (name, *numbers), items in zip(cells, gaps, strict=True):
+        aligned = (number.rjust(width) for number, width in zip(numbers, widths[1:], strict=True))
+        start = "  ".join([name.ljust(widths[0]), *aligned])
+        line = f"{start}  {_first_gaps(items, MAX_GAPS)}"
+        if len(line) > TABLE_WIDTH:
+            line = f"{start}  {_first_gaps(items, 1)}"
+        yield line.rstrip()
+
+
+def _first_gaps(items: Sequence[str], count: int) -> str:
+    """Name the first `count` items, and count the others."""
+    named = ", ".join(items[:count])
+    return f"{named} and {len(items) - count} more" if len(items) > count else named
 
 
 def wrapped(line: str) -> list[str]:

@@ -461,7 +461,7 @@ def test_each_observation_reads_a_cluster_and_belongs_to_a_goal():
 def test_the_summary_counts_sequences_faults_and_all_steps(make):
     statistics = statistics_of(make(settings=settings(max_examples=2, stateful_step_count=11, database=None)))
     heading, row = table_lines([("Trial", row_of(statistics))])
-    assert heading.startswith("test   runs  failure sequences  faults")
+    assert heading.startswith("test   runs  sequences  faults")
     counts = [statistics["sequences"]["distinct"], statistics["sequences"]["faults"], statistics["all steps"]]
     assert [f"{count:,}" for count in counts] == row.split()[2:5]
     assert all(counts)
