@@ -264,7 +264,8 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
         yield assumed(say("each workload's pods start spread over nodes, not zones"), _spreading(values))
     if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
         yield assumed(say("the pods of db start on different nodes, if those have room"))
-    if is_new and not values[FIRST_NODES.name] and total_replicas(values):
+    has_placements = total_replicas(values) and (values["workers"] or values["control-planes"]) > 1
+    if is_new and not values[FIRST_NODES.name] and has_placements:
         yield assumed(
             say("the table shows the worst even placement of the pods"),
             say("{} selects one", Identifier(FIRST_NODES.option)),
