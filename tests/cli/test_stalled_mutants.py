@@ -134,12 +134,12 @@ def test_deepening_until_a_time_limit_leaves_the_stall_in_the_report(monkeypatch
         return first
 
     monkeypatch.setattr(deepened, "deepen", use_up_the_time)
+    monkeypatch.setattr("seatrial.checker._phases.further_samples._rounds", lambda _: ())
     scenario = evolve(UNSAMPLED, further_searches=lambda _: ())
     question = Question(
         settings=CaseSettings(scenario, {}, NeverRepairs),
-        extent=Extent.DEFAULT_DEEPENING,
+        extent=Extent.REQUESTED_DEEPENING,
         limits=Limits(seconds=1_000),
-        fills_time_limit=True,
         may_reduce=False,
         is_strict=True,
     )

@@ -42,6 +42,7 @@ def forks(monkeypatch):
 
     monkeypatch.setattr(platform.ForkedChild, "start", counting)
     monkeypatch.setattr("seatrial.cli.check.cpu_count", lambda: 2)
+    monkeypatch.setattr(parallel, "GROWTH", 0)  # earlier tests may have left this process too large
     before = psutil.Process().children()
     yield started
     assert set(psutil.Process().children()) <= set(before)
@@ -79,7 +80,8 @@ def test_what_a_mutant_prints_is_not_lost(run, forks):
     assert "restarted" in text
 
 
-def test_no_child_is_started_without_room_for_it(run, forks):
+def test_no_child_is_started_without_room_for_it(run, forks, monkeypatch):
+    monkeypatch.setattr(parallel, "GROWTH", 2)
     code, _ = run(f"{SMALL} --max-memory {3 * platform.resident_bytes() // 2**20}")
     assert (0, []) == (code, forks)
 

@@ -245,6 +245,8 @@ def test_the_warning_survives_deepening(capsys, monkeypatch):
     monkeypatch.setattr(
         frontier.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
     )
+    # The further samples would use half of the time limit.
+    monkeypatch.setattr("seatrial.checker._phases.further_samples._rounds", lambda _: ())
     command = "check raft-election --terms 1 --in-flight 2 --deepen --time-limit 10m --format json --mutant"
     report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
     assert report["deepened"]

@@ -111,17 +111,15 @@ def test_the_grid_is_cheapest_first_and_repeats_nothing(servers, budget):
 )
 def test_larger_bounds_keep_the_searches_with_a_crash(given):
     _, searches, _ = simulate(**given)
-    assert ({3} if len(given) > 1 else {2, 3, 4, 5}) == {
-        servers for _, servers, _, _, crashes in searches if crashes
-    }
+    assert {2, 3, 4, 5} == {servers for _, servers, _, _, crashes in searches if crashes}
     for name, value in given.items():
         assert value == max(search[1 + SIZES.index(name)] for search in searches)
 
 
 @pytest.mark.parametrize("given", [{"terms": 1}, {"terms": 2}, {"requests": 1}, {"crashes": 0}], ids=str)
-def test_smaller_bounds_add_no_fault(given):
+def test_only_its_own_bound_switches_off_a_crash(given):
     _, searches, _ = simulate(**given)
-    assert {0} == {crashes for *_, crashes in searches}
+    assert {0, given.get("crashes", 1)} == {crashes for *_, crashes in searches}
     assert any(kind == "any" for kind, *_ in searches)
 
 

@@ -52,7 +52,8 @@ def assert_is_true_summary(replayed: Replay, summary: Summary) -> None:
     system, trace, kept = replayed.system, replayed.trace, summary.kept
     assert list(range(1, len(replayed.run) + 1)) == sorted(kept + summary.omitted)
     assert sorted(kept) == [number for phase in summary.phases for number in phase.numbers]
-    assert 1 <= len(summary.phases) <= (MAX_CHAPTERS if summary.is_folded else MAX_PHASES)
+    most = MAX_CHAPTERS if summary.is_folded else MAX_PHASES
+    assert 1 <= len(summary.phases) <= max(most, len(trace.captions))  # a script chooses its own phases
     states = run_alone(replayed, kept)
     assert states is not None
     done = 0
