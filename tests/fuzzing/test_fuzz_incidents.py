@@ -145,7 +145,7 @@ def test_a_heavy_kind_is_taken_more_often(make, monkeypatch):
 
 
 def test_an_unknown_weight_lists_the_faults(make):
-    with pytest.raises(WrongUsage, match=r"(?s)no action kind 'crash'.* die \(a host fails\)"):
+    with pytest.raises(WrongUsage, match=r"no action kind 'crash'.* die \(a host fails\)"):
         statistics_of(make(weights={"crash": 0}))
 
 

@@ -69,7 +69,7 @@ def check_weights(system: System, weights: Mapping[str, float], scenario: str) -
         if kind not in kinds:
             error = unknown_name("action kind", kind, kinds, "kinds in simulate's JSON", owner=scenario)
             faults = ", ".join(f"{item.name} ({item.description})" for item in system.kinds if item.fault)
-            raise WrongUsage(f"{error}\nIts faults are: {faults}") if faults else error
+            raise WrongUsage(f"{error}; its faults are: {faults}") if faults else error
         if type(weight) not in {int, float} or not 0 <= weight < inf:
             raise WrongUsage(f"invalid weight for {kind}: {weight!r}; use a non-negative number")
 

@@ -8,10 +8,10 @@ from seatrial.objects.runtime._budget import BUDGET
 from seatrial.support.cleanup import on_finish
 
 MAX_SLOW_RUNS = 20_000
-"""The number of runs after which the user is told what prevents the purity proof or the use of proxies."""
+"""The number of runs after which a warning names the code that prevents the purity proof or proxies."""
 
 MAX_EXTRA_ORDERS = 5000
-"""The number of runs in other orders of one line's sets after which the user is told of that line."""
+"""The number of runs in other orders of one line's sets after which a warning names that line."""
 
 _extra_orders: Counter[str] = Counter()
 _shown: set[str] = set()
