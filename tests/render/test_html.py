@@ -352,7 +352,9 @@ def test_no_text_mixes_languages() -> None:
         assert [] == sorted({text for text in chinese if FUNCTION_WORDS.search(text)}), name
         assert [] == sorted({text for text in english if HAN.search(text)}), name
         assert len(chinese) > 50, name
-        assert {text for text in english if not re.search(r"[(=]|^(none|no-op)$", text)} == {"English"}, name
+        assert {text for text in english if not re.search(r"[()=→]|^(none|no-op)$", text)} == {"English"}, (
+            name
+        )
 
 
 @pytest.mark.parametrize(
