@@ -28,11 +28,14 @@ class ReportHooks:
         return ()
 
     def conclusions(self, parameters: Mapping[str, Any], *, has_moved: bool) -> Sequence[str]:
-        """Return the caveats of a check that found no violation. `has_moved` is whether it took a step."""
+        """Return caveats to show if a check without a mutant or a starting trace finds no violation.
+
+        `has_moved` is whether the search took a step.
+        """
         return ()
 
     def survivor_remarks(self, mutant: str) -> Sequence[str]:
-        """Return remarks for a mutant that passed."""
+        """Return remarks for a user's mutant that passed, and was checked in no other scenario."""
         return ()
 
     def _notes_from_hooks(self, context: ReportContext) -> Iterator[Note]:

@@ -36,8 +36,8 @@ def review_document(report: Report, answer: Answer, form: str | None, language: 
 def _is_about_design(report: Report) -> bool:
     """Return whether a report suits a design review.
 
-    It must be about the current model of a whole cluster. If it has a trace, that must come from a search of
-    failures without a mutant.
+    It must be about a whole cluster, with parameters that do not select the model of an earlier release.
+    If it has a trace, that must come from a search of failure sequences without a mutant.
     """
     case = report.case
     if case.scenario.failure_model() is None or case.is_outdated:

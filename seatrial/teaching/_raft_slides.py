@@ -59,10 +59,18 @@ class RaftSlides:
         return encode_run(self._timeline)
 
     def draw(self, screen: Screen, step: int, player: str | None) -> Drawing | None:
-        """Draw a screen as a quorum table, an exercise, or the Raft servers after `step` steps of the trace.
+        """Draw a lecture's screen: a quorum table, an exercise, or the Raft servers.
 
-        Return None if the screen needs the servers, but the animation cannot play the trace up to that step.
-        `player` is the live page's URL. Raises WrongUsage for an unknown focus or exercise.
+        Return None if the screen shows servers, but the trace is not of a Raft scenario or cannot be played
+        up to `step`.
+
+        Args:
+            screen: What to draw.
+            step: The number of steps of the trace to play first.
+            player: The URL of the interactive player, if any. An exercise links to the editor next to it.
+
+        Raises:
+            WrongUsage: `screen.exercise` or a name in `screen.focus` is unknown.
         """
         if screen.members:
             rows = [(size, majority(size), tolerated(size)) for size in screen.members]

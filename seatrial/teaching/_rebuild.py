@@ -60,7 +60,10 @@ class SlideCache:
             self._inputs = _digest(settings, (*paths, traces / CAPTIONS, *package))
 
     def load(self) -> Slides:
-        """Return the slides if only sentences have changed since they were saved, or else none."""
+        """Return the saved slides if only the screens' sentences have changed, or else an empty dict.
+
+        The cache is disabled if the build has no lecture, or uses code of the user's.
+        """
         if self._inputs is not None:
             with suppress(OSError, ValueError, BaseValidationError):  # then everything is built
                 record = structure(json.loads(self._file.read_bytes()), _Record)

@@ -12,7 +12,11 @@ RAISING = frozenset({NoteKind.VIOLATION, NoteKind.STALL, NoteKind.CUT_SHORT, Not
 
 
 def warn_of(notes: Iterable[Note], subject: str, stacklevel: int) -> None:
-    """Issue a `ModelWarning` for each note of a kind that warns. `subject` names the scenario."""
+    """Issue a `ModelWarning` for each note that has `Output.WARNING` and a kind in `WARNINGS`.
+
+    Each message begins with `subject`, which names the scenario. An ``error`` filter raises only for the
+    kinds in `RAISING`, and shows the others.
+    """
     __tracebackhide__ = True
     for note in select(notes, Output.WARNING, WARNINGS):
         message = " ".join([f"{subject}:", *texts_of([note])])

@@ -47,7 +47,8 @@ def question_of(
         fair: Whether liveness properties keep their fairness assumptions.
         open_checkpoint: Opens the checkpoint directory of the first search.
         processes: How many searches with a reduction may run at once.
-        default_seconds: The time after which the first search gives up, if the user has set no limit.
+        default_seconds: The time after which the first search gives up. It is ignored if the user has set
+            or lifted a limit, or has given `events`, `categories` or an `EventsParameter`.
         is_command: Whether the request comes from the command line; see `Question.is_plain_command`.
         is_strict: Whether a finding outside the question, or anything cut short, fails the check.
     """

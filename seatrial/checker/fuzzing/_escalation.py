@@ -49,11 +49,11 @@ def escalate(
 ) -> Samples | None:
     """Test a user's property or mutant with runs that use up the fault budgets.
 
-    Return the numbers of runs and steps, and the first failure after shrinking.
+    Return the numbers of runs and steps, the first failure after shrinking, and any limit that ended them.
 
     Args:
         case: The model. The result is None unless it has code of the user's, and can settle.
-        never: The goals that need not be met.
+        never: The goals that a mutant need not meet. Without a mutant, no goal is checked.
         disabled: The action kinds that no run takes as an incident.
         effort: A factor for the number of steps.
     """

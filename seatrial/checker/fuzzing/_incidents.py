@@ -123,9 +123,13 @@ class Sequences:
         self._start = None
 
     def take(self, step: Step) -> None:
-        """Perform a step and add it to the sequence. Raises SequenceError if it fails.
+        """Perform a step and add it to the sequence.
 
-        A pause directly after `SETTLE` is skipped.
+        An incident that is not enabled, or would exceed the bounds, is added but has no effect. A pause
+        directly after `SETTLE` is neither performed nor added.
+
+        Raises:
+            SequenceError: The step violates a property or leaves a goal unmet.
         """
         if isinstance(step, Pause) and self.steps[-1:] == [SETTLE]:
             return

@@ -101,7 +101,7 @@ class _Teller:
         return [self._first_line, *lines]
 
     def reproduce(self, calls: Sequence[Call]) -> list[str]:
-        """Return the lines of a story if it fails in the same way, or else none.
+        """Return the lines of a story if it fails in the same way, or else an empty list.
 
         For a goal, they end with an assertion that holds with the correct rules.
         """
