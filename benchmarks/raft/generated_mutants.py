@@ -103,7 +103,9 @@ def finder_of(mutant: type[Raft], *, is_quick: bool) -> str:
         case = make_case("raft", given, mutant)
         if walk(case.system, case.checked, RUNS).violation:
             return f"random runs with {given}"
-    for reduction, bounds in () if is_quick else LARGER:
+    if is_quick:
+        return HARMLESS
+    for reduction, bounds in LARGER:
         given = {
             **bounds,
             "requests": bounds["terms"] * bounds["entries"] + 1,

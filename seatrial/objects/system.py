@@ -672,9 +672,8 @@ def _view(cls: type, name: str, reads: list[Read] | None, key: Hashable) -> Part
 
 def _check_options(faults: Mapping[str, object], switches: Mapping[str, object], limits: object) -> None:
     for option, value in {**faults, **switches, "limits": limits}.items():
-        if any(
-            isinstance(item, Participant) for item in (value if isinstance(value, list | tuple) else [value])
-        ):
+        items = value if isinstance(value, list | tuple) else [value]
+        if any(isinstance(item, Participant) for item in items):
             raise WrongUsage(f"{option} is an option of System and does not take processes; use another name")
     for fault, budget in faults.items():
         check_budget(fault, budget)

@@ -266,7 +266,9 @@ def build_play_pages(
     pages: dict[str, str] = {}
     play_urls: dict[str, str] = {}
     file_names: dict[tuple[object, ...], str] = {}
-    for path in trace_files(traces) if paths is None else paths:
+    if paths is None:
+        paths = trace_files(traces)
+    for path in paths:
         trace = load(path, drivers)
         key = (trace.scenario, trace.mutant, *sorted(trace.parameters.items()))
         if key not in file_names:

@@ -116,11 +116,12 @@ def given_parameters(case: Case) -> dict[str, Any]:
     Those that equal their default are left out, unless the case has a mutant or has fixed them.
     """
     given = case.scenario.display_values(case.parameters)
-    for name in list(given) if case.mutant is None else ():
-        rest = {other: value for other, value in given.items() if other != name}
-        with suppress(WrongUsage):
-            if case.scenario.complete(rest) == case.parameters:
-                given = rest
+    if case.mutant is None:
+        for name in list(given):
+            rest = {other: value for other, value in given.items() if other != name}
+            with suppress(WrongUsage):
+                if case.scenario.complete(rest) == case.parameters:
+                    given = rest
     return given | {name: case.chosen_parameters[name] for name in case.fixed}
 
 

@@ -133,7 +133,8 @@ def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
     scenarios = [value for value in fuzzed if isinstance(value, dict)]
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
     for text in (*summary(scenarios), *programs):
-        for line in text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]:
+        lines = text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]
+        for line in lines:
             yield from _with_repeated_label(line)
 
 

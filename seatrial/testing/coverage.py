@@ -132,8 +132,9 @@ class Coverage:
         self._reached |= run.witnesses
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
-        for key, names in model.recovery.statistics().items() if model.recovery else ():
-            self._goals.setdefault(key, set()).update(names)
+        if model.recovery:
+            for key, names in model.recovery.statistics().items():
+                self._goals.setdefault(key, set()).update(names)
         if run.recoveries:
             waiting = untriggered(model.target.liveness, self._models.evaluated)
             for prop in model.target.liveness:

@@ -197,8 +197,10 @@ class Models:
 
     def _inspect_rule(self, model: Model) -> None:
         """Raise WrongUsage if a model's mutated rule was not pure, and otherwise update `rule_calls`."""
-        run = model.scripted_run
-        for case in (model.case, run.case) if run else (model.case,):
+        cases = [model.case]
+        if model.scripted_run:
+            cases.append(model.scripted_run.case)
+        for case in cases:
             if case.rule_monitor is not None:
                 case.rule_monitor.check_determinism()
                 self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())

@@ -427,7 +427,9 @@ def test_every_incident_of_the_model_has_verbs(scenario):
     cluster = Cluster(scenario, zones=3)
     verbs = set()
     for kind in case.system.kinds:
-        for action in kind.static if kind.name in procedure.incidents else ():
+        if kind.name not in procedure.incidents:
+            continue
+        for action in kind.static:
             call = procedure.call_of(cluster.view, action)
             signature(getattr(cluster, call.verb)).bind(*call.arguments)
             verbs.add(call.verb)

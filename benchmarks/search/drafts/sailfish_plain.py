@@ -86,7 +86,8 @@ def successors(state, rounds):
                 yield new_blocks, new_edges, (*at[:i], r, *at[i + 1 :]), (*logs[:i], log, *logs[i + 1 :])
     for r in range(1, rounds + 1):
         if (BYZANTINE, r) not in blocks:
-            for parents in subsets(of_round(r - 1)) if r > 1 else [{GENESIS}]:
+            candidates = subsets(of_round(r - 1)) if r > 1 else [{GENESIS}]
+            for parents in candidates:
                 if r == 1 or authors(parents) in QUORUMS:
                     yield *added((BYZANTINE, r), parents), at, logs
 

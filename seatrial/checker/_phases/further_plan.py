@@ -141,7 +141,9 @@ def _with_fewer_faults(
     scenario = first.case.scenario
     values = first.case.values
     faults = [item.name for item in scenario.parameters if item.is_fault and item.name in given]
-    for further in declared if faults else ():
+    if not faults:
+        return
+    for further in declared:
         own = scenario.with_defaults(further.parameters)
         included = {
             name

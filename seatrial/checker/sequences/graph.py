@@ -289,7 +289,9 @@ class Graph:
         return (key, path.locals) if self._merging is Merging.NONE else key
 
     def _settled_violation(self, run: Run) -> Violation | None:
-        for observation in self.inspector.of_state(run.state) if self.settled_properties else ():
+        if not self.settled_properties:
+            return None
+        for observation in self.inspector.of_state(run.state):
             if observation.is_violation:
                 return Violation(observation.prop.name, observation.message, ())
         return None

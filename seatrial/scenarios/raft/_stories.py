@@ -252,8 +252,10 @@ class Story:
         others = random.sample(self._names, len(self._names))
         if random.random() < 0.7:
             others.sort(key=lambda name: len(self._server(name).durable.log))
+        if not needs_quorum:
+            return
         configuration = self._configuration(actor)
-        for name in others if needs_quorum else ():
+        for name in others:
             if not configuration.has_quorum(frozenset(self._reachable)) or random.random() < 0.15:
                 self._reachable.add(name)
 

@@ -263,11 +263,12 @@ def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
     absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
-    for name in () if is_preset else rules:  # released presets accept these mutants
-        if name in _CHECK_QUORUM_RULES and name in rules_of(target) and not has_check_quorum:
-            raise TypeError(
-                f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
-            )
+    if not is_preset and not has_check_quorum:  # released presets accept these mutants
+        for name in rules:
+            if name in _CHECK_QUORUM_RULES and name in rules_of(target):
+                raise TypeError(
+                    f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
+                )
     if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
         return protocol
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)

@@ -385,7 +385,8 @@ class _RaftRecovery(RecoverySteps):
 
     def _read(self, leader: Server) -> None:
         forwards = self._setting.forwards and self._setting.has_reads
-        for name in self._members(leader) if forwards else [leader.id]:
+        readers = self._members(leader) if forwards else [leader.id]
+        for name in readers:
             self.unmet = (READS, say("{} does not answer a read, although {} leads", name, leader.id))
             if not self._answers_read(name, leader, f"probe of {name}"):
                 raise _StalledError

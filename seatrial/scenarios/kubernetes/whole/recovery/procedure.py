@@ -219,12 +219,13 @@ class _Recovery(Coincidences):
         self.settle()
         expected = Expectations(self.script.locals)
         settled = self.script.length
-        for host in expected.backends if tries_requests and expected.owes_writes else ():
-            self._recovery.begin(WRITES)
-            self._route(None, host, self._endpoint(host))
-            self._write(None, host)
-            yield writes_succeed
-            self.script.rewind(settled)
+        if tries_requests and expected.owes_writes:
+            for host in expected.backends:
+                self._recovery.begin(WRITES)
+                self._route(None, host, self._endpoint(host))
+                self._write(None, host)
+                yield writes_succeed
+                self.script.rewind(settled)
         if tries_requests and expected.owes_new_pod and not self._failed_to_settle:
             self._recovery.begin(say("a user creates a pod"))
             self._request(KUBECTL.id)
@@ -264,8 +265,8 @@ class _Recovery(Coincidences):
         for action in actions:
             self._recovery.begin(str(action))
             if self.script.try_take(action):
-                for other in actions if action.kind == "resume" else ():
-                    if other.kind == "resume" and other.parts[0] == action.parts[0]:
+                for other in actions:
+                    if action.kind == other.kind == "resume" and other.parts[0] == action.parts[0]:
                         self.script.try_take(other)
                 return True
         return False
