@@ -28,6 +28,7 @@ ALWAYS_RUN = {
     "lost-vote-command-terms",
     "lost-vote-check-in-flight",
     "lost-vote-command-max-depth",
+    "two-votes-fuzz-in-flight",
     "two-zones-command-time-limit",
     "two-zones-check-seconds",
     "forgetful-check-plain",

@@ -45,6 +45,8 @@ MAX_FAILURES = 6
 STATES_WITHIN_BOUNDS = 300_000
 """The limit on the search that tries to repeat a violation within the user's bounds."""
 
+LOSSES = "losses"
+
 SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
 
@@ -204,13 +206,19 @@ class _Sampler:
             return failure
         needed = usage(case.system, states_of(case.system, failure.violation.actions))
         sizes = {name: value for name, value in needed.items() if name in case.parameters}
-        with suppress(WrongUsage):
-            bounded = case.rebuilt(sizes | given, property=failure.property)
-            result = search_case(bounded, Limits(states=STATES_WITHIN_BOUNDS))
-            if result.interrupted:
-                raise KeyboardInterrupt
-            if violation := result.violation:
-                return Finding(failure.kind, violation, case=bounded, trace=bounded.trace_of(violation))
+        attempts = [sizes | given]
+        excess = needed[IN_FLIGHT] - (given.get(IN_FLIGHT) or needed[IN_FLIGHT])
+        if excess > 0 and LOSSES in sizes and LOSSES not in given:
+            # A smaller network has room only if it loses the messages that the story leaves undelivered.
+            attempts.append(sizes | given | {LOSSES: sizes[LOSSES] + excess})
+        for values in attempts:
+            with suppress(WrongUsage):
+                bounded = case.rebuilt(values, property=failure.property)
+                result = search_case(bounded, Limits(states=STATES_WITHIN_BOUNDS))
+                if result.interrupted:
+                    raise KeyboardInterrupt
+                if violation := result.violation:
+                    return Finding(failure.kind, violation, case=bounded, trace=bounded.trace_of(violation))
         return None
 
     def _fitted(self, case: Case, failure: Finding) -> Case:
