@@ -330,7 +330,7 @@ def test_library_panic(tmp_path: Path) -> None:
     assert 4 == len(report.trace.actions)
 
 
-@pytest.mark.deep
+@pytest.mark.slow
 def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> None:
     """PySyncObj#166, using the example adapter: a follower adopts a lower commit index."""
     version = required_module("pysyncobj").version.VERSION
@@ -340,6 +340,7 @@ def test_a_python_library_in_this_process(monkeypatch: pytest.MonkeyPatch) -> No
     trace = check("synced:synced", {"in-flight": 3}).trace
     assert trace is not None
     assert (17, "n1 lowered its commit index from 2 to 1") == (len(trace.actions), trace.finding)
+    assert "raft._SyncObj__raftCurrentTerm 0 → 1" in " ".join(str(trace).split())
 
 
 @pytest.mark.parametrize(

@@ -6,10 +6,12 @@ The oracle reads the printed lines, and applies them to plain copies of the stat
 # ruff: noqa: S307  # the oracle evaluates printed paths
 
 import re
+import weakref
 from collections import Counter, OrderedDict, defaultdict, deque
 from copy import deepcopy
 from dataclasses import dataclass
 from enum import Enum
+from functools import partial
 from types import SimpleNamespace
 from typing import Any, NamedTuple
 from unittest.mock import patch
@@ -313,6 +315,60 @@ CHANGES = [
 @pytest.mark.parametrize(("before", "after", "line"), CHANGES, ids=[line for _, _, line in CHANGES])
 def test_wording(before, after, line):
     assert [line.split("; ")] == printed(trace_through(before, lambda _: after()))
+
+
+class Client:
+    """A library's object, with a `link` to itself or to something that cannot be copied."""
+
+    def __init__(self, link):
+        self.calls = 0
+        self.link = link(self)
+
+    def call(self):
+        self.calls += 1
+        return self
+
+
+class Connection(Client):
+    def __init__(self):
+        super().__init__(lambda _: (line for line in ()))
+
+    def __reduce__(self):
+        return Connection, (), {"calls": self.calls}
+
+
+CLIENTS = {
+    "left-out-generator": Connection,
+    "method": lambda: Client(lambda client: client.call),
+    "partial": lambda: Client(lambda client: partial(client.call)),
+    "closure": lambda: Client(lambda client: lambda: client.calls),
+    "weak-reference": lambda: Client(weakref.ref),
+    "list": lambda: Client(lambda client: [partial(client.call)]),
+    "dict": lambda: Client(lambda client: {"done": partial(client.call)}),
+}
+
+
+@pytest.mark.parametrize("make", CLIENTS.values(), ids=CLIENTS)
+def test_an_unchanged_link_is_not_shown(make):
+    assert [["x.calls 0 → 1"]] == printed(trace_through(make, Client.call))
+
+
+def test_a_changed_callback_is_shown():
+    def relink(client):
+        client.link = partial(client.call, 1)
+        return client
+
+    [[line]] = printed(trace_through(CLIENTS["partial"], relink))
+    assert line.startswith("x.link ")
+
+
+def test_a_field_is_shown_whole_if_a_part_has_the_callback_of_another():
+    def keep_link(pair):
+        pair.b = pair.a.link
+        return pair
+
+    [[line]] = printed(trace_through(lambda: Pod(CLIENTS["partial"](), None), keep_link))
+    assert line.startswith("x Pod(")
 
 
 def pods(failed):

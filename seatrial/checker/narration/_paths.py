@@ -8,13 +8,16 @@ has only a number where an object occurs for the second time.
 import json
 from collections import deque
 from collections.abc import Iterator
+from functools import cached_property
+from itertools import takewhile
 from typing import Any
 
-from attrs import astuple
+from attrs import astuple, frozen
 
 from seatrial.checker.abridging import format_abridged
 from seatrial.checker.changes import FieldChange
 from seatrial.core.encoding import format_value
+from seatrial.core.errors import ModelError
 from seatrial.objects.predicates.footprint import describe_state, describe_step
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.snapshot import ATOMS, Freezer
@@ -27,7 +30,28 @@ MAX_PHRASE = 100
 
 _ABSENT = say("(absent)")
 
-_Change = tuple[str, Any, Any]
+
+@frozen
+class _Value:
+    """A live value in a field of a process, and the objects through which its path leads."""
+
+    live: Any
+    owners: tuple[Any, ...] = ()
+
+    @cached_property
+    def snapshot(self) -> Any:
+        """The value's snapshot, without the contents of its owners, to which a callback may refer."""
+        if self.live is _ABSENT:
+            return _ABSENT
+        freezer = Freezer()
+        freezer.mark_as_seen(takewhile(lambda owner: owner is not self.live, self.owners))
+        return freezer.freeze(self.live)
+
+    def part(self, live: Any) -> "_Value":
+        return _Value(live, (*self.owners, self.live))
+
+
+_Change = tuple[str, _Value, _Value]
 """A path, and the values that it leads to before and after the step."""
 
 
@@ -59,79 +83,90 @@ def with_changed_parts(message: str, first: State, before: State, after: State) 
     return message
 
 
-def _changes_of(name: str, before: State, after: State) -> Iterator[FieldChange]:
-    if value_of(before, name) != value_of(after, name):
-        whole = name, _live_value(before, name), _live_value(after, name)
+def _changes_of(name: str, before: State, after: State) -> list[FieldChange]:
+    snapshots = value_of(before, name), value_of(after, name)
+    if snapshots[0] == snapshots[1]:
+        return []
+    whole = name, _live_value(before, name), _live_value(after, name)
+    try:
         # If no part differs, the field shares other objects than before.
-        for path, old, new in [*_differences(*whole, set())] or [whole]:
-            yield FieldChange(after.place_, Identifier(path), *map(verbatim, _texts(old, new)))
+        differences = [*_differences(*whole, set())] or [whole]
+        lines = [(path, _texts(old, new)) for path, old, new in differences]
+    except ModelError:  # a part whose cycle begins in another part has no snapshot of its own
+        lines = [(name, [*format_abridged(*snapshots)])]
+    return [FieldChange(after.place_, Identifier(path), *map(verbatim, texts)) for path, texts in lines]
 
 
-def _live_value(state: State, name: str) -> Any:
-    return get_fields(state.system_.thaw([state])[state.place_]).get(name, Unset.UNSET)
+def _live_value(state: State, name: str) -> _Value:
+    return _Value(get_fields(state.system_.thaw([state])[state.place_]).get(name, Unset.UNSET))
 
 
-def _snapshot(value: object) -> Any:
-    return value if value is _ABSENT else Freezer().freeze(value)
-
-
-def _differences(path: str, old: Any, new: Any, visited: set[tuple[int, int]]) -> Iterator[_Change]:
+def _differences(path: str, old: _Value, new: _Value, visited: set[tuple[int, int]]) -> Iterator[_Change]:
     """Yield the parts in which two values differ. `visited` has the pairs that another path has led to."""
-    before = _snapshot(old)
-    after = _snapshot(new)
-    if before == after or (id(old), id(new)) in visited:
+    pair = id(old.live), id(new.live)
+    if old.snapshot == new.snapshot or pair in visited:
         return
-    if type(old) is not type(new) or not _differ_only_in_parts(old, new, before, after):
+    if type(old.live) is not type(new.live) or not _differ_only_in_parts(old, new):
         yield path, old, new
         return
-    visited.add((id(old), id(new)))
+    visited.add(pair)
     old_parts = _parts(old)
     new_parts = _parts(new)
     for step in old_parts | new_parts:
-        yield from _differences(
-            path + step, old_parts.get(step, _ABSENT), new_parts.get(step, _ABSENT), visited
-        )
+        old_part = old.part(old_parts.get(step, _ABSENT))
+        new_part = new.part(new_parts.get(step, _ABSENT))
+        yield from _differences(path + step, old_part, new_part, visited)
 
 
-def _differ_only_in_parts(old: Any, new: Any, before: Any, after: Any) -> bool:
-    """Return whether to report a change item by item, instead of showing the whole value.
-
-    `old` and `new` are values of one class, and `before` and `after` are their snapshots.
-    """
+def _differ_only_in_parts(old: _Value, new: _Value) -> bool:
+    """Return whether to report a change between two values of one class item by item, instead of whole."""
+    before = old.snapshot
+    after = new.snapshot
     if Constant in {type(before), type(after)}:
         return False
-    if isinstance(old, dict):
+    if isinstance(old.live, dict):
         # No line could show an entry that has moved, or tell two keys apart that look alike.
-        keys = [*map(_subscript, new)]
-        replayed = [key for key in dict.fromkeys([*map(_subscript, old), *keys]) if key in keys]
+        old_keys = [*map(_subscript, old.live)]
+        keys = [*map(_subscript, new.live)]
+        replayed = [key for key in dict.fromkeys([*old_keys, *keys]) if key in keys]
         is_in_order = replayed == keys or type(after) is Unordered
-        return is_in_order and len({*map(_subscript, old)}) == len(old)
-    if isinstance(old, list | tuple | deque):
+        return is_in_order and len({*old_keys}) == len(old_keys)
+    if isinstance(old.live, list | tuple | deque):
         # If items have moved, or all are plain values, the whole sequence is easier to read.
-        pairs = [*zip(map(_snapshot, old), map(_snapshot, new), strict=False)]
+        pairs = [
+            (old.part(item).snapshot, new.part(other).snapshot)
+            for item, other in zip(old.live, new.live, strict=False)
+        ]
         kept = sum(item == other for item, other in pairs)
         has_records = not ATOMS.issuperset(type(item) for item, _ in pairs)
-        if len(old) == len(new):
-            return kept > 0 or has_records or hasattr(old, "_fields")
+        if len(old.live) == len(new.live):
+            return kept > 0 or has_records or hasattr(old.live, "_fields")
         return has_records and kept == len(pairs)
     return isinstance(before, Object) and (before.arguments, before.state) == (after.arguments, after.state)
 
 
-def _parts(value: Any) -> dict[str, Any]:
-    """Return the items and attributes of a value, keyed by path suffixes such as ``[0]`` and ``.term``."""
+def _parts(value: _Value) -> dict[str, Any]:
+    """Return the items and attributes of a value, keyed by path suffixes such as ``[0]`` and ``.term``.
+
+    An attribute that is no part of the state is left out, such as a socket that ``__reduce__`` omits.
+    """
+    live = value.live
     parts = {}
-    if isinstance(value, dict):
-        parts = {_subscript(key): item for key, item in value.items()}
-    elif isinstance(value, tuple) and hasattr(value, "_fields"):
-        parts = {f".{name}": item for name, item in zip(value._fields, value, strict=True)}
-    elif isinstance(value, list | tuple | deque):
-        parts = {f"[{index}]": item for index, item in enumerate(value)}
-    attributes = layout_of(type(value)).attributes(value)
-    return parts | {f".{name}": item for name, item in attributes.items() if not name.startswith("__")}
+    if isinstance(live, dict):
+        parts = {_subscript(key): item for key, item in live.items()}
+    elif isinstance(live, tuple) and hasattr(live, "_fields"):
+        parts = {f".{name}": item for name, item in zip(live._fields, live, strict=True)}
+    elif isinstance(live, list | tuple | deque):
+        parts = {f"[{index}]": item for index, item in enumerate(live)}
+    recorded = dict(value.snapshot.attributes) if isinstance(value.snapshot, Object) else {}
+    for name, item in layout_of(type(live)).attributes(live).items():
+        if not name.startswith("__") and (name in recorded or "__dict__" in recorded):
+            parts[f".{name}"] = item
+    return parts
 
 
 def _subscript(key: object) -> str:
-    return f"[{_literal(_snapshot(key))}]"
+    return f"[{_literal(_Value(key).snapshot)}]"
 
 
 def _literal(key: Any) -> str:
@@ -141,9 +176,9 @@ def _literal(key: Any) -> str:
     return json.dumps(key, ensure_ascii=False) if type(key) is str else format_value(key)
 
 
-def _texts(old: object, new: object) -> list[str]:
+def _texts(old: _Value, new: _Value) -> list[str]:
     """Format a value before and after a change, with the names of the classes if both would look alike."""
-    texts = [text or '""' for text in format_abridged(_snapshot(old), _snapshot(new))]
+    texts = [text or '""' for text in format_abridged(old.snapshot, new.snapshot)]
     if texts[0] == texts[1]:
-        return [f"{texts[0]} ({value.__class__.__name__})" for value in (old, new)]
+        return [f"{texts[0]} ({value.live.__class__.__name__})" for value in (old, new)]
     return texts

@@ -125,6 +125,11 @@ class Freezer:
         for key in self._numbers:
             self._numbers[key] -= len(self._earlier)
 
+    def mark_as_seen(self, values: Iterable[Any]) -> None:
+        """Number objects without converting them, so that a later reference to one is a back-reference."""
+        for value in values:
+            self._number(value)
+
     def freeze(self, value: Any, where: str = "it") -> Any:
         """Return the snapshot of a value. Raises ModelError, naming it as `where`, if it is not supported."""
         if type(value) in PLAIN:
