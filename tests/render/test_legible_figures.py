@@ -120,7 +120,8 @@ def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(capsys, name, tmp_
 @pytest.mark.deep
 def test_all_built_in_figures():
     """Long logs and long stories of a cluster need more room than a page has. Their number must not grow."""
-    # The lectures show these one screen at a time. Their summaries have too many panels for a page.
+    # The lectures show these one screen at a time. Their summaries have too many panels for a page
+    # or a screen.
     long_lectures = {"old-leader", "three-masters", "four-masters"}
     sizes = {"servers": [], "cluster": []}
     for path in sorted(TRACES.glob("*/*.json")):

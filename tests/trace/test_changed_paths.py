@@ -279,6 +279,12 @@ def family(term):
     return parent
 
 
+def keyed(count):
+    owner = Helper(count, {})
+    owner.b[Helper(0, owner)] = count
+    return owner
+
+
 def twice(row):
     return [row, row]
 
@@ -301,6 +307,14 @@ CHANGES = [
     (lambda: [1, 2], lambda: [2, 3], "x [1, 2] → [2, 3]"),
     (lambda: [Entry(1, 2)], lambda: [Entry(1, 2), Entry(3, 4)], "x[1] (absent) → Entry(3, 4)"),
     (lambda: {1, 2}, lambda: {1, 3}, "x {1, 2} → {1, 3}"),
+    (lambda: {Helper(1, 2)}, set, "x set([Helper(a=1, b=2)]) → {}"),
+    (lambda: frozenset({Helper(1, 2)}), frozenset, "x frozenset((Helper(a=1, b=2))) → {}"),
+    (
+        lambda: Pod(0, {Helper(1, 2)}),
+        lambda: Pod(1, {Helper(1, 3)}),
+        "x.a 0 → 1; x.b set([Helper(a=1, b=2)]) → set([Helper(a=1, b=3)])",
+    ),
+    (lambda: keyed(5), lambda: keyed(6), "x.a 5 → 6; x.b[Helper(a=0, b=the same as object 0)] 5 → 6"),
     (lambda: 1, lambda: "1", "x 1 (int) → 1 (str)"),
     (lambda: {1}, lambda: frozenset({1}), "x {1} (set) → {1} (frozenset)"),
     (lambda: "", lambda: "u", 'x "" → u'),

@@ -49,7 +49,7 @@ def escalate(
 ) -> Samples | None:
     """Test a user's property or mutant with runs that use up the fault budgets.
 
-    Return the numbers of runs and steps, the first failure after shrinking, and any limit that ended them.
+    Return the numbers of runs and steps, the first failure after shrinking, and any limit that was reached.
 
     Args:
         case: The model. The result is None unless it has code of the user's, and can settle.

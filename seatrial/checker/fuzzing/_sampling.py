@@ -43,7 +43,7 @@ MAX_FAILURES = 6
 """The search goes on after a stall, or a run beyond the user's settings, until this many have failed."""
 
 STATES_WITHIN_BOUNDS = 300_000
-"""The limit on the search that tries to repeat a violation within the user's bounds."""
+"""The limit on each search that tries to repeat a violation within the user's bounds."""
 
 LOSSES = "losses"
 
@@ -199,7 +199,8 @@ class _Sampler:
     def _within_bounds(self, failure: Finding, case: Case) -> Finding | None:
         """Return a violation that keeps the user's bounds: this one, or else one that a short search finds.
 
-        A story ignores the bounds, so it may exceed one that the bug does not need to.
+        A story ignores the bounds, so it may exceed one that the bug does not need to. If the user's network
+        is too small for the story, a second search allows more losses.
         """
         given = {name: self._case.values[name] for name in self._given}
         if all(case.values[name] == value for name, value in given.items()):

@@ -12,7 +12,7 @@ from functools import cached_property
 from itertools import takewhile
 from typing import Any
 
-from attrs import astuple, frozen
+from attrs import astuple, evolve, frozen
 
 from seatrial.checker.abridging import format_abridged
 from seatrial.checker.changes import FieldChange
@@ -33,7 +33,7 @@ _ABSENT = say("(absent)")
 
 @frozen
 class _Value:
-    """A live value in a field of a process, and the objects through which its path leads."""
+    """A live value in a field of a process, and its `owners`: the objects from the field down to it."""
 
     live: Any
     owners: tuple[Any, ...] = ()
@@ -92,7 +92,7 @@ def _changes_of(name: str, before: State, after: State) -> list[FieldChange]:
         # If no part differs, the field shares other objects than before.
         differences = [*_differences(*whole, set())] or [whole]
         lines = [(path, _texts(old, new)) for path, old, new in differences]
-    except ModelError:  # a part whose cycle begins in another part has no snapshot of its own
+    except ModelError:  # for example, a callback that is stored both in its object and outside it
         lines = [(name, [*format_abridged(*snapshots)])]
     return [FieldChange(after.place_, Identifier(path), *map(verbatim, texts)) for path, texts in lines]
 
@@ -126,8 +126,8 @@ def _differ_only_in_parts(old: _Value, new: _Value) -> bool:
         return False
     if isinstance(old.live, dict):
         # No line could show an entry that has moved, or tell two keys apart that look alike.
-        old_keys = [*map(_subscript, old.live)]
-        keys = [*map(_subscript, new.live)]
+        old_keys = [_subscript(old.part(key)) for key in old.live]
+        keys = [_subscript(new.part(key)) for key in new.live]
         replayed = [key for key in dict.fromkeys([*old_keys, *keys]) if key in keys]
         is_in_order = replayed == keys or type(after) is Unordered
         return is_in_order and len({*old_keys}) == len(old_keys)
@@ -142,18 +142,21 @@ def _differ_only_in_parts(old: _Value, new: _Value) -> bool:
         if len(old.live) == len(new.live):
             return kept > 0 or has_records or hasattr(old.live, "_fields")
         return has_records and kept == len(pairs)
-    return isinstance(before, Object) and (before.arguments, before.state) == (after.arguments, after.state)
+    if not (isinstance(before, Object) and isinstance(after, Object)):
+        return False
+    # Only the attributes have paths. The members of a set, for example, have none.
+    return evolve(before, attributes=(), order=()) == evolve(after, attributes=(), order=())
 
 
 def _parts(value: _Value) -> dict[str, Any]:
     """Return the items and attributes of a value, keyed by path suffixes such as ``[0]`` and ``.term``.
 
-    An attribute that is no part of the state is left out, such as a socket that ``__reduce__`` omits.
+    An attribute that is not part of the state is left out, such as a socket that ``__reduce__`` omits.
     """
     live = value.live
     parts = {}
     if isinstance(live, dict):
-        parts = {_subscript(key): item for key, item in live.items()}
+        parts = {_subscript(value.part(key)): item for key, item in live.items()}
     elif isinstance(live, tuple) and hasattr(live, "_fields"):
         parts = {f".{name}": item for name, item in zip(live._fields, live, strict=True)}
     elif isinstance(live, list | tuple | deque):
@@ -165,8 +168,8 @@ def _parts(value: _Value) -> dict[str, Any]:
     return parts
 
 
-def _subscript(key: object) -> str:
-    return f"[{_literal(_Value(key).snapshot)}]"
+def _subscript(key: _Value) -> str:
+    return f"[{_literal(key.snapshot)}]"
 
 
 def _literal(key: Any) -> str:
