@@ -109,7 +109,9 @@ def test_a_search_without_the_fault_names_the_command_that_has_it(capsys, search
 def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
     exposure = scenario.exposures()[name]
-    report = unwrapped(run_in_process(capsys, "check", topology, "--mutant", name, "--max-states", 1).out)
+    checked = run_in_process(capsys, "check", topology, "--mutant", name, "--max-states", 1)
+    report = unwrapped(checked.out)
+    blame = f"the mutated rule {MUTANTS[name].rule} "
     options = [f"--{key} {value}" for key, value in exposure.parameters.items()]
     command = " ".join(["simulate", topology, "--mutant", name, *options, f"--runs {RUNS}"])
     if exposure.obstacle is not None:
@@ -120,9 +122,10 @@ def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_pat
         assert "VIOLATED" not in result.out
         assert exposure.obstacle in unwrapped(result.out)
         return
-    assert f"to expose the bug, run seatrial {command}" in report
+    # A limit does not hide a bug that shows before the first failure.
+    assert (blame if checked.code == 12 else f"to expose the bug, run seatrial {command}") in report
     path = tmp_path / "trace.json"
     assert 12 == run_in_process(capsys, *shlex.split(command), "-o", path).code
     if (topology, name) == (STACKED, "keep-what-is-marked"):
         request.applymarker(pytest.mark.xfail(reason="show does not name the mutated rule in this trace"))
-    assert f"the mutated rule {MUTANTS[name].rule} " in unwrapped(run_in_process(capsys, "show", path).out)
+    assert blame in unwrapped(run_in_process(capsys, "show", path).out)
