@@ -106,6 +106,7 @@ def test_a_search_without_the_fault_names_the_command_that_has_it(capsys, search
 
 
 @pytest.mark.parametrize(("topology", "name"), [*each_mutant()])
+@pytest.mark.usefixtures("brief_shortening")
 def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
     exposure = scenario.exposures()[name]
