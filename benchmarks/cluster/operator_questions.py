@@ -55,7 +55,8 @@ def main() -> int:
     for title, steps in example["PROCEDURES"].items():
         size = 3
         start = process_time()
-        for (verb, *_), (step, _, _) in zip(steps, example["runbook"](steps), strict=True):
+        # A step that is refused ends its procedure.
+        for (verb, *_), (step, _, _) in zip(steps, example["runbook"](steps), strict=False):
             seconds = process_time() - start
             size += verb in {"add_member", "add_learner"}
             ratios.append(seconds / plain[size])
