@@ -208,7 +208,8 @@ class _Sampler:
         needed = usage(case.system, states_of(case.system, failure.violation.actions))
         sizes = {name: value for name, value in needed.items() if name in case.parameters}
         attempts = [sizes | given]
-        excess = needed[IN_FLIGHT] - (given.get(IN_FLIGHT) or needed[IN_FLIGHT])
+        capacity = given.get(IN_FLIGHT)
+        excess = needed[IN_FLIGHT] - capacity if capacity else 0
         if excess > 0 and LOSSES in sizes and LOSSES not in given:
             # A smaller network has room only if it loses the messages that the story leaves undelivered.
             attempts.append(sizes | given | {LOSSES: sizes[LOSSES] + excess})

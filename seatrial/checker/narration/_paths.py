@@ -84,8 +84,9 @@ def with_changed_parts(message: str, first: State, before: State, after: State) 
 
 
 def _changes_of(name: str, before: State, after: State) -> list[FieldChange]:
-    snapshots = value_of(before, name), value_of(after, name)
-    if snapshots[0] == snapshots[1]:
+    old_snapshot = value_of(before, name)
+    new_snapshot = value_of(after, name)
+    if old_snapshot == new_snapshot:
         return []
     whole = name, _live_value(before, name), _live_value(after, name)
     try:
@@ -93,7 +94,7 @@ def _changes_of(name: str, before: State, after: State) -> list[FieldChange]:
         differences = [*_differences(*whole, set())] or [whole]
         lines = [(path, _texts(old, new)) for path, old, new in differences]
     except ModelError:  # for example, a callback that is stored both in its object and outside it
-        lines = [(name, [*format_abridged(*snapshots)])]
+        lines = [(name, [*format_abridged(old_snapshot, new_snapshot)])]
     return [FieldChange(after.place_, Identifier(path), *map(verbatim, texts)) for path, texts in lines]
 
 
