@@ -211,9 +211,19 @@ def test_no_deepen_disables_deepening(run: Callable[..., CliResult]) -> None:
 
 
 def test_default_deepening_keeps_the_given_bounds(run: Callable[..., CliResult]) -> None:
-    deepened = run("--requests", "1", "--in-flight", "2", "--format", "json").json["deepened"]
+    """With two messages in flight, a second vote needs a lost request, so these bounds hide the bug."""
+    given = ("--requests", "1", "--in-flight", "2", "--losses", "0")
+    deepened = run(*given, "--format", "json").json["deepened"]
     spaces = [*deepened["clean"], deepened["next"]]
-    assert {(1, 2)} == {(bounds["requests"], bounds["in-flight"]) for bounds in spaces}
+    assert {(1, 2, 0)} == {(bounds["requests"], bounds["in-flight"], bounds["losses"]) for bounds in spaces}
+
+
+def test_a_violation_keeps_the_given_bounds_and_raises_others(run: Callable[..., CliResult]) -> None:
+    trace = run("--requests", "1", "--in-flight", "2", "--format", "json").json["trace"]
+    assert "election-safety" == trace["property"]
+    assert 1 == trace["parameters"]["requests"]
+    assert 2 == trace["parameters"]["in-flight"]
+    assert trace["parameters"]["losses"] > 0
 
 
 def test_falls_back_to_the_random_run() -> None:
