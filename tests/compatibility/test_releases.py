@@ -52,8 +52,14 @@ def is_internal_signature(difference):
 
 
 def differences(expected, actual, path=""):
-    """Yield what is lost or changed. New keys, new names and new optional arguments are compatible."""
-    if isinstance(expected, dict) and isinstance(actual, dict):
+    """Yield what is lost or changed. New keys, names, caveats and optional arguments are compatible."""
+    if path.endswith("/caveats") and isinstance(expected, dict) and isinstance(actual, dict):
+        # Each search continues where the last one ended, so no caveat stands for two.
+        later = iter(actual.values())
+        for position, caveat in expected.items():
+            if all(any(differences(caveat, other)) for other in later):
+                yield f"{path}/{position} is missing"
+    elif isinstance(expected, dict) and isinstance(actual, dict):
         for key, value in expected.items():
             if key in actual:
                 yield from differences(value, actual[key], f"{path}/{key}")
@@ -152,6 +158,16 @@ def test_differences_are_found():
         "/()/required/x was False, is True",
         "/()/required/y is new",
     ]
+
+
+def test_a_new_caveat_may_move_the_others_but_not_replace_one():
+    def report(*kinds):
+        return {"caveats": {str(position): {"kind": kind} for position, kind in enumerate(kinds)}}
+
+    old = report("scope", "scope", "bounds")
+    assert [] == list(differences(old, report("assumption", "scope", "scope", "bounds")))
+    assert ["/caveats/2 is missing"] == list(differences(old, report("scope", "scope", "assumption")))
+    assert "/caveats/1 is missing" in differences(old, report("scope", "bounds"))
 
 
 @pytest.mark.parametrize(
