@@ -19,6 +19,9 @@ TOPOLOGIES = (STACKED, "kubernetes-external")
 CHEAP = {(STACKED, "check-the-port"), (STACKED, "leave-what-failed"), (STACKED, "first-endpoint-only")}
 """A wrong step, a missing step, and a bug that is hidden. The other cases take minutes in all."""
 
+FAIL_AT_ONCE = {"one-certificate-for-all", "suspect-at-first-sight", "lead-without-lease"}
+"""These bugs show before the first failure, so no limit on the search hides them."""
+
 ONE_STATE = Limits(states=1)
 
 
@@ -123,8 +126,11 @@ def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_pat
         assert "VIOLATED" not in result.out
         assert exposure.obstacle in unwrapped(result.out)
         return
-    # A limit does not hide a bug that shows before the first failure.
-    assert (blame if checked.code == 12 else f"to expose the bug, run seatrial {command}") in report
+    if name in FAIL_AT_ONCE:
+        assert 12 == checked.code
+        assert blame in report
+    else:
+        assert f"to expose the bug, run seatrial {command}" in report
     path = tmp_path / "trace.json"
     assert 12 == run_in_process(capsys, *shlex.split(command), "-o", path).code
     if (topology, name) == (STACKED, "keep-what-is-marked"):
