@@ -303,6 +303,12 @@ CHANGES = [
     (lambda: OrderedDict(u=1, v=1), lambda: OrderedDict(u=2, v=1), 'x["u"] 1 → 2'),
     (lambda: defaultdict(list, u=[]), lambda: defaultdict(list, u=[1]), 'x["u"] [] → [1]'),
     (lambda: deque([Pod(1, 2)]), lambda: deque([Pod(1, 3)]), "x[0].b 2 → 3"),
+    (
+        lambda: [Pod(1, 2), Pod(3, 4)],
+        lambda: [Pod(3, 4), Pod(5, 6)],
+        "x [Pod(a=1, b=2), Pod(a=3, b=4)] → [Pod(a=3, b=4), Pod(a=5, b=6)]",
+    ),
+    (lambda: [Entry(1, 2), Entry(3, 4)], lambda: [Entry(2, 2), Entry(4, 4)], "x[0].a 1 → 2; x[1].a 3 → 4"),
     (lambda: [0, 0, 0], lambda: [0, 5, 0], "x[1] 0 → 5"),
     (lambda: [1, 2], lambda: [2, 3], "x [1, 2] → [2, 3]"),
     (lambda: [Entry(1, 2)], lambda: [Entry(1, 2), Entry(3, 4)], "x[1] (absent) → Entry(3, 4)"),
@@ -329,6 +335,23 @@ CHANGES = [
 @pytest.mark.parametrize(("before", "after", "line"), CHANGES, ids=[line for _, _, line in CHANGES])
 def test_wording(before, after, line):
     assert [line.split("; ")] == printed(trace_through(before, lambda _: after()))
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        (lambda: UnorderedDict({Helper(1, 2): 0}), lambda: UnorderedDict({Helper(1, 2): 0, Helper(1, 2): 0})),
+        (
+            lambda: UnorderedDict({Ballot(1, 2): 0}),
+            lambda: UnorderedDict({Ballot(1, 2): 0, Ballot("1", 2): 7}),
+        ),
+        (lambda: {Ballot(1, 2): 0}, lambda: {Ballot("1", 2): 0}),
+    ],
+    ids=["equal-fields", "added", "replaced"],
+)
+def test_a_dict_is_shown_whole_if_its_keys_look_alike(before, after):
+    [lines] = printed(trace_through(lambda: Pod(0, before()), lambda _: Pod(1, after())))
+    assert ["x.a", "x.b"] == [line.split()[0] for line in lines]
 
 
 class Client:

@@ -126,27 +126,43 @@ def _differ_only_in_parts(old: _Value, new: _Value) -> bool:
     if Constant in {type(before), type(after)}:
         return False
     if isinstance(old.live, dict):
-        # No line could show an entry that has moved, or tell two keys apart that look alike.
-        old_keys = [_subscript(old.part(key)) for key in old.live]
-        keys = [_subscript(new.part(key)) for key in new.live]
-        replayed = [key for key in dict.fromkeys([*old_keys, *keys]) if key in keys]
-        is_in_order = replayed == keys or type(after) is Unordered
-        return is_in_order and len({*old_keys}) == len(old_keys)
+        return _keys_suit_paths(old, new)
     if isinstance(old.live, list | tuple | deque):
-        # If items have moved, or all are plain values, the whole sequence is easier to read.
-        pairs = [
-            (old.part(item).snapshot, new.part(other).snapshot)
-            for item, other in zip(old.live, new.live, strict=False)
-        ]
-        kept = sum(item == other for item, other in pairs)
-        has_records = not ATOMS.issuperset(type(item) for item, _ in pairs)
-        if len(old.live) == len(new.live):
-            return kept > 0 or has_records or hasattr(old.live, "_fields")
-        return has_records and kept == len(pairs)
+        return hasattr(old.live, "_fields") or _indexes_suit_paths(old, new)
     if not (isinstance(before, Object) and isinstance(after, Object)):
         return False
     # Only the attributes have paths. The members of a set, for example, have none.
     return evolve(before, attributes=(), order=()) == evolve(after, attributes=(), order=())
+
+
+def _keys_suit_paths(old: _Value, new: _Value) -> bool:
+    """Return whether no two keys of a dict look alike, and no entry has moved. No line could show either."""
+    old_keys = [old.part(key).snapshot for key in old.live]
+    new_keys = [new.part(key).snapshot for key in new.live]
+    old_names = [*map(_literal, old_keys)]
+    new_names = [*map(_literal, new_keys)]
+    if len({*old_names}) < len(old_names) or len({*new_names}) < len(new_names):
+        return False
+    key_by_name = dict(zip(old_names, old_keys, strict=True))
+    for name, key in zip(new_names, new_keys, strict=True):
+        if key_by_name.setdefault(name, key) != key:
+            return False
+    return type(new.snapshot) is Unordered or new_names == [name for name in key_by_name if name in new_names]
+
+
+def _indexes_suit_paths(old: _Value, new: _Value) -> bool:
+    """Return whether a sequence is easier to read item by item: if items stay in place, or are records."""
+    pairs = [
+        (old.part(item).snapshot, new.part(other).snapshot)
+        for item, other in zip(old.live, new.live, strict=False)
+    ]
+    kept = sum(item == other for item, other in pairs)
+    has_records = not ATOMS.issuperset(type(item) for item, _ in pairs)
+    if len(old.live) != len(new.live):
+        return has_records and kept == len(pairs)
+    # A window that slides, such as a full deque, would look like a change to every item.
+    has_moved = not {item for item, _ in pairs}.isdisjoint(other for _, other in pairs)
+    return kept > 0 or (has_records and not has_moved)
 
 
 def _parts(value: _Value) -> dict[str, Any]:
@@ -157,7 +173,7 @@ def _parts(value: _Value) -> dict[str, Any]:
     live = value.live
     parts = {}
     if isinstance(live, dict):
-        parts = {_subscript(value.part(key)): item for key, item in live.items()}
+        parts = {f"[{_literal(value.part(key).snapshot)}]": item for key, item in live.items()}
     elif isinstance(live, tuple) and hasattr(live, "_fields"):
         parts = {f".{name}": item for name, item in zip(live._fields, live, strict=True)}
     elif isinstance(live, list | tuple | deque):
@@ -167,10 +183,6 @@ def _parts(value: _Value) -> dict[str, Any]:
         if not name.startswith("__") and (name in recorded or "__dict__" in recorded):
             parts[f".{name}"] = item
     return parts
-
-
-def _subscript(key: _Value) -> str:
-    return f"[{_literal(key.snapshot)}]"
 
 
 def _literal(key: Any) -> str:
