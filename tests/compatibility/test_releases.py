@@ -54,11 +54,7 @@ def is_internal_signature(difference):
 def differences(expected, actual, path=""):
     """Yield what is lost or changed. New keys, names, caveats and optional arguments are compatible."""
     if path.endswith("/caveats") and isinstance(expected, dict) and isinstance(actual, dict):
-        # Each search continues where the last one ended, so no caveat stands for two.
-        later = iter(actual.values())
-        for position, caveat in expected.items():
-            if all(any(differences(caveat, other)) for other in later):
-                yield f"{path}/{position} is missing"
+        yield from missing_caveats(expected, actual, path)
     elif isinstance(expected, dict) and isinstance(actual, dict):
         for key, value in expected.items():
             if key in actual:
@@ -74,6 +70,14 @@ def differences(expected, actual, path=""):
         became_optional = "()/required/" in path and not actual
         if not is_forwarded and not became_optional:
             yield f"{path} was {expected}, is {actual}"
+
+
+def missing_caveats(expected, actual, path):
+    """Match caveats in order. Each search continues where the last one ended, so none stands for two."""
+    later = iter(actual.values())
+    for position, caveat in expected.items():
+        if all(any(differences(caveat, other)) for other in later):
+            yield f"{path}/{position} is missing"
 
 
 def python(*arguments, aliases=None, cwd=ROOT):
