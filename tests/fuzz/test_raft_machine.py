@@ -2,6 +2,9 @@
 
 `Cluster` also checks Raft's safety properties after each step. Set ``mutant = "commit-quorum-half"`` to see
 a failure shrink to a few lines that you can paste.
+
+Each election ends before the next rule, so this machine misses races such as "vote-twice". `Fuzz` finds them,
+and ``tests/scripting/test_tuned_raft_machine.py`` shows how a machine of your own can.
 """
 
 from hypothesis import Phase, settings
