@@ -108,8 +108,9 @@ def test_deepen_false_runs_one_search():
 
 
 def test_given_bounds_are_obeyed_exactly():
+    """With two messages in flight, only a lost request makes room for a second election."""
     with pytest.warns(ModelWarning, match="With other bounds"):
-        report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2)
+        report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2, losses=0)
     for name in ("in-flight", "terms", "requests"):
         assert 2 == max(item.parameters[name] for item in report.other_searches)
 
