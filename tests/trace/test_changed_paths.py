@@ -354,6 +354,17 @@ def test_a_dict_is_shown_whole_if_its_keys_look_alike(before, after):
     assert ["x.a", "x.b"] == [line.split()[0] for line in lines]
 
 
+def test_a_full_deque_is_shown_whole_when_it_slides():
+    def window(*numbers):
+        return deque([Pod(number, 0) for number in numbers], maxlen=2)
+
+    [[line]] = printed(trace_through(lambda: window(1, 2), lambda _: window(1, 2, 3)))
+    before, after = line.split(" → ")
+    assert before.startswith("x deque(")
+    assert "[Pod(a=1, b=0), Pod(a=2, b=0)]" in before
+    assert "[Pod(a=2, b=0), Pod(a=3, b=0)]" in after
+
+
 class Client:
     """A library's object, with a `link` to itself or to something that cannot be copied."""
 

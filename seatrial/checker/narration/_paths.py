@@ -151,7 +151,11 @@ def _keys_suit_paths(old: _Value, new: _Value) -> bool:
 
 
 def _indexes_suit_paths(old: _Value, new: _Value) -> bool:
-    """Return whether a sequence is easier to read item by item: if items stay in place, or are records."""
+    """Return whether a change to a sequence is easier to read item by item than whole.
+
+    At the same length, it is if an item is unchanged, or if the items are records and none has moved. At
+    another length, it is if the items are records, and were only added or removed at the end.
+    """
     pairs = [
         (old.part(item).snapshot, new.part(other).snapshot)
         for item, other in zip(old.live, new.live, strict=False)
