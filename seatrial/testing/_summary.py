@@ -16,6 +16,9 @@ ROW = "seatrial row"
 """The user property of a test report that holds its `Row`."""
 
 WIDTH = 100
+PHRASE_WIDTH = WIDTH - 3
+"""The longest phrase that fits on a line of its own, with its indentation and its semicolon."""
+
 TABLE_WIDTH = 120
 MAX_GAPS = 2
 """The number of uncovered items that a row of the table names. It only counts the others."""
@@ -132,7 +135,7 @@ def detail_lines(fuzzed: Sequence[Any]) -> Iterator[str]:
     """
     scenarios = [value for value in fuzzed if isinstance(value, dict)]
     programs = dict.fromkeys(value for value in fuzzed if isinstance(value, str))
-    for text in (*summary(scenarios), *programs):
+    for text in (*_describe_scenarios(scenarios, PHRASE_WIDTH), *programs):
         lines = text.replace("; ", ";\n  ").splitlines() if len(text) > WIDTH else [text]
         for line in lines:
             yield from _with_repeated_label(line)
@@ -155,12 +158,17 @@ def _with_repeated_label(line: str) -> list[str]:
 
 def summary(fuzzed: Iterable[Statistics]) -> Iterable[str]:
     """Yield one line of merged statistics for each scenario, each followed by indented lines of details."""
+    return _describe_scenarios(fuzzed, inf)
+
+
+def _describe_scenarios(fuzzed: Iterable[Statistics], sizes_width: float) -> Iterator[str]:
+    """Yield the lines of `summary`. A list of sizes that is longer than `sizes_width` is split up."""
     by_scenario: dict[str, list[Statistics]] = {}
     for stats in fuzzed:
         by_scenario.setdefault(stats["scenario"], []).append(stats)
     for scenario, group in by_scenario.items():
         parts = [*_describe_counts(scenario, group)]
-        parts += _describe_sizes(group)
+        parts += _describe_sizes(group, sizes_width)
         lists = {
             "own properties": list(_names(group, "own properties")),
             "witnesses reached": sorted(_names(group, "reached")),
@@ -263,8 +271,12 @@ def _describe_bounds(group: Group) -> str:
     return ", ".join(texts)
 
 
-def _describe_sizes(group: Group) -> Iterator[str]:
-    """Yield a phrase with the values of the drawn parameters, and one with the number of invalid draws."""
+def _describe_sizes(group: Group, width: float) -> Iterator[str]:
+    """Yield a phrase with the values of the drawn parameters, and one with the number of invalid draws.
+
+    If the first would be longer than `width`, each parameter gets its own phrase. Wrapping it at a comma
+    would part a parameter from its values.
+    """
     sizes: dict[str, list[Any]] = {}
     for stats in group:
         for name, values in stats.get("sizes", {}).items():
@@ -277,7 +289,10 @@ def _describe_sizes(group: Group) -> Iterator[str]:
         )
         others = [value for value in values if not isinstance(value, int)]
         texts.append(f"{name} = {', '.join(map(str, [*shown, *others]))}")
-    if texts:
-        yield f"sizes tried: {' and '.join(texts)}"
+    phrase = f"sizes tried: {' and '.join(texts)}"
+    if len(phrase) > width:
+        yield from (f"sizes tried: {text}" for text in texts)
+    elif texts:
+        yield phrase
     if rejected := [stats for stats in group if stats.get("rejected")]:
         yield f"draws rejected: {_total(rejected, 'rejected'):,}, such as {rejected[0]['first rejected']}"

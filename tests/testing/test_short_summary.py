@@ -68,6 +68,25 @@ def test_no_line_is_long():
     assert max(map(len, summary_of(report, is_terminal=False))) <= 100
 
 
+@pytest.mark.parametrize("length", [1, 8, 29])
+def test_a_line_break_keeps_a_parameter_with_its_values(length):
+    sizes = {letter * length: [1, 2, 3] for letter in "abcdefgh"}
+    lines = summary_of(report_of({**COMMON, "runs": 1, "sizes": sizes}), is_terminal=False)
+    labelled = [line for line in lines if line.startswith("  sizes tried: ")]
+    for name in sizes:
+        assert any(f" {name} = 1, 2, 3" in line for line in labelled)
+    assert max(map(len, lines)) <= 100
+
+
+def test_long_values_are_wrapped_but_not_split():
+    values = [f"compare and swap {number}" for number in range(9)]
+    report = report_of({**COMMON, "runs": 1, "sizes": {"n": [1, 2], "operation": values}})
+    lines = summary_of(report, is_terminal=False)
+    for value in values:
+        assert any(line.startswith("  sizes tried: ") and value in line for line in lines)
+    assert max(map(len, lines)) <= 100
+
+
 def test_the_details_of_one_test_are_not_credited_to_another():
     lines = summary_of(SMALL, LARGE, verbosity=1)
     assert [
