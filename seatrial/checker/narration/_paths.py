@@ -58,7 +58,7 @@ _Change = tuple[str, _Value, _Value]
 def changes_by_path(before: State, after: State) -> tuple[FieldChange, ...]:
     """Return the differences between two states of a process, each named by a path such as ``log[2].term``.
 
-    A container is reported whole if that is easier to read, for example if its items have moved.
+    A container is reported whole if that is easier to read, for example if all its items have moved.
     """
     return tuple(change for name, _ in after.shown_() for change in _changes_of(name, before, after))
 
@@ -136,7 +136,10 @@ def _differ_only_in_parts(old: _Value, new: _Value) -> bool:
 
 
 def _keys_suit_paths(old: _Value, new: _Value) -> bool:
-    """Return whether no two keys of a dict look alike, and no entry has moved. No line could show either."""
+    """Return whether paths can describe a change to a dict.
+
+    Different keys must print differently. They must also keep their order, except in an `UnorderedDict`.
+    """
     old_keys = [old.part(key).snapshot for key in old.live]
     new_keys = [new.part(key).snapshot for key in new.live]
     old_names = [*map(_literal, old_keys)]
@@ -153,8 +156,9 @@ def _keys_suit_paths(old: _Value, new: _Value) -> bool:
 def _indexes_suit_paths(old: _Value, new: _Value) -> bool:
     """Return whether a change to a sequence is easier to read item by item than whole.
 
-    At the same length, it is if an item is unchanged, or if the items are records and none has moved. At
-    another length, it is if the items are records, and were only added or removed at the end.
+    A sequence of the same length needs an unchanged item, or else a record among its old items and no item
+    that has moved. One of another length must have changed only at its end, and keep a record. Any value
+    whose snapshot is not one of `ATOMS` counts as a record.
     """
     pairs = [
         (old.part(item).snapshot, new.part(other).snapshot)
