@@ -1,7 +1,8 @@
 """The entry point of the pytest plugin: it adds ``--fuzz-time``, and loads the rest if a run needs it.
 
-pytest loads this module in every project. It is outside the package, because ``import seatrial`` installs an
-import hook. It must work with pytest 7.0 and pluggy 0.12, and add no option that another plugin may have.
+pytest loads this module in every project. It is outside the package, so that it can tell whether a run
+imports seatrial. It must work with pytest 7.0 and pluggy 0.12, and add no option that another plugin may
+have.
 """
 
 from __future__ import annotations
@@ -40,9 +41,6 @@ def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginMa
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_load_initial_conftests(early_config: pytest.Config, args: list[str]) -> None:
-    """Move the alias hook ahead of pytest's own, in case seatrial was imported before pytest started."""
-    if "seatrial" in sys.modules:
-        import_module("seatrial._compat.aliases").install()
     # pytest takes the value of an unknown option for a path, and would not load the conftests of testpaths.
     paths = early_config.known_args_namespace.file_or_dir
     for option, value in pairwise(args):

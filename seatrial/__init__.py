@@ -15,10 +15,7 @@ The public API is `__all__` here and in `seatrial.core`; see ``docs/reference/ap
 from importlib import import_module
 from typing import TYPE_CHECKING
 
-from seatrial._compat import aliases
 from seatrial.registry.components import COMPONENTS as _COMPONENTS
-
-aliases.install()
 
 _COMPONENTS.update(
     {

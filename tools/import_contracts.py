@@ -36,7 +36,7 @@ def _string_imports() -> list[tuple[str, str, int]]:
     found = []
     for path in (ROOT / "seatrial").rglob("*.py"):
         parts = path.relative_to(ROOT).with_suffix("").parts
-        if parts[1] == "_compat":  # its tables name modules of every layer, to translate old names
+        if parts[1] == "stored":  # it names modules of every layer, to translate old names
             continue
         importer, package = ".".join(parts).removesuffix(".__init__"), ".".join(parts[:-1])
         found += [(importer, *item) for item in references(path.read_text(encoding="utf-8"), package)]

@@ -25,7 +25,3 @@ A false pass is the worst possible bug, which gives these invariants:
 - The fast engines work on memoized tables, so each violation is confirmed on the plain model.
 - Verdicts, counts and traces of a search are the same for every engine, machine and number of workers.
 """
-
-from seatrial.support.links import follow_link
-
-follow_link(__name__)

@@ -9,7 +9,6 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.hypothesis_internals import INVARIANT
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
@@ -22,6 +21,7 @@ from seatrial.registry.catalogue import property_name, reference_name
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.registry.modules import is_reference, load_module
 from seatrial.registry.scripts import is_imported
+from seatrial.stored.names import stored_reference
 
 AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
 """A function of the cluster, a property of the low-level API, or ``module:name`` for either."""

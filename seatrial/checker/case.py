@@ -11,8 +11,6 @@ from typing import Any, TypeVar
 
 from attrs import evolve, field, frozen
 
-from seatrial._compat.corrections import as_in_model
-from seatrial._compat.stored_names import stored_reference
 from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.monitoring.deviation import RuleCalls
@@ -47,7 +45,8 @@ from seatrial.registry.catalogue import (
     scenario_of,
 )
 from seatrial.registry.local import LocalName
-from seatrial.support.former import former_fields
+from seatrial.stored.corrections import as_in_model
+from seatrial.stored.names import stored_reference
 from seatrial.support.text import Identifier, as_typed, say
 
 T = TypeVar("T")
@@ -127,7 +126,6 @@ def try_related(
             on_refusal(Note(NoteKind.REMARK, text))
 
 
-@former_fields(watch="rule_monitor", apart="secondary")
 @frozen(repr=False)
 class Case:
     """A built model and the properties to check on it.

@@ -7,7 +7,6 @@ from typing import Any, NamedTuple
 
 from attrs import evolve
 
-from seatrial._compat.later_properties import implied_exemptions
 from seatrial.checker.case import (
     Case,
     CaseSettings,
@@ -229,7 +228,7 @@ def _add_secondary_violations(
         return result
     with overtime():
         rerun = engine.search(case.system, violated, Limits(memory=memory), on_progress)
-    return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stopped_by=None, stop=rerun.stop)
+    return evolve(result, verdict=rerun.verdict, violation=rerun.violation, stop=rerun.stop)
 
 
 def applicable_kinds(case: Case) -> list[str]:
@@ -296,7 +295,6 @@ def find_unexercised(
         if not any(is_lower(values[item.name], item.default_value(values)) for item in given):
             exempt |= {*absent} - {*case.added, *case.origin.selected_names()}
     exempt |= {prop.name for name in exempt for prop in case.scenario.named(name)}
-    exempt |= implied_exemptions(properties, exempt) - {*case.added}
     return tuple(name for name in absent if name not in exempt)
 
 

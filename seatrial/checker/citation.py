@@ -7,7 +7,6 @@ from urllib.parse import quote
 
 from attrs import evolve, frozen
 
-from seatrial._compat.migrations import is_former_wording, released_model
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.reproduction import command_and_files, options_of, reproducing_command, search_command
 from seatrial.checker.scripting._short_link import shortest_field
@@ -33,6 +32,7 @@ from seatrial.checker.trace.trust import trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import is_from_plugin
+from seatrial.stored.migrations import is_former_wording
 from seatrial.support.printable import printable
 from seatrial.support.text import listed, plural
 
@@ -90,7 +90,7 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
         is_link(str(path)) or (is_shipped(trace.id) and not find_trace(trace.id)["steps"])
     ):
         steps_differ = ()  # links and long built-in traces store only their actions
-    released = steps_on(released_model, trace) if steps_differ else None
+    released = steps_on(lambda scenario: scenario.with_released_states(), trace) if steps_differ else None
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
         steps_differ = ()  # the same actions had other effects before the model was corrected
     for difference in (*steps_differ, *contradictions):

@@ -5,8 +5,6 @@ from pkgutil import resolve_name
 
 from attrs import asdict, evolve, field, frozen
 
-from seatrial._compat.stored_names import stored_report
-from seatrial._compat.two_names import ByProperty
 from seatrial.checker._finding import Samples
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
@@ -20,7 +18,6 @@ from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
 from seatrial.core.process import Message
 from seatrial.registry.components import COMPONENTS
-from seatrial.support.former import former_fields
 from seatrial.support.text import plural, without_templates
 
 
@@ -82,7 +79,6 @@ def _reduction_keys(result: Result) -> dict[str, Json]:
     return {key: value for key, value in {"method": result.method, "doubt": result.doubt}.items() if value}
 
 
-@former_fields(tally="rule_calls", idle="unexercised", at_first="primary_verdict")
 @frozen(repr=False)
 class Report:
     """The outcome of a check, as returned by `seatrial.check`. It prints as on the command line.
@@ -234,7 +230,7 @@ class Report:
         ]
         statuses = {name: "holds" if name in holding else "unchecked" for name in names}
         statuses |= self.survival.goals if self.survival else {}
-        return ByProperty(statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness))
+        return statuses | dict.fromkeys(sorted(violated), "violated") | dict(result.liveness)
 
     def answers(self) -> dict[str, str]:
         """Return ``yes``, ``no`` or ``open`` for each question that the scenario reports separately.
@@ -256,11 +252,11 @@ class Report:
 
     def fairness(self) -> dict[str, str]:
         """Return a description of the fairness assumed for each liveness property that was checked."""
-        return ByProperty(
-            (prop.name, prop.fairness.description)
+        return {
+            prop.name: prop.fairness.description
             for prop in self.case.liveness
             if prop.name in self.result.liveness
-        )
+        }
 
     def kinds_missing(self, words: str) -> list[str]:
         """Return the action kinds that a fairness assumption mentions but this system lacks.
@@ -333,4 +329,4 @@ class Report:
             report["skipped_searches"] = list(self.skipped_searches)
         if self.other_searches:
             report["other_searches"] = [search.as_json() for search in self.other_searches]
-        return stored_report(without_templates(report), case.scenario)
+        return without_templates(report)

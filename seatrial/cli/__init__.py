@@ -14,6 +14,5 @@ model; only a bug in seatrial keeps its traceback. A failed write raises nothing
 verdict is still printed; `exit_codes` makes sure that the command then does not exit with 0.
 
 To add an option, declare it on its command, or in `options` if it is shared, and put it under a heading in
-``seatrial/help.toml``. That file also has the examples and the first screen of ``seatrial list``. To rename
-one, record the former name in ``seatrial/_compat/cli.json``.
+``seatrial/help.toml``. That file also has the examples and the first screen of ``seatrial list``.
 """

@@ -1,10 +1,11 @@
 """Add an entry to a BibTeX file or update its fields, and keep every other byte of the file."""
 
-import codecs
 import re
 from collections.abc import Sequence
 from itertools import pairwise
 from pathlib import Path
+
+import webencodings
 
 from seatrial.core.errors import WrongUsage
 
@@ -22,11 +23,12 @@ def with_entry(path: Path, key: str, entry: str) -> tuple[bytes, bool]:
     An existing entry with the same key keeps its type, its layout and the fields that `entry` lacks.
     """
     data = path.read_bytes()
-    encoding = {codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}.get(data[:2], "utf-8")
     try:
-        text = data.decode(encoding, "surrogateescape")  # which keeps the bytes of Latin-1 or Big5
+        # The surrogates keep the bytes of Latin-1 or Big5.
+        text, encoding = webencodings.decode(data, webencodings.UTF8, "surrogateescape")
     except UnicodeDecodeError as error:
         raise WrongUsage(f"{path} has an unknown encoding; save it as UTF-8") from error
+    byte_order_mark = data.removesuffix(text.encode(encoding.name, "surrogateescape"))
     newline = "\r\n" if "\r\n" in text else "\n"
     entry = entry.strip().replace("\n", newline)
     if not _find_entry(text, key, path):
@@ -44,7 +46,7 @@ def with_entry(path: Path, key: str, entry: str) -> tuple[bytes, bool]:
         elif name != "year" or "date" not in fields:  # biber and JabRef convert the year to a date
             *_, last_comma, _ = separators
             text = f"{text[:last_comma]},{new[0]}{text[last_comma:]}"
-    return text.encode(encoding, "surrogateescape"), has_replaced
+    return byte_order_mark + text.encode(encoding.name, "surrogateescape"), has_replaced
 
 
 def _fields(text: str, separators: Sequence[int]) -> dict[str, re.Match[str]]:

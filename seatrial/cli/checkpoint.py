@@ -9,7 +9,7 @@ from typing import Any
 
 import click
 
-from seatrial.checker.search.checkpoint import HEADER_FILE, Checkpoint, is_running, printable, read_header
+from seatrial.checker.search.checkpoint import HEADER_FILE, Checkpoint, is_running, read_header
 from seatrial.checker.search.records import Status
 from seatrial.cli.options import FORMATS, Command, Output
 from seatrial.cli.screen import dump, print_result
@@ -17,6 +17,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario, scenario_name
 from seatrial.render.lines import paragraph
+from seatrial.support.printable import printable
 from seatrial.support.text import plural
 
 MAX_LEVELS = 40

@@ -12,7 +12,6 @@ from importlib import import_module
 
 import click
 
-from seatrial._compat.cli import FORMER_COMMANDS, accept_former_names, hidden_copy
 from seatrial.cli.exit_codes import INCOMPLETE, INTERRUPTED, WRONG_USAGE, final_exit_code
 from seatrial.cli.help import ExamplesContext, help_data, write_sections
 from seatrial.cli.streams import brief_warnings, configure_streams, print_error
@@ -55,7 +54,7 @@ class Commands(click.Group):
     context_class = ExamplesContext
 
     def list_commands(self, ctx: click.Context) -> list[str]:  # noqa: ARG002  # click's own signature
-        return list({**_commands(), **FORMER_COMMANDS})
+        return list(_commands())
 
     def resolve_command(
         self, ctx: click.Context, args: list[str]
@@ -74,10 +73,8 @@ class Commands(click.Group):
             raise WrongUsage(f"there is no command {name!r}; use seatrial {shlex.join(words)}")
         return super().resolve_command(ctx, args)
 
-    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command:
+    def get_command(self, ctx: click.Context, cmd_name: str) -> click.Command:  # noqa: ARG002  # as above
         known = COMMANDS if cmd_name in COMMANDS else _commands()
-        if cmd_name not in known and cmd_name in FORMER_COMMANDS:
-            return hidden_copy(self.get_command(ctx, FORMER_COMMANDS[cmd_name]))
         if cmd_name not in known:
             error = unknown_name("command", cmd_name, known, "seatrial --help")
             error.topic = cmd_name
@@ -86,7 +83,7 @@ class Commands(click.Group):
         module, _, name = reference.partition(":")
         command: click.Command = getattr(import_module(module, __package__), name)
         command.context_class = ExamplesContext
-        return accept_former_names(cmd_name, command)
+        return command
 
     def format_commands(self, ctx: click.Context, formatter: click.HelpFormatter) -> None:  # noqa: ARG002  # as above
         rows = {name: (name, summary) for name, (_, summary) in _commands().items()}

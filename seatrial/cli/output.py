@@ -1,6 +1,5 @@
 """Print a report in the requested format, and save it to a file."""
 
-import json
 import shlex
 import sys
 from collections.abc import Callable, Mapping
@@ -220,20 +219,12 @@ def write_text(path: Path, text: str, *, bibtex_key: str | None = None) -> None:
     try:
         if is_input(path) and not (has_trace(content) and has_trace(path.read_bytes())):
             raise WrongUsage(f"{path} is an input, and would be overwritten; choose another --output")
-        if bibtex_key is not None and path.is_file() and not is_stream(path) and not _is_json(path):
+        if bibtex_key is not None and path.is_file() and not is_stream(path):
             _update_bibliography(path, bibtex_key, text)
         else:
             write_file(path, content)
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
-
-
-def _is_json(path: Path) -> bool:
-    """Return whether a file is JSON, as ``cite -o refs.bib`` wrote up to release 0.5."""
-    try:
-        return bool(json.loads(path.read_bytes()))
-    except ValueError:
-        return False
 
 
 def _update_bibliography(path: Path, key: str, entry: str) -> None:

@@ -11,7 +11,6 @@ from threading import Thread
 import click
 from attrs import evolve
 
-from seatrial._compat.corrections import MODEL_OF_UNNUMBERED_LINKS
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.scripting.cluster import Cluster
@@ -30,6 +29,7 @@ from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
+from seatrial.stored.corrections import MODEL_OF_UNNUMBERED_LINKS
 from seatrial.teaching._origin import Origin, is_cluster_trace, with_shape
 from seatrial.teaching.play import LivePage, encode_run, play_html
 from seatrial.teaching.running.address import follow_link

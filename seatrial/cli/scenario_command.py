@@ -9,7 +9,6 @@ from typing import Any
 import click
 from attrs import evolve
 
-from seatrial._compat.cli import FormerOption
 from seatrial.cli.help import help_data
 from seatrial.cli.options import ParsedType
 from seatrial.cli.streams import print_error
@@ -129,13 +128,6 @@ class ScenarioCommand(click.Command):
             for parameter in _parameters(ctx)
             if not parameter.option.startswith("--set ")
         ]
-        by_key = {option.name: option for option in scenario_options}
-        scenario_options += [
-            FormerOption(stored, by_key[_option_key(parameter)])
-            for parameter in _parameters(ctx)
-            if parameter.label and _option_key(parameter) in by_key
-            if (stored := _stored_option(parameter))
-        ]
         *options, help_option = super().get_params(ctx)
         # Not every option is reserved: a scenario could have a parameter of that name before it existed.
         taken = {option.opts[0] for option in scenario_options}
@@ -227,7 +219,7 @@ def _scenario_word(words: list[str]) -> str | None:
 
 def _expand_switches(args: list[str], parameters: tuple[Parameter, ...], scenario: str | None) -> list[str]:
     """Rewrite a bare ``--restarts`` as ``--restarts=1``, and ``--no-restarts`` as ``--restarts=0``."""
-    spellings = {option: p for p in parameters for option in (p.option, _stored_option(p)) if option}
+    spellings = {parameter.option: parameter for parameter in parameters}
     switches = {option for option, parameter in spellings.items() if parameter.is_switch}
     taken = {*spellings, *(f"--{name}" for name in RESERVED_NAMES)}
     negations = {f"--no-{option[2:]}": f"{option}=0" for option in switches}
@@ -245,12 +237,6 @@ def _parameters(ctx: click.Context) -> tuple[Parameter, ...]:
     return ctx.obj.parameters if ctx.obj else ()
 
 
-def _stored_option(parameter: Parameter) -> str | None:
-    """Return the option that a parameter would have without its label, unless that is ``--set``."""
-    option = evolve(parameter, label=None).option
-    return None if option.startswith("--set ") else option
-
-
 def _with_settings(
     given: Mapping[str, Any], settings: Mapping[str, str], parameters: tuple[Parameter, ...]
 ) -> dict[str, Any]:
@@ -258,7 +244,7 @@ def _with_settings(
     names = {parameter.label: parameter.name for parameter in parameters if parameter.label}
     for label, name in names.items():
         if label in settings and name in settings:
-            raise WrongUsage(f"--set {name} is the former name of --set {label}; give only one of them")
+            raise WrongUsage(f"--set {name} is the same as --set {label}; give only one of them")
     return {**given, **{names.get(name, name): text for name, text in settings.items()}}
 
 

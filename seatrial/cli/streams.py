@@ -1,6 +1,5 @@
 """Write any text to standard output and standard error, whatever their encoding."""
 
-import codecs
 import sys
 import warnings
 from collections.abc import Iterable, Iterator
@@ -11,26 +10,12 @@ from typing import Any
 from seatrial.core.errors import ModelWarning
 from seatrial.support.printable import printable
 
-_ASCII = {
-    "→": "->", "←": "<-", "≥": ">=", "≤": "<=", "≠": "!=", "…": "...", "“": '"', "”": '"', "·": "*",
-    "↻": "@", "─": "-", "—": "-", "⌊": "floor(", "⌋": ")", "\N{MINUS SIGN}": "-",
-    "\N{EN DASH}": "-", "\N{MULTIPLICATION SIGN}": "x", "∀": "for all", "∃": "exists", "∈": "in",
-    "⇒": "=>", "⇔": "<=>", "∧": "and", "\N{LOGICAL OR}": "or", "¬": "not ", "∩": "&",
-    "\N{DOUBLE-STRUCK CAPITAL Z}": "Int", "\N{DOUBLE-STRUCK CAPITAL R}": "Real",
-}  # fmt: skip
-
-
-def _transliterate(error: UnicodeError) -> tuple[str, int]:
-    assert isinstance(error, UnicodeEncodeError)
-    return "".join(_ASCII.get(char, "?") for char in error.object[error.start : error.end]), error.end
-
 
 def configure_streams() -> None:
-    """Replace characters that a stream's encoding lacks with ASCII, rather than raise an error."""
-    codecs.register_error("seatrial", _transliterate)
+    """Escape the characters that a stream's encoding lacks, rather than raise an error."""
     for stream in (sys.stdout, sys.stderr):
         if isinstance(stream, TextIOWrapper):
-            stream.reconfigure(errors="seatrial")
+            stream.reconfigure(errors="backslashreplace")
 
 
 @contextmanager

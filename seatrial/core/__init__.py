@@ -17,8 +17,6 @@ A `Scenario` builds a `System` from parameters, and adds its properties, its mut
 display. Read `process`, then `system`, whose `System.actions` and `System.step` define the semantics.
 """
 
-from typing import TYPE_CHECKING
-
 from seatrial.core.liveness import Fairness, always_eventually, eventually, eventually_always, leads_to
 from seatrial.core.network import Network
 from seatrial.core.parameter import Parameter
@@ -27,9 +25,6 @@ from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.rule import mutant, rule
 from seatrial.core.scenario import Box, Description, Figure, Scenario, mutation_test
 from seatrial.core.system import Action, ActionKind, System
-
-if TYPE_CHECKING:
-    hunt = mutation_test  # its old name, which `seatrial._compat` provides at run time
 
 __all__ = [
     "Action",

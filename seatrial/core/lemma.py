@@ -10,7 +10,6 @@ from typing import Any
 
 from attrs import Factory, evolve, field, frozen
 
-from seatrial._compat.two_names import comparable
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma_origin import Origin, record_origin
 from seatrial.core.process import Event, Local, Outcome
@@ -20,13 +19,11 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.support._context import set_variable
 from seatrial.support.bindings import is_cached_function
-from seatrial.support.former import former_fields
 
 Definitions = Mapping[str, Callable[..., Any]]
 """Functions of integers, by the name that stands for them in a printed statement."""
 
 
-@former_fields(sentence="description", told="format_counterexample")
 @frozen
 class Lemma:
     """A claim that Z3 proves for all values of its variables.
@@ -36,7 +33,7 @@ class Lemma:
     variable names to values.
     """
 
-    name: str = field(converter=comparable)
+    name: str
     description: str
     cites: str
     claim: Callable[..., Any] = field(eq=False)
@@ -141,7 +138,6 @@ class Row:
     searches: tuple[tuple[Scenario, Mapping[str, int | None], str, bool], ...] = ()
 
 
-@former_fields(sentence="description")
 @frozen
 class Table:
     """A named table of verified rows."""
@@ -155,7 +151,6 @@ class Table:
 SurveyRow = Mapping[str, str | int | Fraction]
 
 
-@former_fields(sentence="description")
 @frozen
 class Survey:
     """A table whose `rows` are computed from a probability. `plural` is the noun for its rows."""
@@ -181,7 +176,6 @@ def same(a: Formula, b: Formula) -> Formula:
     return ~(a ^ b)
 
 
-@former_fields(sentence="description")
 @frozen
 class Conjunct:
     """A named formula over a state: an axiom, a conjunct of the invariant, or a conclusion."""
@@ -205,7 +199,6 @@ Updates = Mapping[str, Callable[..., Formula]]
 """The new definition of each relation that changes, by name."""
 
 
-@former_fields(follows="consequences")
 @frozen
 class Transition:
     """The preconditions of a step, keyed by description, and its updates.
@@ -218,7 +211,6 @@ class Transition:
     consequences: Mapping[str, Formula] = field(factory=dict)
 
 
-@former_fields(sentence="description", told="template", change="transition")
 @frozen
 class AbstractStep:
     """An action of the abstract model. `transition` takes a state and the `parameters`.
@@ -252,13 +244,6 @@ Constraints = Mapping[str, Formula]
 """Formulas that constrain a state, keyed by description."""
 
 
-@former_fields(
-    things="domains",
-    group="domain_constraints",
-    claims="constraints",
-    told="format_state",
-    looks_real="is_realistic",
-)
 @frozen
 class Abstraction:
     """A refinement mapping from an executable model to the abstract model of a proof.
@@ -282,14 +267,6 @@ class Abstraction:
     is_realistic: Callable[[Any], Formula]
 
 
-@former_fields(
-    sentence="description",
-    allows="fault_model",
-    lacks="limitations",
-    tie="conformance",
-    first="initial",
-    reading="abstraction",
-)
 @frozen
 class Induction:
     """A proof by inductive invariant, valid for runs of any length and systems of any size.

@@ -12,10 +12,8 @@ from typing import Any, ClassVar
 from attrs import field, frozen
 from attrs.validators import deep_iterable, instance_of
 
-from seatrial._compat.two_names import comparable
 from seatrial.core.property import Footprint, Projection, PropertyKind
 from seatrial.core.rule import description_of
-from seatrial.support.former import former_fields
 
 GoalResult = str | None
 """Why a goal does not hold ("no server leads"), or None if it holds."""
@@ -40,7 +38,6 @@ KINDS = deep_iterable(instance_of(str), instance_of(tuple))
 """Validates a tuple of action kind names."""
 
 
-@former_fields(words="description")
 @frozen
 class Fairness:
     """A fairness assumption: the actions that a run cannot postpone forever.
@@ -64,12 +61,11 @@ class Fairness:
     per_action: bool = False
 
 
-@former_fields(sentence="description", lack="unmet_goal", sees="projection")
 @frozen
 class LivenessProperty:
     """A liveness property over the local states of class `of`. See `eventually` and `leads_to`."""
 
-    name: str = field(converter=comparable)
+    name: str
     description: str
     cites: str
     when: TemporalOperator

@@ -11,7 +11,6 @@ from attrs import field, frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_words
-from seatrial.support.former import former_fields
 from seatrial.support.quantities import parse_seconds
 
 T = TypeVar("T")
@@ -32,7 +31,6 @@ RESERVED_NAMES = frozenset({
 """Command-line options. A parameter with one of these names is passed with ``--set``."""
 
 
-@former_fields(sentence="description", least="minimum", most="maximum", none_is="none_means")
 @frozen
 class Parameter:
     """An integer parameter of a scenario, which also becomes a command-line option.
@@ -238,7 +236,6 @@ class NameSet(Parameter):
         return (value or 0) < (1 << len(self.names(before))) - 1
 
 
-@former_fields(whole="total")
 @frozen
 class Split(Parameter):
     """The sizes of the groups into which `total` items are divided, such as ``--split 3+2``.

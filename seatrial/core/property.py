@@ -12,10 +12,8 @@ from typing import Any, Protocol, TypeVar
 
 from attrs import evolve, field, frozen
 
-from seatrial._compat.two_names import comparable
 from seatrial.core.rule import description_of
 from seatrial.support._caches import state_cache
-from seatrial.support.former import former_fields
 
 PropertyResult = str | None
 
@@ -77,12 +75,11 @@ class Footprint(Protocol):
     def project(self, local_states: Sequence[Any], mask: int, /) -> list[Hashable]: ...
 
 
-@former_fields(sentence="description", sees="projection", itself="include_self")
 @frozen
 class Property:
     """A safety property or witness. See `always` for the fields."""
 
-    name: str = field(converter=comparable)
+    name: str
     description: str
     cites: str
     kind: PropertyKind

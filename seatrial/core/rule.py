@@ -12,23 +12,13 @@ from typing import Any, TypeVar
 
 from attrs import field, frozen
 
-from seatrial._compat.rules import RenamedRules
-from seatrial._compat.stored_names import stored_rule
-from seatrial._compat.two_names import comparable
+from seatrial.core.renamed import refuse_former_names
 from seatrial.support.annotations import signature
-from seatrial.support.former import former_fields
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
 
-RulesMeta = RenamedRules
-"""The metaclass of the built-in protocols. It makes an override under a rule's former name take effect.
 
-A protocol declares it instead of relying on the import hook, because an ignored override is a false pass.
-"""
-
-
-@former_fields(sentence="description")
 @frozen
 class Rule:
     """The name, description and source citation of a rule."""
@@ -38,7 +28,6 @@ class Rule:
     cites: str
 
 
-@former_fields(sentence="description")
 @frozen
 class Mutant:
     """A protocol class with an injected bug, and the name of the first `rule` that it overrides.
@@ -56,9 +45,6 @@ class Mutant:
     rule: str
     other_rules: tuple[str, ...] = field(default=(), kw_only=True, repr=False)
     correct: type | None = field(default=None, kw_only=True, repr=False, eq=False)
-
-    def __attrs_post_init__(self) -> None:
-        object.__setattr__(self, "rule", comparable(self.rule, stored_rule(self.protocol, self.rule)))
 
     @property
     def rules(self) -> tuple[str, ...]:
@@ -101,17 +87,11 @@ def rule(*, cites: str) -> Callable[[F], F]:
 def rules_of(protocol: type) -> Mapping[str, Rule]:
     """Return the rules of a protocol by name, in definition order."""
     found = {}
-    listed = _current_names(protocol)
     for ancestor in reversed(protocol.__mro__):
         for name, member in vars(ancestor).items():
-            if hasattr(member, "__rule__") and name in listed:
+            if hasattr(member, "__rule__"):
                 found[name] = member.__rule__
     return found
-
-
-def _current_names(protocol: type) -> set[str]:
-    """Return the attribute names of a protocol, without the old names of its rules."""
-    return set(dir(protocol)).difference(getattr(protocol, "__renamed_rules__", ()))
 
 
 def overridden(protocol: type, correct: type | None = None) -> tuple[str, ...]:
@@ -124,7 +104,7 @@ def overridden(protocol: type, correct: type | None = None) -> tuple[str, ...]:
 def _overridden_non_rules(protocol: type, correct: type | None, rules: tuple[str, ...]) -> tuple[str, ...]:
     """Return the overridden attributes that are neither among the overridden `rules` nor special methods."""
     bases = protocol.__bases__ if correct is None else (correct,)
-    known = {name for base in bases for name in _current_names(base)}.difference(rules)
+    known = {name for base in bases for name in dir(base)}.difference(rules)
     return tuple(
         name
         for name in _own_names(protocol, correct)
@@ -135,8 +115,7 @@ def _overridden_non_rules(protocol: type, correct: type | None, rules: tuple[str
 def _own_names(protocol: type, correct: type | None) -> tuple[str, ...]:
     """Return the names that a class defines itself, or that differ from a correct ancestor."""
     added = [protocol] if correct is None else [cls for cls in protocol.__mro__ if cls not in correct.__mro__]
-    listed = _current_names(protocol)
-    return tuple(dict.fromkeys(name for cls in added for name in vars(cls) if name in listed))
+    return tuple(dict.fromkeys(name for cls in added for name in vars(cls)))
 
 
 def mutant(name: str, *, cites: str) -> Callable[[C], C]:
@@ -176,6 +155,7 @@ def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | Non
 
     Raises TypeError unless it overrides at least one rule, with the same arguments, and only rules.
     """
+    refuse_former_names(protocol)  # a method may have been assigned after the class was created
     rules = overridden(protocol, correct)
     if not rules:
         others = [key for key, value in vars(protocol).items() if _is_helper(key, value)]

@@ -7,8 +7,6 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
-from seatrial._compat.report_hooks import ReportHooks
-from seatrial._compat.stored_names import current_property, with_current_keys
 from seatrial.core._exposure import Exposure
 from seatrial.core._note import Note, ReportContext
 from seatrial.core.console import Console
@@ -23,11 +21,11 @@ from seatrial.core.picture import Picture, Route
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.recovery import Recovery
 from seatrial.core.reduction import Reduction
+from seatrial.core.renamed import refuse_former_names
 from seatrial.core.rule import Mutant, mutant_of
 from seatrial.core.system import Action, System
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
-from seatrial.support.former import former_fields
 
 AnyProperty = Property | LivenessProperty
 
@@ -115,6 +113,10 @@ class Description:
 
     cluster_verbs: type[Verbs] = Verbs
     """The verbs of a scripted run."""
+
+    def __init_subclass__(cls, **keywords: Any) -> None:
+        super().__init_subclass__(**keywords)
+        refuse_former_names(cls)
 
     def process(self, identity: str) -> str:
         """Return the display name of a process."""
@@ -338,15 +340,8 @@ def _is_tuple(_: object, attribute: "Attribute[Any]", value: object) -> None:
     check_tuple(attribute.name, value)
 
 
-@former_fields(
-    sentence="summary",
-    hunts="mutation_tests",
-    objection="check_parameters",
-    playing="play_parameters",
-    apart="independent_properties",
-)
 @frozen(repr=False)
-class Scenario(ReportHooks):
+class Scenario:
     """A parameterized system with the properties that it must satisfy.
 
     Args:
@@ -410,9 +405,8 @@ class Scenario(ReportHooks):
     recovery_steps: int = field(default=0, kw_only=True)
     fuzz_runs: int = field(default=100, kw_only=True)
 
-    def __attrs_post_init__(self) -> None:
-        questions = with_current_keys(self.independent_properties, self.properties)
-        object.__setattr__(self, "independent_properties", questions)
+    def __init_subclass__(cls) -> None:
+        refuse_former_names(cls)
 
     def __repr__(self) -> str:
         return f"<Scenario {self.name}>"
@@ -488,6 +482,14 @@ class Scenario(ReportHooks):
         """Return the scenario as it was before a correction, for the traces that only replay there."""
         return None
 
+    def with_released_states(self) -> "Scenario":
+        """Return the scenario with the states that release 0.1 gave it, to compare a trace's stored steps."""
+        return self.earlier_model() or self
+
+    def as_released(self, system: System, action: Action) -> Action:
+        """Return an action of `system` in the form that older traces record."""
+        return action
+
     def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
         """Return parameter values as a trace records them; see `OptionalParameter.stored_default`."""
         stored = dict(values)
@@ -516,10 +518,6 @@ class Scenario(ReportHooks):
         """Return whether parameter values select the model of an earlier release."""
         return False
 
-    def former_description(self, action: Action) -> str | None:
-        """Return a step's description in an older model, if there is one and it had that step."""
-        return None
-
     def stored_payload(self, message: Json) -> Json:
         """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
 
@@ -533,7 +531,7 @@ class Scenario(ReportHooks):
 
     def report_notes(self, context: ReportContext) -> Iterable[Note]:
         """Return the scenario's notes for a report, such as its model and its omissions, after a search."""
-        return self._notes_from_hooks(context)
+        return ()
 
     def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
         """Return the witnesses, properties and action kinds that cannot occur at this size."""
@@ -591,8 +589,7 @@ class Scenario(ReportHooks):
         """
         name = name.replace("_", "-")
         exact = tuple(prop for prop in self.all_properties if prop.name.replace("_", "-") == name)
-        found = exact or tuple(prop for prop in self.liveness if prop.family == name)
-        return found if found or current_property(name) == name else self.named(current_property(name))
+        return exact or tuple(prop for prop in self.liveness if prop.family == name)
 
     def excused(self, values: Mapping[str, Any], taken: Mapping[str, int]) -> set[str]:
         """Return the properties and action kinds that need not have occurred, given the actions `taken`."""
@@ -609,8 +606,7 @@ class Scenario(ReportHooks):
 
     def kind_of(self, name: str) -> PropertyKind | None:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""
-        kinds = {prop.name: prop.kind for prop in self.all_properties}
-        return kinds.get(name) or kinds.get(current_property(name))
+        return next((prop.kind for prop in self.all_properties if prop.name == name), None)
 
     def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
         """Return the `given` parameter values, completed with defaults, but see `OptionalParameter`.

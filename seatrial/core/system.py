@@ -14,7 +14,6 @@ from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
-from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
 Parts: TypeAlias = tuple[tuple[ProcessId, Event], ...]
@@ -39,7 +38,6 @@ class Stutter:
     is_possible: Callable[[tuple[Any, ...]], bool]
 
 
-@former_fields(sentence="description")
 @frozen(cache_hash=True)
 class Action:
     """An atomic step. It is enabled if all of its events are.
@@ -124,7 +122,6 @@ class PartResult:
     outcome: Outcome | None
 
 
-@former_fields(sentence="description", about="for_message", patient="waits_for_urgent")
 @frozen
 class ActionKind:
     """A named group of actions, such as deliveries or crashes.
@@ -180,7 +177,6 @@ class ActionKind:
             raise ValueError(f"the kind {self.name!r} sets both static and for_message; split it in two")
 
 
-@former_fields(normal="normalize", told="describe_difference")
 @frozen
 class Quotient:
     """An equivalence on states that factors out an unbounded counter, such as Raft terms.
@@ -206,7 +202,6 @@ class Relay:
     combine: Callable[[Event, tuple[Any, ...]], Event]
 
 
-@former_fields(met="interned", menu="action_table")
 @frozen
 class System:
     """A transition system of processes that exchange messages.

@@ -29,12 +29,10 @@ def transplant(own: Sequence[type], target: type) -> type:
             if name in _SPECIAL_MEMBERS or not (name.startswith("__") or name in fields):
                 _check_movable(cls, name, member, missing)
                 members[name] = member
-        # A rule may be listed under a former name too, and must remain one object.
-        functions = {member for member in members.values() if isinstance(member, FunctionType)}
-        copies = {id(function): _with_class_cell(function, cell) for function in functions}
-        result = type(
-            cls.__name__, (result,), {name: copies.get(id(item), item) for name, item in members.items()}
-        )
+        for name, member in members.items():
+            if isinstance(member, FunctionType):
+                members[name] = _with_class_cell(member, cell)
+        result = type(cls.__name__, (result,), members)
         if fields:
             result = attrs.frozen(result, these=fields)
         cell.cell_contents = result

@@ -1,11 +1,10 @@
 """Translate messages.
 
 Code builds a message in English with `seatrial.support.text.say`, which keeps its template and arguments.
-`translated` looks the template up, translates the arguments recursively, and formats the result. Translation
+`translate` looks the template up, translates the arguments recursively, and formats the result. Translation
 thus happens only on display, and cannot affect a state, a verdict or a trace id.
 
-A message is translated as a whole or not at all: if its template or a nested message is missing, the result
-is None and the caller shows English. An `Identifier` is never translated.
+A part without a translation stays in English, and an `Identifier` is never translated.
 
 Translations are keyed by English template, so rewording a message needs a new entry. The built-in ones are in
 ``zh_TW.po``; plugins add their own through ``PHRASES``. See docs/development/translations.md.
@@ -16,7 +15,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 
 from seatrial.registry.catalogue import phrases
-from seatrial.support.text import Identifier, Series, Text
+from seatrial.support.text import Glossed, Identifier, Series, Text
 
 LANGUAGES = ("en", "zh-TW")
 """Supported language tags. The first is the default."""
@@ -30,15 +29,22 @@ _MISSING_SPACE = rf"(?<={_HAN})(?={_LATIN}|[{{\[])|(?<={_LATIN}|[}}\]])(?={_HAN}
 _WORD = r"[A-Za-z][\w/.-]+"
 
 
-def translated(text: str, language: str) -> str | None:
-    """Translate a message, or return None if any part of it has no translation.
+def translate(text: str, language: str) -> tuple[str, list[str]]:
+    """Return a message in a language, and the templates that stay in English for lack of a translation.
 
     A plain `str` is looked up verbatim. Names and numbers are left unchanged.
     """
-    if language == "en":
-        return text
-    translation = _translate(text, phrases(language))
-    return None if translation is None else spaced(translation)
+    missing: list[str] = []
+    if language == LANGUAGES[0]:
+        return text, missing
+    result = _translate(text if isinstance(text, Glossed) else Text(text), phrases(language), missing)
+    return (text if result == text else spaced(result)), missing
+
+
+def translated(text: str, language: str) -> str | None:
+    """Return a message in a language, or None if any part of it has no translation."""
+    result, missing = translate(text, language)
+    return None if missing else result
 
 
 @lru_cache(maxsize=4096, typed=True)
@@ -47,29 +53,36 @@ def spaced(text: str) -> str:
     return re.sub(_MISSING_SPACE, " ", re.sub(_EXTRA_SPACE, "", text))
 
 
-def _translate(text: str, table: Mapping[str, str]) -> str | None:
+def _translate(value: object, table: Mapping[str, str], missing: list[str]) -> str:
+    """Translate a message or one of its arguments. Templates without a translation are added to `missing`."""
+    if isinstance(value, Glossed):
+        return f"{table[value]}（{value}）" if value in table else value  # noqa: RUF001  # Chinese marks
+    text = str(value)
     if isinstance(text, Identifier):
         return text
     if not isinstance(text, Text):
-        return table.get(text, text if _has_only_names(text) else None)
-    template = table.get(text.template)
-    if template is None and _has_only_names(re.sub(r"\{\w*\}", "", text.template)):
-        template = text.template
-    arguments = [_translate_argument(value, table) for value in text.arguments]
-    named = {name: _translate_argument(value, table) for name, value in text.named.items()}
-    if template is None or None in arguments or None in named.values():
-        return None
+        return table.get(text, text)
+    template = table.get(text.template, text.template)
+    if text.template not in table and not _has_only_names(re.sub(r"\{[^}]*\}", "", template)):
+        missing.append(template)
+        return text  # a user's sentence, in which translated arguments would be out of place
+    return _fill(template, text, table, missing)
+
+
+def _fill(template: str, text: Text, table: Mapping[str, str], missing: list[str]) -> str:
+    """Format a translated template with the translations of a message's arguments."""
+    arguments = [_translate(argument, table, missing) for argument in text.arguments]
     if isinstance(text, Series):
-        return template.join(map(str, arguments))
-    return template.format(*arguments, **named)
+        return template.join(arguments)
+    named = {name: _translate(argument, table, missing) for name, argument in text.named.items()}
+    if not arguments and not named and text == text.template:  # its braces are no placeholders
+        return template
+    try:
+        return template.format(*arguments, **named)
+    except (ValueError, LookupError, AttributeError, TypeError):  # such as {:.1f}, which needs the value
+        return text
 
 
 def _has_only_names(text: str) -> bool:
     """Return whether every word is an identifier such as ``n1``, or a single letter."""
     return all(re.search(r"\d", word) for word in re.findall(_WORD, text))
-
-
-def _translate_argument(value: object, table: Mapping[str, str]) -> str | None:
-    """Translate an argument. A `Text` needs a translation; other values fall back to English."""
-    text = str(value)
-    return _translate(text, table) if isinstance(text, Text) else table.get(text, text)

@@ -13,7 +13,3 @@ Read these three files first:
 2. ``raft/handlers.py`` turns an event into a server's next state and its messages.
 3. ``kubernetes/rules.py`` has the decisions of the Kubernetes components.
 """
-
-from seatrial.support.links import follow_link
-
-follow_link(__name__)

@@ -8,7 +8,7 @@ from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.core import system as core
 from seatrial.core._argument import Argument
@@ -47,6 +47,8 @@ from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
 from seatrial.registry.catalogue import property_name
+from seatrial.stored import python_models
+from seatrial.stored.migrations import mentions_instance
 from seatrial.support.annotations import class_annotations, signature
 from seatrial.support.text import Identifier, say
 
@@ -408,6 +410,21 @@ class _Compiled(CoreScenario):
                     raise WrongUsage(f"{to} has no handler {method}({', '.join(given)})")
                 return given.get("message") if method == "receive" else None  # see Process.send
         return None
+
+    def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
+        return self.with_released_states() if python_models.has_sequence_numbers(actions) else self
+
+    def with_released_states(self) -> CoreScenario:
+        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
+            return python_models.compile_with_sequence_numbers(self.source.system(given, mutant, self.scope))
+
+        return evolve(self, build=build) if self.is_ordered else self
+
+    def as_released(self, system: core.System, action: core.Action) -> core.Action:
+        return python_models.with_released_snapshots(action, _objects_of(system).references)
+
+    def is_stable_text(self, text: str) -> bool:
+        return not mentions_instance(text)
 
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)

@@ -14,7 +14,3 @@ Read these three files first:
 2. ``kubernetes/store.py`` has what etcd promises to the rest of a cluster.
 3. ``lemmas/quorum.py`` shows why an even number of etcd members adds no fault tolerance.
 """
-
-from seatrial.support.links import follow_link
-
-follow_link(__name__)

@@ -12,7 +12,8 @@ from random import Random
 from typing import Any
 
 from seatrial.real.driver import DriverClient
-from seatrial.real.response import first_difference, truncate
+from seatrial.real.response import first_difference
+from seatrial.support.printable import truncate
 
 Message = dict[str, Any]
 

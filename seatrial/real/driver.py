@@ -18,8 +18,9 @@ from typing import IO, Any
 from weakref import finalize
 
 from seatrial.core.errors import WrongUsage
-from seatrial.real.response import Response, first_difference, protocol_error, truncate
+from seatrial.real.response import Response, first_difference, protocol_error
 from seatrial.support import platform
+from seatrial.support.printable import truncate
 
 RESPONSE_SECONDS = 60.0
 """Seconds to wait for output before concluding that the driver has hung. A step takes far less, but the first

@@ -38,7 +38,7 @@ from seatrial.real.operations import (
     observe_commit,
     operation_kinds,
 )
-from seatrial.real.response import Response, truncate
+from seatrial.real.response import Response
 from seatrial.real.server import (
     Beat,
     RealServer,
@@ -48,6 +48,7 @@ from seatrial.real.server import (
     encode_request,
     number_of,
 )
+from seatrial.support.printable import truncate
 from seatrial.support.text import say
 
 CRASH_POINTS = ("before", "while", "after")

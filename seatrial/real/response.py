@@ -5,6 +5,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import Any
 
+from seatrial.support.printable import truncate
+
 Response = Mapping[str, Any]
 
 # Schemas map each key to its type, or to a tuple of allowed values.
@@ -32,15 +34,6 @@ READ_TYPES = ("MsgReadIndex", "MsgReadIndexResp")
 """Message types that are valid only in response to a request with the key ``forwarding``."""
 
 TYPES = {bool: "true or false", str: "a string", int: "a number", list: "a list", dict: "an object"}
-
-MAX_SHOWN = 300
-"""Maximum number of characters of a request or response to quote, so that an error stays a few lines long."""
-
-
-def truncate(text: str) -> str:
-    """Collapse `text` to one line and truncate it for an error message."""
-    text = " ".join(text.split())
-    return text if len(text) <= MAX_SHOWN else f"{text[:MAX_SHOWN]}…"
 
 
 def protocol_error(response: Response, peers: int, *, forwarding: bool = False) -> str | None:

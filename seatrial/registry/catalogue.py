@@ -22,8 +22,6 @@ from typing import TYPE_CHECKING, Any, Protocol, TypeVar
 
 from attrs import evolve
 
-from seatrial._compat.migrations import current_reference
-from seatrial._compat.stored_names import current_property, group_names, stored_reference
 from seatrial.core.errors import WrongUsage, closest_match, not_found, unknown_name
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
@@ -31,6 +29,7 @@ from seatrial.registry.components import COMPONENTS
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import is_path, is_reference, prefer_current_directory, split_reference
 from seatrial.registry.modules import load_module as load_module  # noqa: PLC0414  # re-exported
+from seatrial.stored.names import current_property, current_reference, stored_reference
 
 if TYPE_CHECKING:
     from seatrial.core.lemma import Induction, Lemma, Survey, Table
@@ -67,8 +66,7 @@ N = TypeVar("N", bound=_Named)
 def _modules(group: str) -> tuple[ModuleType, ...]:
     from importlib.metadata import entry_points  # noqa: PLC0415  # slow to import
 
-    points = (point for name in group_names(group) for point in entry_points(group=name))
-    names = [*_BUILT_IN[group], *(point.value for point in points)]
+    names = [*_BUILT_IN[group], *(point.value for point in entry_points(group=group))]
     return tuple(dict.fromkeys(map(import_module, names)))
 
 
@@ -372,8 +370,7 @@ def _is_decorated(value: object) -> bool:
 def find_lemma(name: str) -> "Lemma | Induction":
     """Look up a lemma or an inductive proof."""
     known: tuple[Lemma | Induction, ...] = (*lemmas(), *inductions())
-    is_known = name in {lemma.name for lemma in known}
-    return _find("lemma", name if is_known else current_property(name), known)
+    return _find("lemma", name, known)
 
 
 def find_induction(name: str) -> "Induction":
@@ -413,16 +410,23 @@ def find_property(scenario: Scenario, name: str) -> AnyProperty:
     """Look up a scenario's property by name."""
     known = {prop.name: prop for prop in scenario.all_properties}
     if name not in known:
-        name = current_property(name, (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
-    if name not in known:
         raise not_found(
             name, f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}"
         )
     return known[name]
 
 
+def recorded_property_name(scenario: Scenario, stored: str) -> str:
+    """Return the name that a scenario now has for the property that a trace records."""
+    if scenario.named(stored):
+        return stored
+    return current_property(stored, (*_modules(CATALOGUE_GROUP), *_modules(PLUGIN_GROUP)))
+
+
 def _property_hint(name: str, own_names: list[str]) -> str:
-    """Name the scenarios that have a property, or suggest a similar name."""
+    """Give the current name of a property, name the scenarios that have it, or suggest a similar name."""
+    if current_property(name) in own_names:
+        return f"it is now called {current_property(name)}"
     owners = [
         scenario.name for scenario in scenarios() if name in [prop.name for prop in scenario.all_properties]
     ]

@@ -1,26 +1,27 @@
 """Reading text files as editors and shells save them, and recognizing them as inputs afterwards."""
 
-import json
 import os
 import sys
 from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
+import webencodings
+
 INPUTS: set[Path] = set()
-"""The files that `read_text` has read since the command began."""
+"""The files that `read_input` has read since the command began."""
 
 
-def read_text(path: Path) -> str:
-    """Read a UTF-8, UTF-16 or UTF-32 file, with or without a byte order mark.
-
-    Notepad may add the mark, and ``>`` in Windows PowerShell writes UTF-16.
-
-    Raises OSError if the file cannot be read, and UnicodeDecodeError for any other encoding.
-    """
+def read_input(path: Path) -> bytes:
+    """Return the content of a file, and remember it as an input. Raises OSError if it cannot be read."""
     data = path.read_bytes()
     INPUTS.add(path.absolute())
-    return data.decode(json.detect_encoding(data))
+    return data
+
+
+def decode_text(data: bytes, errors: str = "strict") -> str:
+    """Decode UTF-8, or UTF-16 with a byte order mark, which ``>`` writes in Windows PowerShell."""
+    return webencodings.decode(data, webencodings.UTF8, errors)[0]
 
 
 def is_input(path: Path) -> bool:

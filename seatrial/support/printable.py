@@ -3,6 +3,7 @@
 import json
 import re
 from contextvars import ContextVar
+from textwrap import shorten
 
 _CONTROLS = r"\x00-\x08\x0b-\x1f\x7f-\x9f"
 _BIDIRECTIONAL = r"\u061c\u200e\u200f\u202a-\u202e\u2066-\u2069"
@@ -28,6 +29,14 @@ def printable(text: str) -> str:
     if UNPRINTABLE.search(text) is None:
         return text
     return UNPRINTABLE.sub(lambda match: ascii(match[0])[1:-1], text)
+
+
+def truncate(text: str, limit: int = 300) -> str:
+    """Shorten a text to `limit` characters, at the end of a word if there is one."""
+    if len(text) <= limit:
+        return text
+    shortened = shorten(text, limit, placeholder=" …")
+    return f"{text[: limit - 1]}…" if shortened == "…" else shortened
 
 
 def printable_json(value: object, indent: int | None = None) -> str:

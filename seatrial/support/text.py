@@ -64,6 +64,12 @@ class Identifier(Text):
     __slots__ = ()
 
 
+class Glossed(str):
+    """An identifier that is shown after its translation, if it has one."""
+
+    __slots__ = ()
+
+
 def as_typed(text: str) -> Text:
     """Protect a plain string, such as a user's caption, from translation. A `Text` stays translatable."""
     return text if isinstance(text, Text) else Identifier(text)

@@ -7,7 +7,6 @@ from typing import Any, Self
 
 from attrs import frozen
 
-from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.narration.description import parts_of
 from seatrial.checker.scripting._linked_model import on_model
@@ -19,6 +18,7 @@ from seatrial.core.console import Call
 from seatrial.core.errors import WrongUsage
 from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import text_pair
+from seatrial.stored.corrections import current_model
 from seatrial.support.text import as_typed, joined, say
 from seatrial.teaching.story import Story, console_of, given_parameters, require_console
 

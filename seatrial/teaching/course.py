@@ -21,7 +21,7 @@ from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
-from seatrial.support.files import read_text
+from seatrial.support.files import decode_text, read_input
 from seatrial.teaching.course_errors import describe_invalid
 
 COURSE = "course.toml"
@@ -253,7 +253,7 @@ def _course_files(traces: Path) -> list[Path]:
 
 def _load(file: Path, drivers: Collection[str]) -> Course:
     try:
-        content = tomllib.loads(read_text(file))
+        content = tomllib.loads(decode_text(read_input(file)))
         course = _CONVERTER.structure(content, Course)
     except (OSError, ValueError, RecursionError) as error:
         raise WrongUsage(f"{file} cannot be read: {error}") from error

@@ -27,7 +27,7 @@ from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
 from seatrial.render.html.page import render, trace_html
 from seatrial.render.svg.panels import summary_svg
-from seatrial.support.files import read_text
+from seatrial.support.files import read_input
 from seatrial.teaching._gallery_entry import SOURCES, GalleryEntry
 from seatrial.teaching._lecture import Slide, draw_slides, lecture_html
 from seatrial.teaching.course import Course, Lecture, Lesson, load_courses, quiz_answer
@@ -357,7 +357,7 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
     if not file.exists():
         return {}
     try:
-        return structure(json.loads(read_text(file)), dict[str, Caption])
+        return structure(json.loads(read_input(file)), dict[str, Caption])
     except (OSError, ValueError, AttributeError, BaseValidationError) as error:
         raise WrongUsage(
             f"{file} is damaged; move it away, and regenerate it with seatrial claims --traces DIR"

@@ -5,7 +5,6 @@ from collections import Counter
 from attrs import frozen
 from markupsafe import Markup
 
-from seatrial._compat.stored_names import current_property
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.lemma import Lemma
@@ -47,7 +46,6 @@ class DrawnWalkthrough:
     panels: tuple[Panel, ...]
     by_epoch: bool
     legends: tuple[Markup, ...] = ()
-    note: str = ""  # unused; kept for programs of earlier releases
 
 
 def draw_walkthrough(walkthrough: Walkthrough, narrative: Narrative) -> DrawnWalkthrough:
@@ -96,7 +94,7 @@ def _in_language(pair: Bilingual, language: str) -> str:
 def lemma_of(theorem: Theorem) -> Lemma:
     """Return a theorem's lemma. Raises WrongUsage if there is none."""
     known = {lemma.name: lemma for lemma in lemmas()}  # not `find_lemma`, which can import a module
-    lemma = known.get(theorem.lemma) or known.get(current_property(theorem.lemma))
+    lemma = known.get(theorem.lemma)
     if lemma is None:
         raise unknown_name("lemma", theorem.lemma, known)
     return lemma

@@ -7,7 +7,6 @@ from collections.abc import Hashable, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING, TypeVar
 
-from seatrial._compat.hooks import picture_of
 from seatrial.checker.case import Case
 from seatrial.checker.search.verdict import Limits, ProgressCallback
 from seatrial.core.encoding import Json
@@ -29,7 +28,7 @@ T = TypeVar("T", bound=Hashable)
 
 def initial_picture(case: Case) -> Picture | None:
     """Return the picture of the initial state, or None if the scenario has no pictures."""
-    return picture_of(case.scenario.description, case.system.initial_locals)
+    return case.scenario.description.picture(case.system.initial_locals)
 
 
 def draw_bilingual(picture: Picture | None) -> list[str]:
@@ -64,7 +63,7 @@ def tabulate_pictures(
     pictures: dict[Picture | None, int] = {}
     paths = []
     for row in rows.tolist():
-        picture = picture_of(case.scenario.description, tuple(table.locals[local] for local in row))
+        picture = case.scenario.description.picture(tuple(table.locals[local] for local in row))
         paths.append((*row, _intern(pictures, picture)))
         if len(pictures) > MAX_PICTURES:
             return None

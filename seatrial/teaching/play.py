@@ -10,8 +10,6 @@ from typing import Any
 from attrs import frozen
 from numpy import base_repr
 
-from seatrial._compat.hooks import picture_of
-from seatrial._compat.stored_names import current_property
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Limits, ProgressCallback, ignore_progress
@@ -79,10 +77,9 @@ def play_html(
     data = build_page_data(case, on_progress, max_states)
     if goal is not None:
         names = [prop["name"] for prop in data["models"][0]["properties"]]
-        target = goal.property if goal.property in {*names} else current_property(goal.property)
-        if target not in names:
+        if goal.property not in names:
             raise unknown_name("property or witness", goal.property, names, owner=case.name)
-        data["goal"] = {"property": target, "description": len(data["texts"]), "back": goal.lesson_url}
+        data["goal"] = {"property": goal.property, "description": len(data["texts"]), "back": goal.lesson_url}
         data["texts"].append([goal.text.english, goal.text.chinese])
     page = _page(case, data, language, goal)
     if len(page) > MAX_BYTES:  # the page can be played without its pictures
@@ -231,7 +228,7 @@ class LivePage:
         table = self.tables[request["model"]]
         if "picture" in request:
             state = table.state_of(request["picture"], ())
-            return {"picture": [*draw_bilingual(picture_of(self._case.scenario.description, state.locals))]}
+            return {"picture": [*draw_bilingual(self._case.scenario.description.picture(state.locals))]}
         for locals_, messages in request["states"]:
             table.expand(table.state_of(locals_, messages))
         self._collect_deltas()

@@ -13,7 +13,6 @@ from urllib.parse import quote, unquote
 
 from attrs import evolve
 
-from seatrial._compat.hooks import hook
 from seatrial.checker.case import Case, CaseSettings
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting.cluster import Cluster
@@ -30,7 +29,7 @@ LINK_PREFIX = "#story/"
 
 def console_of(case: Case) -> type[Console] | None:
     """Return the `Console` class with a case's buttons, or None if it cannot be played with verbs."""
-    console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
+    console = case.scenario.description.play_console(case.system.initial_locals)
     return console if isinstance(console, type) and not case.system.start_kind else None
 
 

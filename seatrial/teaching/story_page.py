@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Any, Self
 
 from attrs import evolve, frozen
 
-from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.description import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
@@ -24,11 +23,11 @@ from seatrial.core.incidents import Incident
 from seatrial.core.picture import Route, requests_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
+from seatrial.stored.corrections import current_model
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._answers import replay_linked
 from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_omitted, encode_scene
-from seatrial.teaching.picture_table import draw_bilingual
 from seatrial.teaching.story import (
     Story,
     console_in,
@@ -125,9 +124,6 @@ class LiveStory:
                 return {"header": story_header(origin.case), "opening": statements(origin.opening(step))}
             case "steps":
                 return {"controls": [_encode_control(control) for control in self._steps(story)]}
-            case "picture":  # for the programs of earlier releases
-                picture = draw_bilingual(console_in(story).picture())
-                return {**_encode_place(place, is_start=not moves), "picture": picture}
             case "scene":
                 state = _encode_place(place, is_start=not moves and not earlier)
                 if not moves:

@@ -6,7 +6,6 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial._compat.reports import spelled_as_asked
 from seatrial.checker._phases import run_check
 from seatrial.checker._phases.request import question_of
 from seatrial.checker.added import cause_of
@@ -162,10 +161,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     if target is None:
         warn_of(answer_of(report).notes, report.case.name, stacklevel=3)
     elif not _is_violated(report, target):
-        raise CheckFailed(
-            f"{target} is not violated. {_failure_message(report)}", spelled_as_asked(report, violates)
-        )
-    return spelled_as_asked(report, violates)
+        raise CheckFailed(f"{target} is not violated. {_failure_message(report)}", report)
+    return report
 
 
 def _is_parameter(resolved: Scenario, name: str, value: object) -> bool:

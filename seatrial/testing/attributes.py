@@ -20,7 +20,7 @@ _TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"
 
 def own_classes(cls: type) -> list[type]:
     """Return a test class and the base classes that the user wrote."""
-    library = ("seatrial.testing.", "seatrial.aio.", "seatrial._compat.", "unittest.")
+    library = ("seatrial.testing.", "seatrial.aio.", "seatrial.stored.", "unittest.")
     return [base for base in cls.__mro__ if base is not object and not base.__module__.startswith(library)]
 
 

@@ -26,9 +26,9 @@ from console import (
     start_subprocess,
     wait_for_exit,
 )
+from seatrial.stored.cli import FORMER_COMMANDS
+from seatrial.stored.table import PROPERTIES
 
-from seatrial._compat.cli import FORMER_COMMANDS
-from seatrial._compat.table import PROPERTIES
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.cli import list as catalogue_command
 from seatrial.cli import main as cli

@@ -121,7 +121,7 @@ def describe_signature(function):
     if [p.name for p in parameters if p.kind in {p.VAR_POSITIONAL, p.VAR_KEYWORD}] == ["args", "kwargs"]:
         return {"()": ANY}  # an adapter that forwards its arguments; the programs test those
     named = [p for p in parameters if p.kind not in {p.VAR_POSITIONAL, p.VAR_KEYWORD}]
-    # `seatrial._compat.renamed` keeps accepting the released keywords, so describe those.
+    # `seatrial.stored.renamed` keeps accepting the released keywords, so describe those.
     target = function.__init__ if inspect.isclass(function) else function
     released = {new: old for old, new in getattr(target, "renamed_keywords", {}).items()}
     named = [p.replace(name=released.get(p.name, p.name)) for p in named]

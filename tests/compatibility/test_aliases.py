@@ -8,9 +8,9 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from seatrial import CheckFailed, check, core, scenario
-from seatrial._compat.aliases import MODULES, NAMES
 from seatrial.examples.lease_lock import Trusting, lease_lock
 from seatrial.properties.raft.description import RaftDescription
+from seatrial.stored.aliases import MODULES, NAMES
 
 
 @pytest.mark.quick

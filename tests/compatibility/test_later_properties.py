@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 from seatrial import CheckFailed, Cluster, check
-from seatrial._compat.later_properties import implied_exemptions
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.search.inspection import Inspector
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Shape
+from seatrial.stored.later_properties import implied_exemptions
 
 SCENARIO = "raft-replace-members"
 LATER = "only-voters-campaign"

@@ -11,10 +11,10 @@ import pytest
 from console import ROOT
 from prerequisites import required_module, required_program
 from seatrial import Cluster
-from seatrial._compat.table import MODULES
 from seatrial.checker.case import make_case
 from seatrial.scenarios.raft.combined.properties import writes_apply_once
 from seatrial.scenarios.raft.figures import figure_7
+from seatrial.stored.table import MODULES
 
 SHOWN_IMPORTS = Path(__file__).with_name("shown_imports.txt").read_text(encoding="utf-8")
 FIGURE_7 = "seatrial.properties.raft.figures:figure_7"

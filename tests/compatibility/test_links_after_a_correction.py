@@ -12,7 +12,6 @@ import pytest
 from attrs import evolve
 from console import assert_usage_error, run_in_process
 from seatrial import replay
-from seatrial._compat.corrections import CORRECTIONS, MODEL_OF_UNNUMBERED_LINKS, current_model
 from seatrial.checker.trace.link import decode_link
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole import servers
@@ -22,6 +21,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
+from seatrial.stored.corrections import CORRECTIONS, MODEL_OF_UNNUMBERED_LINKS, current_model
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory

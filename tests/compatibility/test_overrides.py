@@ -73,7 +73,7 @@ def test_methods_that_have_gained_an_argument():
             named = [p for p in parameters if p.kind not in {p.VAR_POSITIONAL, p.VAR_KEYWORD}]
             if len(named) > len(member["()"]["required"]):
                 grown.add(f"{method.__module__}:{method.__qualname__}")
-    assert {"seatrial._compat.report_hooks:ReportHooks.describe_scope"} == grown
+    assert {"seatrial.stored.report_hooks:ReportHooks.describe_scope"} == grown
 
 
 @pytest.mark.parametrize("options", [(), ("--verbose",), ("--format", "json")])

@@ -10,8 +10,8 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from seatrial import Cluster, Process, System, may, replay, scenario
-from seatrial._compat.migrations import released_model
 from seatrial.checker.trace.replay import steps_on
+from seatrial.stored.migrations import released_model
 
 HERE = Path(__file__).parent
 TRACE = HERE / "traces" / "0.1.0-ordered-words.json"

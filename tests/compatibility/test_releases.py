@@ -196,7 +196,7 @@ def test_only_arguments_that_nothing_showed_may_change(difference, is_allowed):
 def test_every_alias_resolves_in_a_checkout(aliases):
     """The links at the top of the checkout do not shadow the aliases, so each class exists once."""
     program = """
-from seatrial._compat.first_release.aliases import KEYWORDS, MODULES, NAMES, resolve_name
+from seatrial.stored.first_release.aliases import KEYWORDS, MODULES, NAMES, resolve_name
 for name in (*MODULES, *NAMES, *KEYWORDS):
     resolve_name(name if ":" in name else f"{name}:")
 print(resolve_name("model.raft.rules:Raft") is resolve_name("seatrial.model.raft.rules:Raft"))

@@ -7,7 +7,7 @@ from functools import cache
 import pytest
 import yaml
 from seatrial import CheckFailed, check, replay
-from seatrial._compat.two_names import ByProperty, PropertyNames, comparable, old_spelling
+from seatrial.stored.two_names import ByProperty, PropertyNames, comparable, old_spelling
 
 OLD = "leads-by-the-lease"
 NEW = "leader-holds-lease"

@@ -12,14 +12,14 @@ from unittest import mock
 import pytest
 from attrs import evolve, field, frozen
 from seatrial import CheckFailed, check
-from seatrial._compat.table import RULES
 from seatrial.core.rule import mutant, mutant_of, overridden, rules_of
 from seatrial.core.scenario import Description
 from seatrial.model.raft.rules import Raft
+from seatrial.stored.table import RULES
 
 SOURCE = '''
 from attrs import frozen
-from seatrial._compat.rules import RenamedRules
+from seatrial.stored.rules import RenamedRules
 from seatrial.core.rule import rule
 
 @frozen

@@ -11,9 +11,6 @@ import hypothesis
 import pytest
 from attrs import evolve
 from seatrial import Fuzz, check, replay
-from seatrial._compat.migrations import current_reference
-from seatrial._compat.stored_names import stored_names, swap_names
-from seatrial._compat.table import PROPERTIES, merge
 from seatrial.article import catalogue as article
 from seatrial.checker.search.verdict import Result, Verdict, Violation
 from seatrial.checker.trace.file import read
@@ -23,6 +20,9 @@ from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_lemma, find_properties, lemmas, scenarios
+from seatrial.stored.migrations import current_reference
+from seatrial.stored.names import stored_names, swap_names
+from seatrial.stored.table import PROPERTIES, merge
 
 OLD_NAMES = {new: old for old, new in PROPERTIES.items()}
 TRACES = {path.stem: json.loads(path.read_bytes()) for path in SHIPPED.glob("zoo/*.json")}

@@ -13,9 +13,9 @@ from conformance.ha.recording import COMMITTED
 from conformance.members import recording, replay
 from conformance.members.cases import CASES, Case
 from seatrial import Cluster
-from seatrial._compat.corrections import as_in_model
 from seatrial.model.raft._admission import Roster
 from seatrial.registry.catalogue import find_scenario
+from seatrial.stored.corrections import as_in_model
 
 RECORDED = recording.load(COMMITTED)
 NUMBERS = {case: number for number, case in CASES.items()}

@@ -6,9 +6,9 @@ import pytest
 from outcomes import search
 
 from seatrial import Process, System, replay, require, scenario, will
-from seatrial._compat.migrations import former_wording
 from seatrial.checker.check import check
 from seatrial.checker.trace.file import serialize
+from seatrial.stored.migrations import former_wording
 
 
 class Counter(Process):

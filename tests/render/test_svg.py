@@ -21,7 +21,7 @@ from seatrial import check
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.summary import summarize
 from seatrial.core.scenario import Box, Figure
-from seatrial.render.pictures.measure import printable, text_width, wrap
+from seatrial.render.pictures.measure import one_line, text_width, wrap
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg
 
@@ -195,7 +195,7 @@ def test_text_stays_text() -> None:
 @given(st.text() | st.text("ab W，。「（）」字か\u3000"))
 def test_wrapping_fits_and_loses_nothing(text: str) -> None:
     lines = wrap(text, 60, 15)
-    assert "".join(printable(text).split()) == "".join("".join(lines).split())
+    assert "".join(one_line(text).split()) == "".join("".join(lines).split())
     assert all(text_width(line, 15) <= 60 for line in lines)
 
 

@@ -7,10 +7,10 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage, replay
-from seatrial._compat.corrections import current_model
 from seatrial.checker.case import make_case
 from seatrial.checker.trace.link import decode_link
 from seatrial.cli.play import trace_from_link
+from seatrial.stored.corrections import current_model
 
 CLUSTER = ("play", "kubernetes-stacked", "--control-planes", 1, "--run")
 STORY = "#v3/check=682a2cb3/model=1/cluster=stacked:1:1:1/story=crash:w1%2Fsettle"

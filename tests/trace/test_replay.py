@@ -11,6 +11,7 @@ from pathlib import Path
 
 import pytest
 from console import ROOT, CliResult, assert_usage_error
+from seatrial.stored.table import PROPERTY_ALIASES
 from trace_files import (
     DEADLOCK_TRACE,
     STOLEN_FORK_TRACE,
@@ -23,8 +24,6 @@ from trace_files import (
     write,
 )
 
-from seatrial._compat.stored_names import current_property
-from seatrial._compat.table import PROPERTY_ALIASES
 from seatrial.article import catalogue as plugin
 from seatrial.checker.check import check
 from seatrial.checker.search.engines import Engine
@@ -33,6 +32,7 @@ from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import PropertyKind
 from seatrial.registry.catalogue import scenarios
+from seatrial.stored.names import current_property
 
 Run = Callable[..., CliResult]
 

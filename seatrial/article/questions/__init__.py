@@ -41,11 +41,8 @@ def find_question(words: Sequence[str], language: str = "en") -> Question:
         return QUESTIONS[int(query) - 1]
     keywords = [word for word in re.findall(r"[\w-]+", query) if word not in STOP_WORDS]
     matches = [question for question in QUESTIONS if keywords and all(_matches(_search_text(question, language), word) for word in keywords)]
-    # Keywords that chose a question in release 0.7 still choose it.
-    released = [question for question in matches if question is not _replacement.REPLACE_ALL]
-    candidates = released or matches
-    if len(candidates) == 1:
-        return candidates[0]
+    if len(matches) == 1:
+        return matches[0]
     if matches:
         names = ", ".join(question.id for question in matches)
         raise WrongUsage(f"{len(matches)} questions match {' and '.join(keywords)}. Choose one of {names}.")

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from seatrial._compat.stored_names import stored_names
 from seatrial.article.claim import Count, Search, Trials
 from seatrial.article.evaluation import ClaimEvaluator, ClaimResult, ClaimVerdict, EvidenceResult
 from seatrial.article.render.formatter import Formatter
@@ -92,7 +91,7 @@ def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
             return {
                 "kind": "search",
                 **common,
-                "property": stored_names(evidence.prop.name, [evidence.prop]),
+                "property": evidence.prop.name,
                 "scenario": item.case.name,
                 "parameters": item.case.scenario.display_values(item.case.parameters),
                 "mutant": mutant_path,
@@ -119,4 +118,4 @@ def evidence_json(item: EvidenceResult, formatter: Formatter) -> Json:
                 "mutant": mutant_path,
             }
     outcome = item.proof and item.proof.outcome.value
-    return {"kind": "lemma", **common, "lemma": stored_names(evidence.name, [evidence]), "outcome": outcome}
+    return {"kind": "lemma", **common, "lemma": evidence.name, "outcome": outcome}

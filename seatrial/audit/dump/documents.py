@@ -11,6 +11,7 @@ from typing import Any, TypeAlias, cast
 import yaml
 
 from seatrial.core.errors import WrongUsage
+from seatrial.support.files import decode_text
 
 Source: TypeAlias = str | PathLike[str]
 """A path, or ``-`` for standard input."""
@@ -49,7 +50,7 @@ def name_of(source: Source) -> str:
 
 
 def read_source(source: Source) -> str:
-    """Return the text of a source, in any Unicode encoding. Raises WrongUsage if it cannot be read."""
+    """Return the text of a source, in UTF-8 or UTF-16. Raises WrongUsage if it cannot be read."""
     name = name_of(source)
     try:
         if source == "-":
@@ -71,14 +72,14 @@ def is_tar(data: bytes) -> bool:
 
 
 def decode(data: bytes, name: str) -> str:
-    """Return the text of a file, in any Unicode encoding."""
+    """Return the text of a file, in UTF-8 or UTF-16."""
     if is_tar(data):
         raise WrongUsage(f"{name} is a tar archive; compress it with gzip, or unpack it")
     if data.startswith(_OTHER_ARCHIVES):
         raise WrongUsage(f"{name} is compressed, but not as .tar.gz; unpack it, and audit the result")
     has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
     try:
-        return data.decode(json.detect_encoding(data), "replace" if has_logs else "strict")
+        return decode_text(data, "replace" if has_logs else "strict")
     except UnicodeDecodeError:
         raise WrongUsage(f"{name} is not UTF-8 or UTF-16 text; decompress it, or save it as UTF-8") from None
 

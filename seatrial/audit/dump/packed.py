@@ -3,7 +3,6 @@
 import bz2
 import gzip
 import io
-import json
 import lzma
 import re
 import tarfile
@@ -19,6 +18,7 @@ from seatrial.audit.dump.objects import REFUSING_KINDS, built_in_items
 from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects
 from seatrial.core.errors import WrongUsage
+from seatrial.support.files import decode_text
 
 _DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {
     b"\x1f\x8b": gzip.open,
@@ -71,7 +71,7 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
     try:
         text = documents.decode(data, file.label)
     except WrongUsage:  # no JSON or YAML has a NUL, so the damage stays visible
-        text = data.decode(json.detect_encoding(data), "replace").replace("\N{REPLACEMENT CHARACTER}", "\0")
+        text = decode_text(data, "replace").replace("\N{REPLACEMENT CHARACTER}", "\0")
     kind = relevance.promised_kind(file)  # a table may have its kind only in its path
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
         return True

@@ -10,7 +10,6 @@ nodes, but ``pdb-all.txt`` promises disruption budgets. The stronger the evidenc
 content has to show before an unreadable file counts as a damaged part of the dump.
 """
 
-import json
 import re
 import zlib
 from contextlib import suppress
@@ -21,6 +20,7 @@ from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents, without_logs
 from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
+from seatrial.support.files import decode_text
 
 HEAD_BYTES = 4096
 """How much of a log is read to tell whether it is one."""
@@ -319,7 +319,7 @@ def reports_failure(text: str) -> bool:
 
 def shows_objects(data: bytes, *, at_start: bool = False) -> bool:
     """Return whether some bytes, which need not be valid text, look like objects that are read."""
-    text = re.sub(r"\0+", "\n", data.decode(json.detect_encoding(data), "replace"))
+    text = re.sub(r"\0+", "\n", decode_text(data, "replace"))
     has_keys = _OBJECTS.match(text.lstrip("-\r\n")) if at_start else _OBJECTS.search(text)
     return bool(_LIST.match(text) or (has_keys and GROUPS.keys() & _KIND.findall(text)))
 

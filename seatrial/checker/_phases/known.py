@@ -72,7 +72,7 @@ def is_open(report: Report) -> bool:
 def stopped(report: Report, stop: Stop) -> Report:
     """Return the report after a later search was stopped. It is INCOMPLETE unless it has a violation."""
     if report.result.violated:
-        return evolve(report, result=evolve(report.result, interrupted=stop == CTRL_C))
+        return evolve(report, result=evolve(report.result, is_interrupted_later=stop == CTRL_C))
     result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
     return evolve(report, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=report.result)
 

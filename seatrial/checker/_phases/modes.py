@@ -55,7 +55,7 @@ def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
     That needs a listed scenario with a `FailureModel`, on its current model. A user's own scenario always
     gets a search of all states.
     """
-    if not hasattr(scenario.failure_model(), "divide"):  # a model of an earlier release may lack it
+    if scenario.failure_model() is None:
         return False
     return bool(find_listed(scenario.name)) and not scenario.is_outdated(given)
 

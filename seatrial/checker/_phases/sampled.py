@@ -99,7 +99,9 @@ def with_samples(question: Question, known: Known) -> Known:
     finding = samples.finding
     if finding and finding.is_verdict:
         found = found_after(report, violation_report(finding))
-        result = evolve(found.result, interrupted=report.result.interrupted or samples.stop == CTRL_C)
+        result = evolve(
+            found.result, is_interrupted_later=report.result.interrupted or samples.stop == CTRL_C
+        )
         return known.with_report(evolve(found, result=result, samples=samples))
     if samples.stop and samples.stop.reason is StopReason.CTRL_C:
         report = stopped(report, samples.stop)

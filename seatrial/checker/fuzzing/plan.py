@@ -13,7 +13,6 @@ from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.system import GlobalState, System
-from seatrial.support.former import former_fields
 
 LOW_WEIGHT = 0.1
 """The weight of an action kind that would otherwise exhaust its bound early in a run."""
@@ -119,7 +118,6 @@ class MacroStepResult:
     interrupted: bool = False
 
 
-@former_fields(asked="evaluated")
 @frozen
 class Simulation:
     """The result of a simulation.

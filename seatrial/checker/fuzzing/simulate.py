@@ -14,7 +14,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.stored_names import stored_report
 from seatrial.checker._finding import FindingKind
 from seatrial.checker.case import Case, CaseSettings, build_case, unbuilt_case
 from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
@@ -55,7 +54,6 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.components import COMPONENTS
-from seatrial.support.former import former_fields
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
 from seatrial.support.text import without_templates
 
@@ -105,7 +103,6 @@ class ShrinkResult:
         return self.stopped_by is None
 
 
-@former_fields(calm="macro_searches", idle="unexercised")
 @frozen
 class SimulationReport:
     """The outcome of a simulation.
@@ -232,7 +229,7 @@ class SimulationReport:
             "trace": self.trace.as_json() if self.trace else None,
             "answer": resolve_name(COMPONENTS["simulation answer"])(self, is_saved=True).as_json(),
         }
-        return stored_report(without_templates(report), self.case.scenario)
+        return without_templates(report)
 
 
 def simulate(

@@ -5,7 +5,6 @@ import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from enum import Enum
-from textwrap import shorten
 from types import UnionType
 from typing import Any, Self, Union, get_args, get_origin, get_type_hints
 
@@ -14,7 +13,7 @@ from attrs import frozen
 
 from seatrial.checker.changes import changes
 from seatrial.core.encoding import Json, format_value
-from seatrial.support.former import former_fields
+from seatrial.support.printable import truncate
 from seatrial.support.text import Identifier, joined, say
 
 MAX_LENGTH = 90
@@ -46,7 +45,6 @@ class Deviation:
         return say("{} ({})", rule, format_fields(self.arguments)) if self.arguments else rule
 
 
-@former_fields(asked="calls", otherwise="deviations")
 @frozen
 class RuleCalls:
     """The number of distinct calls to a mutated rule, and how many deviated from the correct rule.
@@ -83,7 +81,7 @@ def format_result(value: Any) -> str:
             field.name for field in attrs.fields(type(value)) if field.eq and not field.name.endswith("_")
         ]
         return format_fields((name, format_result(getattr(value, name))) for name in names)
-    return truncate(format_value(value)) or "nothing"
+    return truncate(format_value(value), MAX_LENGTH) or "nothing"
 
 
 def format_difference(left: object, right: object) -> tuple[str, str]:
@@ -98,12 +96,7 @@ def format_difference(left: object, right: object) -> tuple[str, str]:
 def format_fields(fields: Iterable[tuple[str, str]]) -> str:
     """Format (name, value) pairs on one line."""
     pairs = (say("{field} {value}", field=name, value=value) for name, value in fields)
-    return truncate(joined(", ", pairs))
-
-
-def truncate(text: str) -> str:
-    """Truncate text to `MAX_LENGTH` characters."""
-    return text if len(text) <= MAX_LENGTH else shorten(text, MAX_LENGTH, placeholder=" …")
+    return truncate(joined(", ", pairs), MAX_LENGTH)
 
 
 def return_type(method: Any, owner: type) -> Any:
@@ -140,7 +133,7 @@ def find_type_error(value: Any, expected: Any) -> str | None:
         )
     except TypeCheckError:
         type_name = re.sub(r"\b(\w+\.)+", "", inspect.formatannotation(expected))  # without modules
-        return f"{truncate(repr(value))} (expected {type_name})"
+        return f"{truncate(repr(value), MAX_LENGTH)} (expected {type_name})"
     for name, field_type in _field_types(value):
         error = find_type_error(getattr(value, name), field_type)
         if error is not None:

@@ -9,7 +9,6 @@ from typing import TypedDict
 
 from attrs import frozen
 
-from seatrial._compat.zoo_checkpoint import read_results
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import MacroStepResult, Plan, Simulation
 from seatrial.checker.fuzzing.simulate import ShrinkResult, SimulationReport
@@ -22,6 +21,7 @@ from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.registry.modules import is_reference
+from seatrial.stored.zoo_checkpoint import read_results
 
 
 class SearchCounts(TypedDict):

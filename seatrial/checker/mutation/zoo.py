@@ -12,7 +12,6 @@ from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
-from seatrial._compat.stored_names import stored_report
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
@@ -35,7 +34,6 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.registry.modules import is_reference
-from seatrial.support.former import former_fields
 
 LIMITS = Limits(seconds=300.0, memory=6 * 2**30)
 """Default limits for each search."""
@@ -44,7 +42,6 @@ SAMPLE_STATES = 10_000
 """The state limit for spaces that are known to be too large to exhaust."""
 
 
-@former_fields(hunt="test")
 @frozen
 class ZooEntry:
     """A mutation test and its scenario. `found_as` is the name that the scenario was looked up by."""
@@ -86,7 +83,7 @@ class ZooEntry:
     def as_json(self) -> dict[str, Json]:
         """Return the mutant's metadata as a JSON object."""
         mutant = self.test.mutant
-        entry = {
+        return {
             "name": mutant.name,
             "scenario": self.found_as,
             "sentence": mutant.description,
@@ -95,10 +92,8 @@ class ZooEntry:
             "cites": mutant.cites,
             "parameters": self.scenario.display_values(self.parameters),
         }
-        return stored_report(entry, self.scenario)
 
 
-@former_fields(exhibit="entry", walked="simulation")
 @frozen
 class MutationResult:
     """The outcome of a mutation test: the search, any fallback simulation, and the control."""
@@ -176,7 +171,7 @@ class MutationResult:
             "found_by": self.found_by,
             "trace": trace and trace.as_json(),
         }
-        return self.entry.as_json() | stored_report(outcome, self.entry.scenario)
+        return self.entry.as_json() | outcome
 
 
 def zoo_entries(scenario: str | None = None) -> tuple[ZooEntry, ...]:

@@ -7,9 +7,8 @@ from typing import Any, get_args
 import attrs
 from attrs import evolve
 
-from seatrial._compat.hooks import hook, picture_of
 from seatrial.checker.changes import FieldChange
-from seatrial.checker.monitoring.deviation import Deviation, format_fields, truncate
+from seatrial.checker.monitoring.deviation import MAX_LENGTH, Deviation, format_fields
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import Step
@@ -19,6 +18,7 @@ from seatrial.core.picture import Picture, Route
 from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
+from seatrial.support.printable import truncate
 from seatrial.support.text import Text, joined, say, verbatim
 
 MAX_LABEL_LENGTH = 32
@@ -60,7 +60,7 @@ class Describer:
 
     def reword(self, text: str) -> str:
         """Apply the description's ``reword`` hook, which replaces the model's wording for display only."""
-        reword: Callable[[str], str] = hook(self._description, "reword")
+        reword: Callable[[str], str] = self._description.reword
         return reword(text)
 
     def finding(self, message: str, states: Sequence[GlobalState], number: int) -> str:
@@ -84,7 +84,7 @@ class Describer:
 
         A headline is a clause about a notable effect, such as "cp1 dies". A routine step has none.
         """
-        headlines = hook(self._description, "headlines")(before.locals, after.locals, action)
+        headlines = self._description.headlines(before.locals, after.locals, action)
         return None if headlines is None else tuple(headlines)
 
     def step(self, step: Step) -> Step:
@@ -159,11 +159,11 @@ class Describer:
 
     def picture(self, local_states: tuple[Local, ...]) -> Picture | None:
         """Return the scenario's drawing of a whole state, if it has one."""
-        return picture_of(self._description, local_states)
+        return self._description.picture(local_states)
 
     def routes(self, before: GlobalState, after: GlobalState, action: Action) -> tuple[Route, ...]:
         """Return the `Route` that a request takes through the picture in a step, or an empty tuple."""
-        route = hook(self._description, "request_route")(before.locals, after.locals, action)
+        route = self._description.request_route(before.locals, after.locals, action)
         return (route,) if isinstance(route, Route) else ()
 
     def message_status(self, action: Action) -> str | None:
@@ -217,15 +217,13 @@ class Describer:
 
         The result is empty if the scenario gives no reason, or if the reason differs between the states.
         """
-        first, *others = dict.fromkeys(
-            hook(self._description, "explain_stall")(prop, state.locals) for state in loop
-        )
+        first, *others = dict.fromkeys(self._description.explain_stall(prop, state.locals) for state in loop)
         return "" if others else first or ""
 
     def initial_faults(self, system: System) -> str:
         """Describe the faults that are in force before the first step, or return an empty string."""
         local_states = system.initial().locals
-        faults = hook(self._description, "describe_faults")(local_states)
+        faults = self._description.describe_faults(local_states)
         if faults is None:
             pairs = zip(system.processes, local_states, strict=True)
             down = [
@@ -248,7 +246,7 @@ class Describer:
                 for name in (
                     process,
                     self._description.process(process),
-                    *hook(self._description, "process_aliases")(process),
+                    *self._description.process_aliases(process),
                 )
             )
         )
@@ -308,7 +306,7 @@ def _summary(local: Local, fields: Sequence[FieldView]) -> str:
     """Summarize a local state on one line, with its ``__str__`` or else its fields."""
     has_text = not attrs.has(type(local)) or "__str__" in vars(type(local))
     text = (
-        truncate(format_value(local))
+        truncate(format_value(local), MAX_LENGTH)
         if has_text
         else format_fields((field.name, field.value) for field in fields)
     )

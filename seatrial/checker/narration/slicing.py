@@ -15,7 +15,6 @@ from itertools import pairwise
 
 from attrs import evolve, frozen
 
-from seatrial._compat.hooks import hook
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.runs import normalizer, states_of
@@ -97,7 +96,7 @@ def _faults(replayed: Replay, run: Sequence[Action]) -> Iterator[int]:
     def faults(state: GlobalState) -> object:
         cuts = {frozenset(ends) for ends in description.cuts(state.locals)}
         return (
-            hook(description, "describe_faults")(state.locals),
+            description.describe_faults(state.locals),
             cuts,
             [*map(description.is_down, state.locals)],
         )
@@ -221,7 +220,7 @@ def _oracle(replayed: Replay, run: Sequence[Action]) -> Oracle:
         }
 
     def highlights(states: Sequence[GlobalState]) -> set[str]:
-        return {*hook(scenario.description, "highlights")([state.locals for state in states]).values()}
+        return {*scenario.description.highlights([state.locals for state in states]).values()}
 
     allowed, required = violated(states), highlights(states)
     return lambda actions, states: (

@@ -11,7 +11,6 @@ from itertools import pairwise
 
 from attrs import frozen
 
-from seatrial._compat.hooks import hook
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.narration.description import Describer
@@ -218,7 +217,7 @@ def _figure_panels(replayed: Replay) -> Panels:
     if replayed.trace.captions or replayed.trace.loop is not None:
         return {}
     run = [state.locals for state in states_of(replayed.system, replayed.run)]
-    return dict(hook(replayed.scenario.description, "figure_panels")(run))
+    return dict(replayed.scenario.description.figure_panels(run))
 
 
 def _figure_chapters(events: Sequence[_Event], panels: Panels) -> Iterator[tuple[str, Chapter]]:
@@ -268,7 +267,7 @@ def _events(
         system, monitor = build_system(scenario, parameters, find_mutant(scenario, replayed.trace.mutant)[0])
         faulty = _first_difference(scenario.build(parameters, None), run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
-    highlights = hook(scenario.description, "highlights")([state.locals for state in states])
+    highlights = scenario.description.highlights([state.locals for state in states])
     repairs = {kind.name for kind in system.kinds if kind.repair}
     for index, (number, action, moment) in enumerate(zip(numbers, run, moments[1:], strict=True)):
         is_faulty = index == faulty

@@ -19,7 +19,6 @@ from seatrial.checker.proof.formula import RESOURCES_PER_SECOND, SymbolicState
 from seatrial.checker.proof.lemmas import ProofOutcome, prove
 from seatrial.checker.proof.solver import interruptible, solve, solver_limit
 from seatrial.core.lemma import AbstractStep, Conjunct, Formula, Induction, Transition
-from seatrial.support.former import former_fields
 
 FIRST, ALWAYS = "first", "always"
 """Used instead of a step name for obligations about the initial state and about every state."""
@@ -67,7 +66,6 @@ class Refinement:
     reactions: int
 
 
-@former_fields(questions="obligations", open="unproved")
 @frozen
 class InductionResult:
     """The result of an inductive proof: the number of obligations, and those left unproved."""

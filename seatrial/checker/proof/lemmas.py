@@ -34,7 +34,6 @@ from seatrial.core.lemma_origin import Origin
 from seatrial.core.view import warn_without_raising
 from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
-from seatrial.support.former import former_fields
 from seatrial.support.symbolic import free_variables
 from seatrial.support.text import Identifier, Text, say
 
@@ -57,7 +56,6 @@ class ProofOutcome(Enum):
     """A lemma that has parameters is true for the values that were tried, but others remain."""
 
 
-@former_fields(told="explanation")
 @frozen
 class Proof:
     """The result of checking a lemma.

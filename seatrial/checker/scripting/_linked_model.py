@@ -1,10 +1,10 @@
-"""Build a case on the version of a model with which a link was made; see `seatrial._compat.corrections`."""
+"""Build a case on the version of a model with which a link was made; see `seatrial.stored.corrections`."""
 
 from attrs import evolve
 
-from seatrial._compat.corrections import as_in_model, current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.trace.link import unknown_model
+from seatrial.stored.corrections import as_in_model, current_model
 
 
 def on_model(case: Case, number: int | str) -> Case:

@@ -13,8 +13,6 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from hashlib import sha256
 
-from seatrial._compat.corrections import current_model, earlier_models
-from seatrial._compat.hooks import hook
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.scripting._linked_model import on_model
@@ -33,6 +31,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import recorded_scenario
+from seatrial.stored.corrections import current_model, earlier_models
 
 VERBS = ("settle", "write")
 
@@ -52,7 +51,7 @@ def shortest_field(trace: Trace) -> str:
     if is_built_in(content):
         return whole
     case = recorded_case(trace)
-    console = hook(case.scenario.description, "play_console")(case.system.initial_locals)
+    console = case.scenario.description.play_console(case.system.initial_locals)
     if console is None or not console.is_default or case.is_outdated or trace.loop is not None:
         return whole  # the cluster's page, which opens short links, cannot play it
     for number in _model_numbers(case):

@@ -8,7 +8,6 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing.script import without_bounds as without_bounds  # noqa: PLC0414  # released here
 from seatrial.checker.search.runs import IN_FLIGHT, states_of, usage
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage

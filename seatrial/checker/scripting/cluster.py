@@ -8,7 +8,6 @@ from typing import Any, Self, TypeVar
 
 from attrs import evolve
 
-from seatrial._compat.migrations import with_former_nouns
 from seatrial.checker.added import AddedProperty, find_function
 from seatrial.checker.case import CaseSettings, build_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
@@ -246,16 +245,11 @@ class Cluster:
         self._do(self._take, (step, *words))
 
     def _take(self, words: tuple[str, ...]) -> None:
-        """Take the one enabled step that matches all `words`, or raise WrongUsage; see `take`.
-
-        The descriptions that earlier releases gave to steps match too, so that older scripts keep working.
-        """
+        """Take the one enabled step that matches all `words`, or raise WrongUsage; see `take`."""
         __tracebackhide__ = True
 
-        def matching(
-            actions: Sequence[Action], describe: Callable[[Action], str | None] = str
-        ) -> list[Action]:
-            described = [(action, text) for action in actions if (text := describe(action)) is not None]
+        def matching(actions: Sequence[Action]) -> list[Action]:
+            described = [(action, str(action)) for action in actions]
             return [action for action, text in described if (text,) == words] or [
                 action
                 for action, text in described
@@ -263,25 +257,14 @@ class Cluster:
             ]
 
         what = f"take {', '.join(map(repr, words))}"
-        enabled = self._run.enabled()
-        found = matching(enabled)
-        as_released = matching(enabled, with_former_nouns)
-        if not found or (len(set(map(str, found))) > 1 and as_released):
-            found = as_released
+        found = matching(self._run.enabled())
         choices = dict.fromkeys(map(str, found))
-        former_description = self._run.case.scenario.former_description
-        formerly = [] if len(choices) == 1 else matching(enabled, former_description)
-        if len(set(map(former_description, formerly))) == 1:
-            found = formerly
-        elif len(choices) > 1:
+        if len(choices) > 1:
             listing = "; ".join([*choices][:MAX_LISTED])
             raise WrongUsage(
                 f"cannot {what}: {len(choices)} steps match; add a word to choose one: {listing}"
             )
-        self._run.take_first(
-            found or matching(self._run.candidates()) or matching(self._run.candidates(), with_former_nouns),
-            what,
-        )
+        self._run.take_first(found or matching(self._run.candidates()), what)
         self._run.taken_by_hand |= {self._run.length - 1}
 
     @with_cleanup

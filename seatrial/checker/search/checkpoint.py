@@ -24,14 +24,15 @@ from tempfile import TemporaryDirectory
 from time import monotonic
 from typing import Any
 
-from seatrial._compat.stored_names import is_same_option, swap_names
 from seatrial.checker.search.records import Header, InvalidRecordError, parse
 from seatrial.checker.search.source import seatrial_digest, source_digest
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.stored.names import is_same_option, swap_names
 from seatrial.support.atomic import write_atomically
-from seatrial.support.files import read_text
+from seatrial.support.files import read_input
 from seatrial.support.platform import sync_directory
+from seatrial.support.printable import printable
 
 FORMAT = 2
 """The format that is written. Format 1 has no ``format`` key."""
@@ -75,11 +76,6 @@ def version() -> str:
         return metadata.version("seatrial")
     except metadata.PackageNotFoundError:
         return "(a checkout that is not installed)"
-
-
-def printable(text: str) -> str:
-    """Escape the control characters in text from a checkpoint, so that a terminal does not act on them."""
-    return "".join(char if char.isprintable() else ascii(char)[1:-1] for char in text)
 
 
 class CheckpointPart:
@@ -364,7 +360,7 @@ def read_header(path: Path) -> Any:
     """Read the `Header` of a checkpoint directory. Raises WrongUsage if it is missing, damaged or too new."""
     try:
         _refuse_link(path / HEADER_FILE)
-        header = json.loads(read_text(path / HEADER_FILE))
+        header = json.loads(read_input(path / HEADER_FILE))
         _refuse_newer(path, header.get("format", 1))
         if header.pop("digest") == _digest(header):
             return parse(header, Header)

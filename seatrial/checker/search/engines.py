@@ -16,7 +16,6 @@ from seatrial.core.property import Property
 from seatrial.core.system import System
 from seatrial.core.view import NeedsMessages, warn_without_raising
 from seatrial.support.collector import collecting_rarely
-from seatrial.support.former import former_fields
 
 if TYPE_CHECKING:
     from seatrial.checker.search.backend import CompiledBackend
@@ -25,7 +24,6 @@ if TYPE_CHECKING:
 COMPILED, REFERENCE = NAMES = ("compiled", "reference")
 
 
-@former_fields(folder="checkpoint", anew="build_model")
 @frozen
 class Engine:
     """A search engine and its options.

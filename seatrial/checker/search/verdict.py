@@ -5,11 +5,9 @@ from enum import Enum
 
 from attrs import Factory, field, frozen
 
-from seatrial._compat.two_names import by_name, comparable, name_set, name_tuple
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.core.property import Property
 from seatrial.core.system import Action
-from seatrial.support.former import former_fields
 
 LIVENESS_VIOLATED = 13
 INTERRUPTED = 130
@@ -99,7 +97,6 @@ def ignore_progress(_: Progress) -> None:
     """Discard a progress report."""
 
 
-@former_fields(finding="message")
 @frozen
 class Violation:
     """A violated property and its counterexample.
@@ -113,14 +110,13 @@ class Violation:
         returns: How the state changes per iteration of the loop, if the system has a quotient.
     """
 
-    property: str = field(converter=comparable)
+    property: str
     message: str
     actions: tuple[Action, ...] = field(repr=False)
     loop: int | None = None
     returns: str | None = None
 
 
-@former_fields(stands_for="unreduced_states", uncalled="untriggered", asked="evaluated", promises="liveness")
 @frozen
 class Result:
     """The verdict and statistics of a search.
@@ -130,7 +126,8 @@ class Result:
         depth: The largest distance from the initial state, in actions.
         violated: All properties violated at the depth of `violation`, where the search stops.
         witnesses: The message of each witness reached.
-        stop: Why the search ended early, if it did. `stopped_by` and `interrupted` are derived from it.
+        stop: Why the search ended early, if it did.
+        is_interrupted_later: Whether Ctrl-C ended the work that followed this search.
         unreduced_states: After a complete search with symmetry reduction, the unreduced number of states.
         liveness: The status of each liveness property.
         untriggered: The leads-to properties that hold vacuously, because they were never triggered.
@@ -150,29 +147,32 @@ class Result:
     depth: int
     seconds: float
     violation: Violation | None = None
-    violated: tuple[str, ...] = field(default=(), converter=name_tuple)
+    violated: tuple[str, ...] = ()
     bounds_reached: tuple[str, ...] = ()
-    witnesses: Mapping[str, str] = field(factory=dict, converter=by_name)
-    stopped_by: str | None = None
-    interrupted: bool = False
+    witnesses: Mapping[str, str] = Factory(dict)
     workers: int = 1
     unreduced_states: int | None = None
     collision_probability: float = 0.0
-    liveness: Mapping[str, str] = field(factory=dict, converter=by_name)
-    untriggered: tuple[str, ...] = field(default=(), converter=name_tuple)
+    liveness: Mapping[str, str] = Factory(dict)
+    untriggered: tuple[str, ...] = ()
     taken: Mapping[str, int] = Factory(dict)
-    evaluated: frozenset[str] = field(default=frozenset(), converter=name_set)
+    evaluated: frozenset[str] = frozenset()
     method: str | None = field(default=None, kw_only=True)
     doubt: str | None = field(default=None, kw_only=True)
     bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     stop: Stop | None = field(default=None, kw_only=True)
     sampled_orders: tuple[str, ...] = field(default=(), kw_only=True)
+    is_interrupted_later: bool = field(default=False, kw_only=True)
 
-    def __attrs_post_init__(self) -> None:
-        # Both are released arguments of the constructor, so they cannot become properties.
-        if self.stop is not None:
-            object.__setattr__(self, "stopped_by", self.stop.text)
-            object.__setattr__(self, "interrupted", self.stop.reason is StopReason.CTRL_C)
+    @property
+    def stopped_by(self) -> str | None:
+        """The description of the limit or interruption that ended the search early."""
+        return None if self.stop is None else self.stop.text
+
+    @property
+    def interrupted(self) -> bool:
+        """Whether the user has pressed Ctrl-C."""
+        return self.is_interrupted_later if self.stop is None else self.stop.reason is StopReason.CTRL_C
 
     @property
     def exit_code(self) -> int:

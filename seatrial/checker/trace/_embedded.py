@@ -9,6 +9,7 @@ from seatrial.checker.trace.library import find_trace, is_trace_id
 from seatrial.checker.trace.link import is_built_in
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.support.files import decode_text
 
 LABEL = "seatrial-trace:"
 
@@ -45,15 +46,15 @@ def embed_trace(document: str, form: str, content: Json) -> str:
     return f"{document}\n\n{LAST_LINES[form].format(field)}"
 
 
-def parse_trace_file(text: str, source: str) -> Json:
-    """Return the JSON of a trace file's text, or of the trace that `embed_trace` has put in a document.
+def parse_trace_file(data: bytes, source: str) -> Json:
+    """Return the JSON of a trace file, or of the trace that `embed_trace` has put in a document.
 
-    `source` names the file in errors. Raises ValueError if the text is not JSON and embeds no trace, and
+    `source` names the file in errors. Raises ValueError if the file is not JSON and embeds no trace, and
     WrongUsage if the embedded trace is damaged.
     """
-    fields = re.findall(rf"{LABEL}([\w+/=-]+)", text)
+    fields = re.findall(rf"{LABEL}([\w+/=-]+)", decode_text(data, "replace"))
     try:
-        content = json.loads(text)
+        content = json.loads(data)
     except ValueError:
         if not fields:
             raise

@@ -20,8 +20,6 @@ from typing import TYPE_CHECKING, Any, get_args
 import attrs
 from attrs import frozen
 
-from seatrial._compat.stored_names import swap_trace_property, without_match_index
-from seatrial._compat.two_names import comparable
 from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace._embedded import parse_trace_file
@@ -36,8 +34,10 @@ from seatrial.core.errors import WrongUsage, closest_match, not_found
 from seatrial.core.system import Action, System
 from seatrial.registry.catalogue import recorded_scenario
 from seatrial.registry.components import COMPONENTS
+from seatrial.stored.migrations import without_match_index
+from seatrial.stored.names import swap_trace_property
 from seatrial.support.atomic import write_file
-from seatrial.support.files import read_text
+from seatrial.support.files import read_input
 from seatrial.support.printable import printable_json
 from seatrial.support.text import plural
 
@@ -100,7 +100,7 @@ class Trace:
     scenario: str
     parameters: Mapping[str, int | None]
     mutant: str | None
-    property: str = attrs.field(converter=comparable)
+    property: str
     finding: str
     actions: tuple[Mapping[str, Any], ...]
     steps: tuple[Step, ...]
@@ -265,7 +265,7 @@ def load_json(path: Path) -> Json:
         return linked_trace(fields["trace"])
     try:
         is_cited = (is_trace_id(str(path)) or is_trace_name(str(path))) and not path.is_file()
-        content = find_cited_trace(str(path)) if is_cited else parse_trace_file(read_text(path), str(path))
+        content = find_cited_trace(str(path)) if is_cited else parse_trace_file(read_input(path), str(path))
     except UnicodeDecodeError as error:
         raise WrongUsage(
             f"{path} is not a trace file: it is not JSON (unknown encoding; save it as UTF-8)"

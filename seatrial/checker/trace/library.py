@@ -7,12 +7,12 @@ from contextlib import suppress
 from functools import cache
 from pathlib import Path
 
-from seatrial._compat.stored_names import current_property
 from seatrial.checker.trace.recent import recall
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, closest_match
 from seatrial.core.view import warn_without_raising
-from seatrial.support.files import read_text
+from seatrial.stored.names import current_property
+from seatrial.support.files import read_input
 
 TRACES = "seatrial-traces"
 """The default directory for traces saved by failing tests."""
@@ -50,7 +50,7 @@ def is_trace_name(text: str) -> bool:
 def find_trace(identifier: str) -> Json:
     """Return the JSON of the trace with an id or a name. Raises WrongUsage if there is none."""
     if is_trace_name(identifier):
-        return json.loads(read_text(named_traces()[identifier]))
+        return json.loads(read_input(named_traces()[identifier]))
     wanted = identifier.strip().upper()
     known_ids = [*_shipped_files()]
     for content in _candidates(wanted):
@@ -104,8 +104,8 @@ def search_results() -> frozenset[tuple[str, str]]:
 
 def traces_in(file: Path) -> list[Json]:
     """Return the JSON of the traces in a ``.json`` or ``.jsonl`` file."""
-    text = read_text(file)
-    return [*map(json.loads, text.splitlines() if file.suffix == ".jsonl" else [text])]
+    data = read_input(file)
+    return [*map(json.loads, data.splitlines() if file.suffix == ".jsonl" else [data])]
 
 
 @cache
@@ -127,6 +127,6 @@ def _candidates(identifier: str) -> Iterator[Json]:
         yield from traces_in(_shipped_files()[identifier])
     for file in (Path(f"{identifier}.json"), Path(TRACES, f"{identifier}.json")):
         with suppress(OSError, ValueError, RecursionError):
-            yield json.loads(read_text(file))
+            yield json.loads(read_input(file))
     yield recall(identifier)
     yield recall(identifier, is_fixed=True)

@@ -12,12 +12,12 @@ from collections.abc import Mapping
 from pkgutil import resolve_name
 from urllib.parse import quote, unquote
 
-from seatrial._compat.stored_names import current_property
 from seatrial.checker.trace.library import find_trace, is_shipped, is_trace_id
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.components import COMPONENTS
+from seatrial.stored.names import current_property
 from seatrial.support.text import say
 
 VERSION = 1

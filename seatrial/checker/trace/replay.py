@@ -10,8 +10,6 @@ from typing import Any
 
 from attrs import Factory, evolve, frozen
 
-from seatrial._compat.corrections import as_in_model, current_model, earlier_models
-from seatrial._compat.migrations import is_former_wording, released_encoding
 from seatrial.checker.added import (
     AddedProperty,
     allow_properties,
@@ -39,9 +37,12 @@ from seatrial.registry.catalogue import (
     find_properties,
     find_property,
     find_scenario,
+    recorded_property_name,
     recorded_scenario,
 )
 from seatrial.registry.components import COMPONENTS
+from seatrial.stored.corrections import as_in_model, current_model, earlier_models
+from seatrial.stored.migrations import is_former_wording, released_encoding
 from seatrial.support.text import as_typed, say
 
 MISMATCH_HINT = "the file was edited, or the model has changed since"
@@ -111,7 +112,11 @@ class Replay:
 
 def kind_of(scenario: Scenario, name: str) -> PropertyKind | None:
     """Return the kind of the property that a trace names."""
-    return PropertyKind.SOMETIMES if name == SCRIPTED else scenario.kind_of(name)
+    return (
+        PropertyKind.SOMETIMES
+        if name == SCRIPTED
+        else scenario.kind_of(recorded_property_name(scenario, name))
+    )
 
 
 def replay(
@@ -207,7 +212,8 @@ def _count_changed_steps(trace: Trace, replayed: Replay) -> int:
 
 
 def _reproduces(trace: Trace, replayed: Replay) -> bool:
-    return replayed.finding is not None and replayed.trace.property == trace.property
+    name = recorded_property_name(replayed.scenario, trace.property)
+    return replayed.finding is not None and replayed.trace.property == name
 
 
 def _replay_on_earlier_model(trace: Trace) -> Replay | None:
@@ -251,7 +257,7 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
         raise WrongUsage(
             f"{trace.id} is not about a property of {name}; pass {name!r} to Cluster or check instead"
         )
-    prop = find_property(scenario, trace.property)
+    prop = find_property(scenario, recorded_property_name(scenario, trace.property))
     if isinstance(prop, LivenessProperty):
         raise WrongUsage(
             f"{trace.id}: {prop.name} is a liveness property; use the trace of a safety property"
@@ -303,7 +309,7 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
         scenario = evolve(scenario, properties=(*scenario.properties, _goal_of(trace, scenario, system)))
     if trace.property == DEADLOCK:
         return _replay_system(trace, scenario, system, None)
-    candidates = find_properties(scenario, trace.property)
+    candidates = find_properties(scenario, recorded_property_name(scenario, trace.property))
     if len(candidates) > 1:  # recorded when the liveness property applied to one process only
         replays = [_replay(evolve(trace, property=prop.name), variant) for prop in candidates]
         return max(
@@ -372,7 +378,11 @@ def _replay_script(trace: Trace, scenario: Scenario, system: System) -> Replay:
 
 def replay_in(scenario: Scenario, system: System, trace: Trace) -> Replay:
     """Replay a trace on the system in which it was found, even if the model has been redefined since."""
-    prop = None if trace.property == DEADLOCK else find_property(scenario, trace.property)
+    prop = (
+        None
+        if trace.property == DEADLOCK
+        else find_property(scenario, recorded_property_name(scenario, trace.property))
+    )
     return _replay_system(trace, scenario, system, prop)
 
 

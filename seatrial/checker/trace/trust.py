@@ -12,12 +12,12 @@ from importlib import import_module
 from pathlib import Path
 from shlex import quote
 
-from seatrial._compat.migrations import current_reference
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import built_in_scenario, is_command, scenarios
 from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import as_typed, is_path, is_reference, split_reference
 from seatrial.registry.scripts import MAIN, at_origin, import_into_main
+from seatrial.stored.names import current_reference
 
 _MODEL_MODULE = re.compile(
     r"seatrial\.(model|properties|scenarios|examples|article)(\.[a-z]\w{0,60}){1,8}", re.ASCII

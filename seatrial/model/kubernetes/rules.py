@@ -11,7 +11,8 @@ from typing import Any, TypeVar
 from attrs import field, frozen
 
 from seatrial.core.process import Event, Outcome, ProcessId
-from seatrial.core.rule import RulesMeta, rule
+from seatrial.core.renamed import refuse_former_names
+from seatrial.core.rule import rule
 from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.grants import GRANTS, LEASE_OF, kind_of
 from seatrial.model.kubernetes.api.objects import Address, BarePod, Identity, Lease, Node, NodeName, Pod, Role
@@ -32,7 +33,7 @@ LARGE_ZONE = 50
 
 
 @frozen
-class Kubernetes(metaclass=RulesMeta):
+class Kubernetes:
     """The rules of a correct cluster.
 
     Args:
@@ -55,6 +56,10 @@ class Kubernetes(metaclass=RulesMeta):
     addresses: int = 2
     shares_leases: bool = field(default=False, kw_only=True)
     spreads_over_zones: bool = field(default=False, kw_only=True)
+
+    def __init_subclass__(cls, **keywords: object) -> None:
+        super().__init_subclass__(**keywords)
+        refuse_former_names(cls)
 
     # etcd
 

@@ -29,11 +29,9 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.timing import TimedActions, Timing, subsets
 from seatrial.model.raft.variants.membership import JointConsensus, Membership, initial_configuration
-from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
 
-@former_fields(frail="cuttable")
 @frozen
 class RaftBounds:
     """The size of a Raft cluster and the bounds that keep its state space finite.

@@ -9,7 +9,8 @@ from typing import TYPE_CHECKING, Self
 
 from attrs import field, frozen
 
-from seatrial.core.rule import RulesMeta, rule
+from seatrial.core.renamed import refuse_former_names
+from seatrial.core.rule import rule
 from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.answers import why_meaningless
 from seatrial.model.raft.figure_2 import FIGURE_2
@@ -29,7 +30,7 @@ from seatrial.model.raft.state import (
 
 
 @frozen
-class Raft(metaclass=RulesMeta):
+class Raft:
     """The rules of Raft. Override a rule to model a variant or to inject a bug.
 
     Args:
@@ -50,6 +51,10 @@ class Raft(metaclass=RulesMeta):
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``
+
+    def __init_subclass__(cls, **keywords: object) -> None:
+        super().__init_subclass__(**keywords)
+        refuse_former_names(cls)
 
     if not TYPE_CHECKING:  # a type checker would accept every name
 

@@ -29,7 +29,6 @@ from seatrial.model.raft.events import (
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
-from seatrial.support.former import former_fields
 from seatrial.support.text import say
 
 Parts = tuple[tuple[ProcessId, Event], ...]
@@ -71,7 +70,6 @@ TIMEOUT_DESCRIPTIONS = {
 }
 
 
-@former_fields(frail="cuttable")
 @frozen
 class TimedActions:
     """Generates the timeout actions of all `servers`, including non-members.

@@ -17,7 +17,7 @@ ORIGINALS: dict[int, CodeType] = {}
 """The original of each instrumented code object, by the id of the latter."""
 
 _INTERNAL = (
-    "seatrial._compat.", "seatrial.checker.", "seatrial.cli.", "seatrial.core.", "seatrial.objects.",
+    "seatrial.stored.", "seatrial.checker.", "seatrial.cli.", "seatrial.core.", "seatrial.objects.",
     "seatrial.registry.", "seatrial.render.", "seatrial.support.", "seatrial.teaching.", "seatrial.testing.",
 )  # fmt: skip
 _model_packages: set[str] = set()

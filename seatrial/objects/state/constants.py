@@ -12,11 +12,11 @@ from itertools import count
 from types import CodeType
 from typing import Any, Never
 
-from seatrial._compat.snapshots import describe_contents
-from seatrial._compat.stored_names import stored_module
 from seatrial.core.errors import ModelError
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import Constant, Reference
+from seatrial.stored.names import stored_module
+from seatrial.stored.snapshots import describe_contents
 
 _globals: dict[int, tuple[CodeType, dict[str, Any]]] = {}
 """Code objects with the globals to run them in, by id."""

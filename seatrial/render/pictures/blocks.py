@@ -9,7 +9,7 @@ from xml.sax.saxutils import quoteattr
 
 from attrs import evolve, field, frozen
 
-from seatrial.render.pictures.measure import printable, text_width, wrap
+from seatrial.render.pictures.measure import one_line, text_width, wrap
 from seatrial.render.pictures.style import FONTS, INK, apply_style
 
 TITLE, NORMAL, SMALL = 19, 15, 13
@@ -238,7 +238,7 @@ def document(content: Block, title: str, language: str, *, has_classes: bool = T
     root = svg_root(width, height)
     root.attrib |= {"font-family": FONTS, "fill": INK}
     root.set("xml:lang", language)  # selects the regional forms of Chinese characters
-    name = svg_element("title", "", printable(title))
+    name = svg_element("title", "", one_line(title))
     root.extend((name, *overlay(rectangle(width, height, "paper"), content.at(MARGIN, MARGIN)).elements))
     apply_style(root)
     if has_classes:

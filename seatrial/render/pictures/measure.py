@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from math import fsum
 
 from seatrial.render.lines import UNITS
-from seatrial.support.printable import UNPRINTABLE
+from seatrial.support.printable import printable
 
 BOLD_FACTOR = 1.15
 """Bold text is wider. Too high an estimate only leaves a gap, whereas too low a one makes text overlap."""
@@ -30,9 +30,9 @@ _ASCII_WIDTHS = {
 """Widths in ems. Other ASCII characters have the width of a digit."""
 
 
-def printable(text: str) -> str:
-    """Put text on one line, and replace the characters that cannot be displayed."""
-    return UNPRINTABLE.sub("\ufffd", re.sub("[ \t\r\n\u2028\u2029]+", " ", text)).strip()
+def one_line(text: str) -> str:
+    """Return `printable` text without line breaks."""
+    return printable(re.sub("[ \t\r\n\u2028\u2029]+", " ", text)).strip()
 
 
 def text_width(text: str, size: float, *, is_bold: bool = False) -> float:
@@ -63,7 +63,7 @@ def wrap(text: str, width: float, size: float, *, is_bold: bool = False) -> list
         return text_width(line.rstrip(), size, is_bold=is_bold) <= width
 
     def pieces() -> Iterator[str]:
-        for unit in re.findall(UNITS, printable(text)):
+        for unit in re.findall(UNITS, one_line(text)):
             yield from [unit] if fits(unit) else unit
 
     lines = [""]

@@ -48,11 +48,6 @@ def draw_box(box: Box, min_width: float = 24, style: tuple[int, int] = BOX_STYLE
     return overlay(border, text(label, width, font_size, centred=True).at(0, 1)).grouped("cell")
 
 
-def draw_boxes(figure: Figure, width: float) -> Block:
-    """Draw the boxes of a figure in a row, which wraps at `width`. Kept for programs of earlier releases."""
-    return flow(map(draw_box, figure.boxes), width, 3, 4)
-
-
 def _localized_boxes(figure: Figure, language: str) -> list[Box]:
     return [evolve(box, text=localize(as_typed(box.text), language)) for box in figure.boxes]
 

@@ -19,9 +19,6 @@ GATEWAY = "#d2ecea"
 STORE = "#d6e4fa"
 POD = "#e0f1e0"
 
-EPOCHS = (NO_EPOCH, WORKLOAD, "#fbe0a3", "#d3eacb", "#e5d5f5", "#f7d3c2")
-"""The palette of earlier releases, kept for their programs."""
-
 CHINESE_FONTS = "'PingFang TC', 'Microsoft JhengHei', 'Noto Sans CJK TC'"
 FONTS = f"Helvetica, Arial, 'Liberation Sans', {CHINESE_FONTS}, sans-serif"
 

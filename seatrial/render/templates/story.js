@@ -9,7 +9,7 @@
   const localize = (pair) => pair[Number(isChinese())];
   const drawCluster = createCluster(query("#stage"), formatter);
   const PREFIX = "#story/"; // of the links of earlier releases
-  const MODEL_OF_UNNUMBERED_LINKS = "1"; // as in `seatrial._compat.corrections`
+  const MODEL_OF_UNNUMBERED_LINKS = "1"; // as in `seatrial.stored.corrections`
   const SHAPE = ["topology", "control-planes", "members", "zones"].map((id) => query(`#${id}`));
   let origin = {}; // the `trace` or the `cluster` of the link, and the `model` of its moves
   let stored = {}; // the site's scenes by step, which are shown while Python loads

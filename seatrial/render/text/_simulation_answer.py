@@ -8,7 +8,6 @@ from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._note import Note, NoteKind
-from seatrial.render.language import Glossed
 from seatrial.render.lines import names_of
 from seatrial.render.phrases import describe_length
 from seatrial.render.text._answer import Answer, liveness_caveat, story_caveat
@@ -16,7 +15,7 @@ from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import subject_of, suggest_never
 from seatrial.render.text.survivor import describe_exposure, describe_survivor
-from seatrial.support.text import Identifier, joined, listed, say
+from seatrial.support.text import Glossed, Identifier, joined, listed, say
 
 
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:

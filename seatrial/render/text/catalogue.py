@@ -6,7 +6,6 @@ from itertools import groupby
 from textwrap import shorten
 from typing import Any, TypeVar
 
-from seatrial._compat.stored_names import stored_names, stored_rule
 from seatrial.core.encoding import Json
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import MutationTest, Scenario
@@ -26,12 +25,9 @@ def listing_json(name: str | None = None) -> Json:
     """Return the catalogue as JSON, optionally restricted to one scenario or module."""
     scenarios = _scenarios(name)
     listing = _listing(name, scenarios)
-    for entry, (test, _) in zip(listing["mutants"], _mutation_tests(scenarios), strict=True):
-        entry["rule"] = stored_rule(test.mutant.protocol, test.mutant.rule)
     for entry in (listing, *listing["scenarios"]):
         entry["promises"] = entry["liveness"]  # JSON keys are never removed
-    properties = [prop for scenario in scenarios.values() for prop in scenario.all_properties]
-    return stored_names(listing, [*properties, *(catalogue.lemmas() if name is None else ())])
+    return listing
 
 
 def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, Json]:

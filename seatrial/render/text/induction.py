@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator
 
-from seatrial._compat.stored_names import stored_names
 from seatrial.checker.proof.conformance import Nonconformance
 from seatrial.checker.proof.induction import (
     ALWAYS,
@@ -103,7 +102,6 @@ def _section(title: str, items: Iterable[Conjunct | AbstractStep]) -> Iterator[s
 def induction_json(result: InductionResult) -> Json:
     """Return the result of an inductive proof as a JSON object."""
     induction = result.induction
-    conjuncts = (*induction.invariant, *induction.conclusions, *induction.preserved)
     return {
         "name": induction.name,
         "sentence": induction.description,
@@ -111,7 +109,7 @@ def induction_json(result: InductionResult) -> Json:
         "open": [
             {
                 "after": obligation.after,
-                "what": stored_names(obligation.name, conjuncts),
+                "what": obligation.name,
                 "answer": status.value,
                 "reason": obligation.reason,
             }
@@ -224,7 +222,7 @@ def analysis_json(analysis: MutantAnalysis) -> Json:
         "step": analysis.step_number,
         "condition": None if deviation is None else str(deviation),
         "undecided": deviation is not None and deviation.is_undecided,
-        "breaks": None if broken is None else stored_names(broken.name, [broken]),
+        "breaks": None if broken is None else broken.name,
         "state": None if counterexample is None else list(counterexample.state_lines),
         "reactions": analysis.reactions,
         "stopped_by": analysis.stopped_by,

@@ -13,7 +13,6 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
 from seatrial.registry import catalogue
 from seatrial.registry.modules import is_reference
-from seatrial.render.language import Glossed
 from seatrial.render.lines import format_pairs, format_parameters, label_of, names_of, paragraph
 from seatrial.render.text.further import (
     all_searches,
@@ -25,7 +24,7 @@ from seatrial.render.text.further import (
 )
 from seatrial.render.text.next_step import after_events
 from seatrial.render.text.survival import brief_story, relevant_parameters
-from seatrial.support.text import Identifier, clauses, joined, listed, say
+from seatrial.support.text import Glossed, Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative

@@ -10,7 +10,6 @@ from attrs import asdict
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
-from seatrial._compat.stored_names import stored_names
 from seatrial.checker.proof.exposition import Exposition
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.table import Confirmation
@@ -96,7 +95,7 @@ def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ())
     return {
         "lemmas": [
             {
-                "name": stored_names(proof.lemma.name, [proof.lemma]),
+                "name": proof.lemma.name,
                 "sentence": proof.lemma.description,
                 "cites": proof.lemma.cites,
                 "outcome": proof.outcome.value,

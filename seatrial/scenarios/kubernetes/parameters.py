@@ -14,9 +14,9 @@ from seatrial.model.kubernetes.quorum_checks import with_quorum_checks
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
-from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.clusters import topology_of
 from seatrial.scenarios.kubernetes.display.description import KUBERNETES_DESCRIPTION
+from seatrial.stored.kubernetes.scenario import ClusterScenarioWithFallback
 
 MUTANTS: Mapping[str, Mutant] = {
     mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control, whole)
@@ -166,7 +166,7 @@ def scenario(
         return with_quorum_checks(system, spec(values)) if values.get(QUORUM_CHECKS.name) else system
 
     can_lose_quorum = not {"members", "control-planes"}.isdisjoint(defaults)
-    return ClusterScenario(
+    return ClusterScenarioWithFallback(
         name=f"kubernetes-{name}" if name else "kubernetes",
         summary=summary,
         parameters=tuple(

@@ -6,7 +6,6 @@ from shlex import quote
 
 from attrs import evolve, frozen
 
-from seatrial._compat.kubernetes import step_words
 from seatrial.core._exposure import Exposure
 from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.incidents import FailureModel
@@ -14,7 +13,7 @@ from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario, mutation_test
-from seatrial.core.system import Action, System
+from seatrial.core.system import System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.variants import combine_rules
@@ -63,7 +62,7 @@ class WholeClusterScenario(ClusterScenario):
     def at(self, values: Values) -> Scenario:
         if not self.is_outdated(values):
             return self
-        from seatrial._compat.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
+        from seatrial.stored.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
         return evolve(first_revision(self), recovery_steps=0)
 
@@ -107,13 +106,13 @@ class WholeClusterScenario(ClusterScenario):
         return values.get("revision") == 1
 
     def earlier_model(self) -> Scenario | None:
-        from seatrial._compat.kubernetes._combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
+        from seatrial.stored.kubernetes.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
 
         return as_in_release_0_6(self)
 
     def with_append_time_changes(self) -> Scenario:
         """Return this scenario with the changes of members that it had up to release 0.7."""
-        from seatrial._compat.kubernetes._append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
+        from seatrial.stored.kubernetes.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
 
         return with_append_time_members(self)
 
@@ -139,9 +138,6 @@ class WholeClusterScenario(ClusterScenario):
             readings["health-check"] = HEALTH_CHECKS.index("readyz")
         omitted = {name: value for name, value in readings.items() if name not in stored}
         return {} if self.is_outdated(values) else omitted
-
-    def former_description(self, action: Action) -> str | None:
-        return step_words.former_description(action)
 
     @property
     def _is_stacked(self) -> bool:

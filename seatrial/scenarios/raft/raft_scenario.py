@@ -8,7 +8,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.removed_leaders import with_removed_leaders
 from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
@@ -39,6 +38,7 @@ from seatrial.scenarios.raft._mutant_features import (
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
 from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.stored.removed_leaders import with_removed_leaders
 from seatrial.support.text import Identifier, say
 
 GENERAL_NAMES = frozenset({"raft", "raft-faults", "raft-partition"})
@@ -107,7 +107,7 @@ class RaftScenario(Scenario):
     def adopt_mutant(self, protocol: type) -> type | None:
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
-        return _adopt(protocol, self.protocol, is_preset="+" not in self.name)
+        return _adopt(protocol, self.protocol)
 
     def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
         # The user may have derived a scenario from a listed one, and kept its name.
@@ -257,13 +257,13 @@ def _feature_hint(protocol: type) -> str:
 
 
 @cache
-def _adopt(protocol: type, target: type, *, is_preset: bool) -> type | None:
+def _adopt(protocol: type, target: type) -> type | None:
     """Return a mutant of any variant as a subclass of `target`, or None if it is only a variant."""
     own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
-    if not is_preset and not has_check_quorum:  # released presets accept these mutants
+    if not has_check_quorum:
         for name in rules:
             if name in _CHECK_QUORUM_RULES and name in rules_of(target):
                 raise TypeError(

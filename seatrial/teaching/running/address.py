@@ -8,9 +8,9 @@ from zlib import crc32
 
 from attrs import evolve
 
-from seatrial._compat.corrections import MODEL_OF_UNNUMBERED_LINKS, current_model
 from seatrial.checker.trace.link import damaged_link, encode_link, pack, unpack
 from seatrial.core.errors import WrongUsage
+from seatrial.stored.corrections import MODEL_OF_UNNUMBERED_LINKS, current_model
 from seatrial.support.text import say
 from seatrial.teaching.running.moves import make_move
 from seatrial.teaching.running.setup import Setup

@@ -4,7 +4,6 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any
 
-from seatrial._compat.hooks import hook
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.process import Message
@@ -123,7 +122,7 @@ def _captions(timeline: Timeline, script: Replay) -> list[tuple[int, str]]:
     if script.trace.captions:
         return [(caption.start, caption.text) for caption in script.trace.captions]
     states = [moment.state.locals for moment in timeline.moments if moment.step is not None]
-    panels = hook(timeline.case.scenario.description, "figure_panels")(states)
+    panels = timeline.case.scenario.description.figure_panels(states)
     titles = [say("({}) {}", letter, title) if letter else title for letter, title in panels.values()]
     return list(zip([0, *panels], titles, strict=False))
 

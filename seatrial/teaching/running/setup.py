@@ -5,7 +5,6 @@ from typing import Any, Self
 
 from attrs import field, frozen
 
-from seatrial._compat.corrections import current_model
 from seatrial.checker.case import Case, make_case
 from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.start import follow
@@ -15,6 +14,7 @@ from seatrial.core.system import Action, System
 from seatrial.model.raft.state import Server
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.display.description import RaftDescription
+from seatrial.stored.corrections import current_model
 
 DEFAULT_SERVERS = 5
 

@@ -7,8 +7,8 @@ from types import SimpleNamespace
 
 import pytest
 from attrs import evolve
+from seatrial.stored.table import RULES
 
-from seatrial._compat.table import RULES
 from seatrial.checker.check import check
 from seatrial.core.process import Message, Receive
 from seatrial.core.rule import mutant, rules_of

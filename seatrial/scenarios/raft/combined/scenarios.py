@@ -128,7 +128,7 @@ class _CombinedScenario(RaftScenario):
         Only scenarios with etcd's membership changes have one. In it, a change takes effect as soon as it is
         appended to the log.
         """
-        from seatrial._compat._append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
+        from seatrial.stored.append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
 
         earlier: Scenario | None = with_append_time_changes(self)
         return earlier

@@ -4,14 +4,12 @@ Its ordered links numbered their messages, and it had other `snapshots` of the a
 """
 
 from collections.abc import Mapping, Sequence
-from types import ModuleType
 from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial._compat.migrations import mentions_instance
-from seatrial._compat.snapshots import UNSUPPORTED, LegacyFreezer
 from seatrial.core.encoding import Json
+from seatrial.core.errors import WrongUsage
 from seatrial.core.network import Messages
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind, Branching, System
@@ -20,37 +18,26 @@ from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.steps.actions import compile_system
 from seatrial.objects.steps.events import ReceiveOnce, With, without_choices
 from seatrial.objects.system import State, with_links
+from seatrial.objects.system import System as ObjectSystem
+from seatrial.stored.snapshots import UNSUPPORTED, LegacyFreezer
 
 
-def patch_scenario(module: ModuleType) -> None:
-    """Add the methods below to the scenarios of Python models."""
-    compiled, objects_of = vars(module)["_Compiled"], vars(module)["_objects_of"]
-
-    def as_released(_scenario: Any, system: System, action: Action) -> Action:
-        return _with_released_snapshots(action, objects_of(system).references)
-
-    compiled.for_trace, compiled.with_released_states = for_trace, with_released_states
-    compiled.as_released, compiled.is_stable_text = as_released, is_stable_text
-    module.Scenario.statements = property(
-        lambda scenario: scenario.definitions, lambda scenario, value: setattr(scenario, "definitions", value)
-    )
-
-
-def for_trace(scenario: Any, actions: Sequence[Json]) -> Any:
+def has_sequence_numbers(actions: Sequence[Json]) -> bool:
+    """Return whether the messages in a trace's actions are numbered."""
     for action in actions:
         match action:
             case {"message": {"payload": {"number": int()}}}:
-                return with_released_states(scenario)
-    return scenario
+                return True
+    return False
 
 
-def with_released_states(scenario: Any) -> Any:
-    def build(given: Mapping[str, Any], mutant: type | None) -> System:
-        system = scenario.source.system(given, mutant, scenario.scope)
-        system.use_sequence_numbers()
-        return compile_system(system)
-
-    return evolve(scenario, build=build) if scenario.is_ordered else scenario
+def compile_with_sequence_numbers(system: ObjectSystem) -> System:
+    """Compile a Python model whose links are ordered by numbering their messages, instead of by queues."""
+    capacity = system.limits.get("messages", system.limits.get("in-flight"))
+    if not isinstance(capacity, int):
+        raise WrongUsage('ordered links need a limit on messages, such as limits={"messages": 3}')
+    system.records_messages = False
+    return _with_sequence_numbers(compile_system(system), capacity + 1)
 
 
 @frozen(cache_hash=True)
@@ -60,7 +47,7 @@ class Miss:
     message: Message
 
 
-def with_sequence_numbers(system: System, modulus: int) -> System:
+def _with_sequence_numbers(system: System, modulus: int) -> System:
     """Return a system whose links are ordered by numbering their messages. ``links_`` holds the counters.
 
     The modulus must be such that no two messages on a link have the same number.
@@ -120,11 +107,9 @@ def accept(links: Any, message: Message, modulus: int) -> Any:
     return links if isinstance(message.payload, Call) and message.payload.number == number else None
 
 
-def is_stable_text(_scenario: Any, text: str) -> bool:
-    return not mentions_instance(text)
+def with_released_snapshots(action: Action, references: Mapping[Any, Any]) -> Action:
+    """Return an action whose arguments have the snapshots of release 0.1."""
 
-
-def _with_released_snapshots(action: Action, references: Mapping[Any, Any]) -> Action:
     def convert(event: Any) -> Any:
         if isinstance(event, With):
             return evolve(event, event=convert(event.event))

@@ -5,7 +5,6 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial._compat._append_time_changes import released_rules
 from seatrial.core.process import Event, Local, Outcome, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -13,6 +12,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole import servers
 from seatrial.model.kubernetes.whole.events import IfPossible
 from seatrial.model.raft.state import Server
+from seatrial.stored.append_time_changes import released_rules
 
 
 def with_append_time_members(scenario: Scenario) -> Scenario:
@@ -25,7 +25,8 @@ def with_append_time_members(scenario: Scenario) -> Scenario:
         store = next(local for local in system.initial_locals if isinstance(local, ReplicatedStore))
         group = servers.Group(store.hosts, store.founders)
         current = group.rules()
-        rules = released_rules(type(current))(current.servers, current.batch)
+        rules_class: type = type(current)
+        rules = released_rules(rules_class)(current.servers, current.batch)
 
         def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
             if isinstance(local, Server) and not isinstance(event, IfPossible | None):

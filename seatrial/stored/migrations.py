@@ -1,56 +1,14 @@
-"""Translate the module names and encodings found in traces of earlier releases.
+"""Translate the encoding of actions and the wording found in traces of earlier releases.
 
-A trace's id is a hash of its names and actions, so a stored trace is never rewritten. Instead, its names are
-translated when they are looked up, and today's actions are compared in their earlier encoding.
+A trace's id is a hash of its names and actions, so a stored trace is never rewritten. Instead, today's
+actions are compared in their earlier encoding.
 """
 
 import re
-import sys
 from collections.abc import Callable
-from pathlib import Path
 from typing import Any
 
-from seatrial._compat.table import MODULES, NAMES
-
 Json = Any
-
-MOVED_MODULES = {
-    **{
-        f"model.kubernetes.mutants.{name}": f"seatrial.model.kubernetes.mutants.{name}"
-        for name in ("apiserver", "control", "node", "store")
-    },
-    **{
-        f"model.raft.mutants.{name}": f"seatrial.model.raft.mutants.{name}"
-        for name in ("commitment", "disks", "logs", "membership", "votes")
-    },
-    "model.raft.mutants.offices": "seatrial.model.raft.mutants.leases",
-    "model.raft.readings": "seatrial.article.evidence.readings",
-}
-
-
-def current_reference(name: str) -> str:
-    """Return where a ``module:object`` of an earlier release is now. Other names stay as they are."""
-    module, colon, attribute = name.partition(":")
-    if not colon or (module in MOVED_MODULES and _is_users_own(module)):
-        return name
-    module = MOVED_MODULES.get(module, module)
-    module = MODULES.get(module, module)
-    if attribute not in NAMES.get(module, ()):
-        return f"{module}:{attribute}"
-    current = NAMES[module][attribute]
-    return current if ":" in current else f"{module}:{current}"
-
-
-def _is_users_own(module: str) -> bool:
-    return module in sys.modules or (
-        Path(*module.split(".")).with_suffix(".py").is_file()
-        and not Path(module.partition(".")[0]).is_symlink()
-    )
-
-
-def released_model(scenario: Any) -> Any:
-    """Return a scenario with the states that release 0.1 gave it."""
-    return scenario.with_released_states()
 
 
 def released_encoding(scenario: Any, system: Any, encode: Callable[[Any], Json]) -> Callable[[Any], Json]:
@@ -62,10 +20,10 @@ def is_former_wording(stored: str, finding: str | None) -> bool:
     """Return whether a stored message is an earlier wording of today's."""
     if finding is None or finding == stored:
         return False
-    return with_former_nouns(stored) in map(with_former_nouns, (finding, former_wording(finding)))
+    return _with_former_nouns(stored) in map(_with_former_nouns, (finding, former_wording(finding)))
 
 
-def with_former_nouns(value: object) -> str:
+def _with_former_nouns(value: object) -> str:
     """Return the text of a value as earlier releases had it, which called a Kubernetes object a thing."""
     return str(value).replace("test object ", "thing ")
 
@@ -93,3 +51,14 @@ def to_format_v1(value: Json) -> Json:
         case list():
             return [to_format_v1(item) for item in value]
     return value
+
+
+def without_match_index(action: Json) -> Json:
+    """Return an encoded action as a trace id covers it: without the index that only the model reads."""
+    match action:
+        case {"message": {"type": "RealMessage"} as message}:
+            return {
+                **action,
+                "message": {key: part for key, part in message.items() if key != "match_index_"},
+            }
+    return action

@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.variants import StandbyAfterLeaseLoss
 
 
 class ReleasedControllers(StandbyAfterLeaseLoss):
-    """The variant that ``as_released=True`` selects."""
+    """The rules of Kubernetes with the controllers of release 0.1."""
 
     __slots__ = ()
 

@@ -5,14 +5,6 @@ from functools import partial
 
 from attrs import evolve
 
-from seatrial._compat.kubernetes import replicated
-from seatrial._compat.kubernetes.replicated import (
-    Apply,
-    MissesLeader,
-    Poll,
-    Propose,
-    Read,
-)
 from seatrial.core.faults import ENVIRONMENT, Partition, Reunite
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
@@ -30,6 +22,14 @@ from seatrial.model.raft.events import Crash, Restart
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.stored.kubernetes import replicated
+from seatrial.stored.kubernetes.replicated import (
+    Apply,
+    MissesLeader,
+    Poll,
+    Propose,
+    Read,
+)
 from seatrial.support.text import say
 
 Parts = tuple[tuple[ProcessId, Event], ...]

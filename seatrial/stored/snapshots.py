@@ -6,12 +6,12 @@ from pickle import PicklingError
 from types import BuiltinFunctionType, FunctionType
 from typing import Any
 
-from seatrial._compat.stored_names import stored_module
 from seatrial.core.encoding import format_value
 from seatrial.core.process import ProcessId
 from seatrial.objects.runtime.sets import StandIn
 from seatrial.objects.state import values
 from seatrial.objects.state.layout import unpack_recipe
+from seatrial.stored.names import stored_module
 
 UNSUPPORTED = (TypeError, AttributeError, PicklingError, RuntimeError)
 """What freezing raises for a value that had no snapshot."""

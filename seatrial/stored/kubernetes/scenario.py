@@ -1,26 +1,25 @@
 """Open the traces that earlier releases recorded before the controllers were corrected."""
 
 from collections.abc import Callable, Mapping, Sequence
-from types import ModuleType
 from typing import Any
 
 from attrs import evolve, field, frozen
 
-from seatrial._compat.kubernetes.controllers import ReleasedControllers
-from seatrial._compat.migrations import to_format_v1
 from seatrial.core.encoding import Json, encode
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System
 from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.scenarios.kubernetes import cluster_scenario
+from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
+from seatrial.stored.kubernetes.controllers import ReleasedControllers
+from seatrial.stored.migrations import to_format_v1
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})
 
 
 @frozen(repr=False)
-class ClusterScenario(cluster_scenario.ClusterScenario):
+class ClusterScenarioWithFallback(ClusterScenario):
     """A Kubernetes scenario that can also build its cluster with the released controllers.
 
     Attributes:
@@ -76,7 +75,3 @@ def _matches(action: Action, stored: Json) -> bool:
     key, value = ("parts", action.parts) if action.message is None else ("message", action.message)
     encoded = encode(value)
     return stored.get(key) in (encoded, to_format_v1(encoded))
-
-
-def patch_parameters(module: ModuleType) -> None:
-    vars(module)["ClusterScenario"] = ClusterScenario

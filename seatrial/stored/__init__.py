@@ -1,0 +1,19 @@
+"""What seatrial needs to open the traces, links and checkpoints of every release.
+
+A trace's id is a hash of its names and actions, so stored data is never rewritten. The readers and writers
+call these modules, which import no other package:
+
+- `names` translates the names of modules and properties that trace ids hash.
+- `migrations` compares today's actions and messages with their encoding and wording in old traces.
+- `corrections` selects the earlier model on which an old trace or link plays.
+- `zoo_checkpoint` reads the pickled checkpoints of ``seatrial zoo``.
+
+The others are the earlier models themselves. Each belongs to the layer of the model that it extends, and must
+never be corrected. They cannot become a migration, because links hold moves and not states.
+
+- `removed_leaders` and `append_time_changes` have Raft's earlier rules of membership.
+- `kubernetes` has the earlier controllers and whole clusters.
+- `python_models` and `snapshots` have the earlier links and values of Python models.
+
+``tests/compatibility`` opens files that each release has written.
+"""
