@@ -1,7 +1,7 @@
 """The failures that recovery checks and sampled searches find, and the record of those searches."""
 
 import builtins
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from enum import Enum, auto
 
 from attrs import frozen
@@ -11,7 +11,6 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.system import Action
 from seatrial.support.text import Identifier, joined, say
@@ -49,7 +48,8 @@ class Finding:
         fault_scripts: The names of the `Procedure.fault_scripts` that ran instead of a recovery.
         case: For a sampled search, the user's case with the size and the bounds that the run needs.
         trace: For a sampled search, the run's trace, unless it has a step that the scenario cannot name.
-        is_verdict: For a sampled search, whether this is a violation that the user's settings allow.
+        is_decisive: For a sampled search, whether this is a violation within the user's bounds. Any other
+            finding fails a check too, but only after the remaining searches have found no such violation.
     """
 
     kind: FindingKind
@@ -63,7 +63,7 @@ class Finding:
     fault_scripts: tuple[str, ...] | None = None
     case: Case | None = None
     trace: Trace | None = None
-    is_verdict: bool = False
+    is_decisive: bool = False
 
     @builtins.property
     def property(self) -> str:
@@ -84,15 +84,16 @@ class Finding:
         return self.is_unsafe or self.has_settled
 
     @builtins.property
-    def note_kind(self) -> NoteKind:
-        return NoteKind.VIOLATION if self.is_unsafe else NoteKind.STALL
+    def is_stall(self) -> bool:
+        """Whether the run lacks progress, rather than ending in a state that a replay shows to be wrong."""
+        return not self.is_unsafe and not (self.has_settled and self.trace)
 
     @builtins.property
     def sentence(self) -> str:
-        """The warning for a finding of a sampled search that is not the verdict."""
+        """The finding as a sentence."""
         subject = Identifier("mutant") if self.case and self.case.mutant else say("protocol")
         if self.is_unsafe:
-            return say("With other bounds, this {} violates {}.", subject, Identifier(self.property))
+            return say("This {} violates {}.", subject, Identifier(self.property))
         return say("This {} can stop making progress: {}.", subject, self.violation.message)
 
     def __str__(self) -> str:
@@ -120,7 +121,7 @@ class Finding:
     def as_json(self) -> Json:
         """Return the ``finding`` of the sampled searches in a JSON report."""
         return {
-            "kind": self.note_kind.value,
+            "kind": "violation" if self.is_unsafe else "stall",
             "property": self.property,
             "message": self.violation.message,
             "trace": self.trace.as_json() if self.trace else None,
@@ -147,11 +148,13 @@ class Samples:
 
     Attributes:
         searches: The runs at each size.
-        finding: The violation that is the verdict, or else the first failure.
+        finding: The first violation within the user's bounds, or else the first other violation, or else
+            the first stall.
         stop: The limit or the Ctrl-C that ended them, if any.
         failures: The number of runs that have failed.
         has_added: Whether the runs have checked the properties that the user has added.
         rule_calls: The calls of the mutated rule at the size where it differed most, if there is a mutant.
+        faulty: The plain random runs at the user's size, whose `group` has the faults that they turned on.
     """
 
     searches: tuple[Sample, ...] = ()
@@ -160,6 +163,7 @@ class Samples:
     failures: int = 0
     has_added: bool = False
     rule_calls: RuleCalls | None = None
+    faulty: Sample | None = None
 
     @property
     def stopped_by(self) -> str | None:
@@ -167,11 +171,11 @@ class Samples:
 
     @property
     def runs(self) -> int:
-        return sum(search.runs for search in self.searches)
+        return sum(search.runs for search in (*self.searches, self.faulty) if search)
 
     @property
     def steps(self) -> int:
-        return sum(search.steps for search in self.searches)
+        return sum(search.steps for search in (*self.searches, self.faulty) if search)
 
     @property
     def recoveries(self) -> int:
@@ -186,11 +190,5 @@ class Samples:
             "stopped_by": self.stopped_by,
             "finding": self.finding.as_json() if self.finding else None,
             "added_properties": self.has_added,
+            "with_faults": self.faulty and {"runs": self.faulty.runs, "budgets": dict(self.faulty.group)},
         }
-
-
-def recovery_notes(violated: Collection[str]) -> list[Note]:
-    """Return a note if recoveries have `violated` properties of the user's, but only beyond the bounds."""
-    names = [Identifier(name) for name in sorted(violated)]
-    text = say("A recovery beyond the bounds violates {}; raise the bounds to see the run.", names)
-    return [Note(NoteKind.VIOLATION, text)] if names else []

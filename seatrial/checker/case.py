@@ -21,7 +21,7 @@ from seatrial.checker.start import ReplayedStory, Start, inherited_properties, r
 from seatrial.checker.trace._choices import Choices
 from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
-from seatrial.core._note import FINDINGS, STRICT_HINT, Note, NoteKind, Output, ReportContext, select, texts_of
+from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output, ReportContext, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -142,6 +142,7 @@ class Case:
         start: The run after which `system` begins, if the user gave one.
         notes: The notes that searches and phases have added; see `all_notes`.
         choices: Which of the settings that `parameters` omits the user has given.
+        unset: The parameters that the user has not set, on which their properties therefore cannot rely.
         origin: The settings from which it was built, with their names resolved.
     """
 
@@ -159,6 +160,7 @@ class Case:
     start: Start | None = None
     notes: tuple[Note, ...] = ()
     choices: Choices = field(factory=Choices)
+    unset: frozenset[str] = field(default=frozenset(), kw_only=True, eq=False)
     origin: CaseSettings | None = field(default=None, kw_only=True, eq=False)
 
     def rebuilt(self, values: Mapping[str, object], **changes: Any) -> "Case":
@@ -169,7 +171,7 @@ class Case:
         assert self.origin is not None
         given = {**self.values, **values}
         case = build_case(evolve(self.origin, given=given, **changes))
-        return evolve(case, choices=self.choices)
+        return evolve(case, choices=self.choices, unset=self.unset)
 
     @property
     def values(self) -> dict[str, Any]:
@@ -244,23 +246,13 @@ class Case:
     def context(self) -> ReportContext:
         return ReportContext(self.parameters, self.mutant, self.origin.given if self.origin else {})
 
-    @property
-    def findings(self) -> list[Note]:
-        """The notes on the stalls and violations that are known, but are not the verdict."""
-        return [note for note in self.notes if note.kind in FINDINGS]
-
     def all_notes(self, context: ReportContext | None = None) -> Iterator[Note]:
-        """Yield the `notes`, those of the scenario, and those on how the case differs from a plain one.
-
-        The `findings` come first.
-        """
-        yield from self.findings
+        """Yield the `notes`, those of the scenario, and those on how the case differs from a plain one."""
         if self.origin and self.origin.asked:
             names = Identifier(self.name), Identifier(self.origin.asked)
             text = say("The mutant ran in {}, because {} may not exercise its change.", *names)
             yield Note(NoteKind.REMARK, text)
-        omitted = FINDINGS | {NoteKind.SURVIVOR} if self.findings else FINDINGS
-        yield from (note for note in self.notes if note.kind not in omitted)
+        yield from self.notes
         for ignored in self.scenario.ignored_declarations(self.whole_system):
             yield Note(NoteKind.IGNORED, Identifier(str(ignored)), outputs=Output.JSON)  # `review` has warned
         yield from self.scenario.report_notes(context or self.context)
@@ -274,7 +266,7 @@ class Case:
     def remarks(self) -> list[str]:
         """Return the sentences that directly follow the verdict, which are ``remarks`` in JSON."""
         return texts_of(
-            select(self.all_notes(), Output.JSON, FINDINGS | {NoteKind.REMARK, NoteKind.SURVIVOR})
+            select(self.all_notes(), Output.JSON, {NoteKind.LAPSE, NoteKind.REMARK, NoteKind.SURVIVOR})
         )
 
     def review(self, violation: Violation | None) -> None:
@@ -352,9 +344,10 @@ def build_case(settings: CaseSettings) -> Case:
         name = settings.name or _importable_name(scenario, find_listed(found.name), found.name)
     if settings.start_from is not None:
         return _continue_story(settings, found, name)
+    unset = frozenset(parameter.name for parameter in found.parameters).difference(settings.given)
     if settings.is_random and not found.is_outdated(settings.given):
         settings = evolve(settings, given={**found.random_parameters, **settings.given})
-    return _assemble(settings, found, name)
+    return evolve(_assemble(settings, found, name), unset=unset)
 
 
 def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Case:

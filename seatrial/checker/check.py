@@ -45,7 +45,6 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
-from seatrial.core.view import warn_without_raising
 
 VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the search in `confirm_vacuity`. It follows random runs, so it must stay short. The figure is
@@ -241,23 +240,14 @@ def applicable_kinds(case: Case) -> list[str]:
 
 
 def check_never(case: Case, never: Collection[str]) -> None:
-    """Raise WrongUsage unless every name in `never` is a witness, a property or an action kind."""
+    """Raise WrongUsage unless every name in `never` is a witness, a property, an action kind or a goal."""
     known = [*applicable_kinds(case), *(prop.name for prop in case.checked if prop is not no_failure)]
     known += [prop.name for prop in case.liveness]
+    if never and (recovery := case.recovery()):
+        known += recovery.procedure.statements
     for name in never:
         if name not in known and not any(prop.name in known for prop in case.scenario.named(name)):
             raise unknown_name("witness, property or action kind", name, known, owner=case.name)
-
-
-def idle_exemptions(case: Case, never: Collection[str], evaluated: Container[str]) -> dict[str, str]:
-    """Return a message for each safety property in `never` that needs no excuse, being `evaluated`."""
-    named = (prop for name in never for prop in case.scenario.named(name) if prop in case.checked)
-    return {
-        prop.name: f"never does not switch off the property {prop.name}; it only allows something not to "
-        "occur. Remove it, and select the properties to check with --property NAME,NAME"
-        for prop in named
-        if not prop.is_witness and prop.name in evaluated
-    }
 
 
 def find_unexercised(
@@ -274,8 +264,6 @@ def find_unexercised(
     The keyword arguments are the witnesses reached, the properties evaluated, the number of actions taken
     per kind, and the liveness properties whose trigger never occurred.
     """
-    for problem in idle_exemptions(case, never, evaluated).values():
-        warn_without_raising(problem, stacklevel=1)
     properties = [prop for prop in case.checked if prop is not no_failure]
     absent = [
         *(prop.name for prop in properties if prop.is_witness and prop.name not in reached),

@@ -5,10 +5,11 @@ from pkgutil import resolve_name
 
 from attrs import asdict, evolve, field, frozen
 
-from seatrial.checker._finding import Samples
+from seatrial.checker._finding import Finding, Samples
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.checker.search.verdict import DEADLOCK, Result, Verdict
+from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Result, Verdict
 from seatrial.checker.survival import Survival
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import Trace
@@ -98,12 +99,11 @@ class Report:
         skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
         survival: With ``events``, what the cluster survives: its ``sentence``, ``table``, ``tolerated``
             and ``outage``.
-        cut_short_by: The time or memory limit of yours that ended the further searches, if one did. The
-            verdict covers only the searches that finished.
+        cut_short: The limit that ended a search after the first, if one did. The check is then incomplete.
         own_result: The result of the first search alone, if another search has made `result` incomplete.
         total_seconds: The time of all searches together.
-        samples: The sampled searches at other sizes, if any. Their ``finding`` is None, or a stall or
-            violation with a ``sentence`` and a ``trace``.
+        samples: The sampled searches at other sizes, if any. Their ``finding`` is None, or the stall or
+            violation that they have found, with a ``sentence`` and a ``trace``.
         explored: The search of all states that came before one over events, and ran out of its budget.
         replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
         can_deepen: Whether deepening is available after this search, and was not requested.
@@ -127,7 +127,7 @@ class Report:
     other_searches: tuple[SearchSummary, ...] = ()
     skipped_searches: tuple[str, ...] = ()
     survival: Survival | None = None
-    cut_short_by: str | None = None
+    cut_short: Stop | None = None
     own_result: Result | None = field(default=None, kw_only=True)
     total_seconds: float | None = field(default=None, kw_only=True, eq=False)
     samples: Samples | None = field(default=None, kw_only=True, eq=False)
@@ -146,6 +146,17 @@ class Report:
     def __repr__(self) -> str:
         trace = "" if self.trace is None else f", trace {self.trace.id}"
         return f"<Report of {self.case.name}: {self.verdict}, {plural(self.result.states, 'state')}{trace}>"
+
+    @property
+    def cut_short_by(self) -> str | None:
+        """The description of the limit that ended a search after the first, if one did."""
+        return None if self.cut_short is None else self.cut_short.text
+
+    @property
+    def finding(self) -> Finding | None:
+        """The failure of a sampled run, if it is the verdict."""
+        finding = self.samples.finding if self.samples else None
+        return finding if finding and finding.violation == self.result.violation else None
 
     @property
     def is_reached(self) -> bool | None:
@@ -168,6 +179,8 @@ class Report:
         """The command line's exit code. For a selected witness, 0 if reached and 12 if unreachable."""
         if self.strict_failure:
             return STRICT_CODES[self.strict_failure]
+        if self.finding and self.finding.is_stall:
+            return LIVENESS_VIOLATED
         if self.is_reached is None:
             return self.result.exit_code
         return (Verdict.HOLDS if self.is_reached else Verdict.VIOLATED).exit_code

@@ -38,13 +38,11 @@ from seatrial.cli.output import publish, require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
-from seatrial.core._note import Output, select, texts_of
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.text._answer import Answer
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import render_report, summarize
 from seatrial.support.platform import cpu_count
@@ -55,12 +53,11 @@ Exit codes:
   0    All properties hold (or the selected witness is reachable).
   11   Deadlock.
   12   A safety property is violated (or the selected witness is unreachable).
-  13   A liveness property is violated.
+  13   A liveness property is violated, or the protocol stops making progress.
   14   Vacuous: a required witness, property or action never occurred.
   20   Incomplete: a limit was hit, or liveness is undetermined at a bound.
   130  Interrupted.
   2    Invalid usage.
-With --strict, a stall gives 13, a violation beyond your bounds 12, and anything cut short 20.
 """
 
 REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage", "strict"})
@@ -104,8 +101,8 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
 @click.option(
     "--strict",
     is_flag=True,
-    help="Pass only if nothing wrong was seen, such as a stall or a violation beyond your bounds, "
-    "and nothing was cut short.",
+    help="Also fail for remarks that may be true of a correct model, such as a further search that "
+    "used up its budget.",
 )
 @click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
 @click.option(
@@ -253,20 +250,16 @@ def check(  # noqa: PLR0917  # click passes every option by name
         document=document,
     )
     is_bare_trace = form in TRACE_FORMATS and output is None
-    _print_notices(report, answer, workers, is_bare_trace=is_bare_trace, can_resume=can_resume)
+    _print_notices(report, workers, is_bare_trace=is_bare_trace, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code
 
 
-def _print_notices(
-    report: Report, answer: Answer, workers: int, *, is_bare_trace: bool, can_resume: bool
-) -> None:
+def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_resume: bool) -> None:
     if is_bare_trace and report.violated_without_mutant:
         print_error(
             f"the mutant {report.case.mutant} always agreed with the correct rule, "
             "so it did not cause this trace"
         )
-    for text in texts_of(select(answer.notes, Output.NOTICE)):
-        print_error(text)
     if workers > 1 and report.result.method and not report.other_searches:
         print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
     if can_resume:

@@ -41,7 +41,6 @@ def test_mutant_is_detected(mutant):
 
 class TestFuzz(Fuzz):
     scenario = {name}
-    strict = True
 '''
 
 

@@ -12,7 +12,6 @@ import click
 
 from seatrial.checker.added import allow_module
 from seatrial.core.errors import WrongUsage
-from seatrial.core.view import warn_without_raising
 from seatrial.locale import LANGUAGES
 from seatrial.registry import scripts
 from seatrial.registry.catalogue import (
@@ -114,10 +113,9 @@ class Output(click.ParamType[Path]):
 
     def convert(self, value: Any, param: click.Parameter | None, ctx: click.Context | None) -> Path:
         if param and param.name == "output" and str(value).lower() in FORMAT_NAMES:
-            # Earlier releases write that file, so this is no error.
             has_format = ctx is not None and any(other.name == "form" for other in ctx.command.params)
             remedy = "to choose a format, use --format" if has_format else "its suffix chooses the format"
-            warn_without_raising(f"-o {value} names a file, which is written as ./{value}; {remedy}", 1)
+            raise WrongUsage(f"-o takes the name of a file; {remedy}, and to write ./{value}, give that path")
         return self.check(Path(value), param.opts[-1] if param else self.name)
 
     def check(self, path: Path, option: str) -> Path:

@@ -9,6 +9,7 @@ from typing import Any
 import click
 from attrs import evolve
 
+from seatrial.checker.case import CaseSettings, build_case
 from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
@@ -137,7 +138,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
 
     model = resolve_scenario(scenario)
     if model.failure_model() and not (is_given("runs") or time_limit or open_checkpoint):
-        # Fewer runs could miss a violation by the user's code that an earlier release has found.
+        # seatrial's own rules are tested elsewhere, but a bug in the user's code may need every run.
         if properties or start_from or is_reference(scenario) or is_reference(mutant):
             print_error(
                 f"{runs:,} runs of a whole cluster take many minutes; for fewer, use --runs {COSTLY_RUNS}"
@@ -155,6 +156,16 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     if max_delays is None and strategy != "failures":
         max_delays = 1
     search_only = strategy == "macro-steps"
+    if search_only:
+        _refuse_unused(
+            _RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs; remove one of the two"
+        )
+    if is_given("max_delays"):
+        system = build_case(
+            CaseSettings(scenario, given, mutant, start_from=start_from, is_random=True)
+        ).system
+        if not any(kind.for_message for kind in system.kinds):
+            _refuse_unused(["max_delays"], "the model sends no messages; remove it")
     sampling = Strategy.KINDS if search_only else Strategy(strategy)
     plan = Plan(
         0 if search_only else runs,
@@ -181,13 +192,6 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
-    if search_only:
-        _warn_unused(
-            _RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs; remove one of the two"
-        )
-    has_run = report.simulation.runs or report.macro_searches  # a limit may prevent building the model
-    if has_run and not any(kind.for_message for kind in report.case.system.kinds):
-        _warn_unused(["max_delays"], "the model sends no messages; remove it")
     report = evolve(report, total_seconds=monotonic() - started)
     answer = answer_of(report, is_saved=output is not None)
     chosen = language or ENGLISH
@@ -197,11 +201,11 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     return report.exit_code
 
 
-def _warn_unused(names: Collection[str], reason: str) -> None:
-    """Warn of each of these options that was given. Earlier releases accept them, so this is no error."""
+def _refuse_unused(names: Collection[str], reason: str) -> None:
+    """Raise WrongUsage if one of these options was given."""
     for option in click.get_current_context().command.params:
         if option.name in names and is_given(option.name):
-            print_error(f"warning: {option.opts[0]} has no effect, because {reason}")
+            raise WrongUsage(f"{option.opts[0]} has no effect, because {reason}")
 
 
 def _stored_settings() -> Mapping[str, Any]:

@@ -26,18 +26,12 @@ class NoteKind(Enum):
     """It keeps a pass of the correct protocol from being misread, and is shown only then."""
     SURVIVOR = "survivor"
     """It says that a mutant has survived, or how to look further for its bug."""
-
-    # Findings that lie outside the question, and so do not decide the verdict
-    VIOLATION = "violation"
-    """A property is violated beyond the user's bounds."""
-    STALL = "stall"
     LAPSE = "lapse"
     """A property of the user's is false until a cluster has settled."""
 
     # Other reasons to distrust a pass
     WARNING = "warning"
     IGNORED = "ignored"
-    CUT_SHORT = "cut-short"
     NO_PROPERTY = "no-property"
 
     ASSUMPTION = "assumption"
@@ -64,22 +58,21 @@ class NoteKind(Enum):
     RECOVERY = "recovery"
 
 
-FINDINGS = frozenset({NoteKind.VIOLATION, NoteKind.STALL, NoteKind.LAPSE})
-REMARKS = frozenset({NoteKind.REMARK, NoteKind.CONCLUSION, NoteKind.SURVIVOR})
-CAVEATS = frozenset(NoteKind) - REMARKS - {NoteKind.MODEL}
-WARNINGS = FINDINGS | {NoteKind.WARNING, NoteKind.CUT_SHORT, NoteKind.NO_PROPERTY}
+REMARKS = frozenset({NoteKind.REMARK, NoteKind.CONCLUSION, NoteKind.SURVIVOR, NoteKind.LAPSE})
+CAVEATS = frozenset(NoteKind) - REMARKS - {NoteKind.MODEL} | {NoteKind.LAPSE}
+WARNINGS = frozenset({NoteKind.LAPSE, NoteKind.WARNING, NoteKind.NO_PROPERTY})
 """The caveats that are also Python warnings."""
 
 STRICT_CODES = {
-    NoteKind.VIOLATION: 12,
     NoteKind.LAPSE: 12,
-    NoteKind.STALL: 13,
     NoteKind.IGNORED: 20,
-    NoteKind.CUT_SHORT: 20,
     NoteKind.UNFINISHED: 20,
     NoteKind.SET_ORDERS: 20,
 }
-"""The notes that fail a strict check, in order of precedence, with their exit codes."""
+"""The notes that fail a strict check, in order of precedence, with their exit codes.
+
+Each may be true of a correct program. Anything that shows a bug fails every check, and is not a note.
+"""
 
 STRICT_HINT = say("To fail for this, pass --strict, or set strict=True in Python.")
 
@@ -95,8 +88,6 @@ class Output(Flag):
     """The summary that pytest prints after `Fuzz` tests."""
     LINE = auto()
     """The block of ``label: text`` lines that a pipe has for programs."""
-    NOTICE = auto()
-    """The standard error of a command."""
 
     REPORT = TERMINAL | PIPE | JSON
     USUAL = REPORT | WARNING | SUMMARY

@@ -9,7 +9,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.survival import Row
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
-from seatrial.core._note import FINDINGS, REMARKS, Note, NoteKind, Output, select, texts_of
+from seatrial.core._note import REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core.incidents import ExplainedNote
 from seatrial.render.markdown import code, escaped, fenced
 from seatrial.render.text._answer import LABELS, NOT_CHECKED, Answer
@@ -64,7 +64,7 @@ class Review:
 def review_of(report: Report, answer: Answer, command: str, version: str) -> Review:
     """Build the content of a design review from a report and its answer."""
     layout = report.survival.layout if report.survival else ()
-    sentences = texts_of(select(answer.notes, Output.JSON, FINDINGS | REMARKS))
+    sentences = texts_of(select(answer.notes, Output.JSON, REMARKS))
     caveats = [note for note in select(answer.notes, Output.JSON, LABELS) if note.text not in sentences]
 
     def labelled(label: str | None) -> list[str]:

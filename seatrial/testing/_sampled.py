@@ -13,13 +13,15 @@ from attrs import evolve
 
 from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing._escalation import escalate, has_users_code
+from seatrial.checker.fuzzing._faulty_runs import BUILT_IN_RUNS, MIN_RUNS, RUNS, sample_faults
 from seatrial.checker.fuzzing._sampling import sample
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.search._stop import CTRL_C
+from seatrial.checker.search.verdict import Limits
 from seatrial.core._note import Note, NoteKind, Output
-from seatrial.testing.counterexample import explain_finding, save_trace
+from seatrial.testing.counterexample import explain_finding
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Model, Models
 from seatrial.testing.sizes import InvalidCombination, Size, weight
@@ -31,8 +33,8 @@ MAX_SIZES = 4
 """The budgets are spent at each of up to this many sizes. Of more, the smallest and the largest are used."""
 
 
-def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, is_strict: bool) -> None:
-    """Fail at a violation, or at a stall if the test checks recovery. Any other finding warns or fails."""
+def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> None:
+    """Make the sampled runs of a test, and raise if one violates a property or stalls."""
     __tracebackhide__ = True
     fuzz = models.fuzz
     if not coverage.sizes:
@@ -40,32 +42,21 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float, *, i
     model = models.select(max(coverage.sizes, key=weight))
     if models.sizes.scenario.sampled_groups({}):
         sizes = reversed(models.sizes.with_largest_budgets())
-        _sample_sizes(models, next(_valid_models(models, sizes), model), coverage, effort)
+        largest = next(_valid_models(models, sizes), model)
+        _sample_faults(models, largest, coverage, effort)
+        if not (coverage.samples and (coverage.samples.finding or coverage.samples.stop)):
+            _sample_sizes(models, largest, coverage, effort)
     elif has_users_code(model.case) and model.case.scenario.failure_model():
         _spend_budgets(models, model, coverage, effort * ESCALATION_SHARE)
     finding = coverage.samples.finding if coverage.samples else None
-    if coverage.samples and coverage.samples.stop == CTRL_C and not (finding and finding.is_verdict):
-        raise KeyboardInterrupt
-    if finding is None:
-        return
-    kinds = {action.kind for action in finding.violation.actions}
-    is_unrecovered = (
-        not finding.is_unsafe and model.recovery and kinds.isdisjoint(disabled_kinds(fuzz.weights))
-    )
-    if finding.is_verdict or is_unrecovered or is_strict:
-        is_stall = is_unrecovered or not (finding.is_unsafe or finding.is_verdict)
+    if finding is not None:
+        is_stall = finding.is_stall or (not finding.is_unsafe and model.recovery)
         failure = NotRecovered(finding) if is_stall else Violated(finding.violation)
         explain_finding(failure, finding, Path(fuzz.traces))
         coverage.add_failure(failure)
         raise failure
-    lines = [finding.sentence]
-    if finding.case and finding.case.name != model.case.name:
-        lines.append(f"This was found in {finding.case.name}, which the mutant selected.")
-    if finding.case and finding.trace:
-        lines.append(save_trace(finding.case, finding.trace, Path(fuzz.traces)))
-    if not finding.is_unsafe and fuzz.recovery_steps is None:
-        lines.append("To skip the check for stalls, set recovery_steps = 0.")
-    coverage.notes.append(Note(finding.note_kind, "\n".join(lines), outputs=Output.WARNING))
+    if coverage.samples and coverage.samples.stop == CTRL_C:
+        raise KeyboardInterrupt
 
 
 def _valid_models(models: Models, sizes: Iterable[Size]) -> Iterator[Model]:
@@ -97,6 +88,16 @@ def _spend_budgets(models: Models, tried: Model, coverage: Coverage, effort: flo
             break
 
 
+def _sample_faults(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
+    """Make runs with the faults that the test has not set."""
+    case = model.case
+    runs = max(round(RUNS * effort), MIN_RUNS) if has_users_code(case) else BUILT_IN_RUNS
+    disabled = disabled_kinds(models.fuzz.weights)
+    samples = sample_faults(case, models.sizes.given(model.size), runs, Limits(), disabled)
+    if samples.faulty:
+        coverage.add_samples(samples)
+
+
 def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: float) -> None:
     """Sample other sizes of the test's scenario and of those that its mutant selects, up to a finding."""
     fuzz = models.fuzz
@@ -110,6 +111,7 @@ def _sample_sizes(models: Models, model: Model, coverage: Coverage, effort: floa
         samples = sample(
             case,
             given,
+            never=fuzz.never,
             disabled=disabled_kinds(fuzz.weights),
             effort=effort,
             recovers=fuzz.recovery_steps != 0,

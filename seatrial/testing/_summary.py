@@ -227,12 +227,7 @@ def _describe_scope(group: Group) -> Iterator[str]:
             steps = plural(_total(series, "steps"), "step")
             yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
     if samples := [stats["sampled"] for stats in group if "sampled" in stats]:
-        more_runs = _total(samples, "runs")
-        recoveries = _total(samples, "recoveries")
-        if all(sample.get("added_properties") for sample in samples):
-            yield f"up to each fault budget: {more_runs:,} more runs"
-        else:
-            yield f"sampled with the built-in properties: {more_runs} more runs, {recoveries} with a recovery"
+        yield from _describe_samples(samples)
     if others := _names(group, "also sampled"):
         yield f"also sampled, for the mutant's features: {', '.join(others)}"
     faults = [stats.get("faults off", ()) for stats in group]
@@ -243,12 +238,25 @@ def _describe_scope(group: Group) -> Iterator[str]:
     yield from _names(group, "notes")
 
 
+def _describe_samples(samples: Group) -> Iterator[str]:
+    """Yield a line for each kind of run that followed Hypothesis's examples."""
+    faulty = [sample["with_faults"] for sample in samples if sample.get("with_faults")]
+    runs = _total(samples, "runs") - _total(faulty, "runs")
+    if faulty:
+        faults = ", ".join(dict.fromkeys(name for sample in faulty for name in sample["budgets"]))
+        yield f"with {faults}: {_total(faulty, 'runs'):,} more runs"
+    elif all(sample.get("added_properties") for sample in samples):
+        yield f"up to each fault budget: {runs:,} more runs"
+        return
+    if runs:
+        recoveries = _total(samples, "recoveries")
+        yield f"sampled with the built-in properties: {runs} more runs, {recoveries} with a recovery"
+
+
 def _describe_recoveries(group: Group) -> Iterator[str]:
-    """Yield a line for each finding of a sampled search, and for each caveat of the recovery checks."""
+    """Yield a line for each caveat of the recovery checks."""
     failed = _names(group, "violated")
     goals = [stats.get("recovery goals", {}) for stats in group]
-    for finding in filter(None, (stats.get("sampled", {}).get("finding") for stats in group)):
-        yield f"a sampled search found a {finding['kind']}: {finding['property']}"
     if unchecked := _names(goals, "never_owed") - _names(goals, "met") - _names(goals, "triggered") - failed:
         names = _abridged(sorted(unchecked)) if failed else sorted(unchecked)
         yield f"recovery goals that were never checked: {', '.join(names)}"

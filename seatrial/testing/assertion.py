@@ -25,7 +25,6 @@ from seatrial.core.errors import CheckFailed, WrongUsage, unknown_name
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
-from seatrial.core.view import warn_without_raising
 from seatrial.locale import LANGUAGES
 from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
@@ -76,10 +75,11 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         scenario: A scenario, or its name as on the command line.
         mutant: A subclass to use in place of its base class, or the name of a mutant.
         violates: A property, or its exact name. Assert that it is violated instead.
-        never: Names of properties and action kinds that need not occur.
+        never: Names of witnesses, properties and action kinds that need not occur, and of recovery goals that
+            need not be met.
         seconds: The time limit. If you omit it, the first search has 60 seconds, and all together 600.
             The check of a whole cluster has 600.
-            If a limit that you pass ends only the further searches, the check passes with a `ModelWarning`.
+            A check that runs out of time is incomplete, unless it was only deepening.
         symmetry: Whether to use symmetry reduction.
         properties: A list of functions to check besides the scenario's properties. Each takes the view of a
             state, or the views before and after a step, and asserts or returns a bool.
@@ -87,8 +87,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             its parameters and mutant unless you give others.
         deepen: False runs one exhaustive search, without the scenario's further ones, like ``--no-deepen``.
             True goes on with growing bounds, like ``--deepen``. Your own mutant is deepened by default.
-        strict: Whether to fail, rather than warn, if a stall or a violation beyond your bounds was seen, or
-            if anything was cut short.
+        strict: Whether to fail, rather than warn, for remarks that may be true of a correct model, such as a
+            further search that used up its budget.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
             kinds of failure, such as ``["host"]``. Without ``events`` or `deepen`, the check of a
@@ -98,7 +98,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         The `Report` of the search.
 
     Raises:
-        CheckFailed: If the verdict is not the expected one, as when time runs out in the first search. The
+        CheckFailed: If the verdict is not the expected one, as when time runs out. The
             message includes the counterexample, if any.
         WrongUsage: If a name or parameter is invalid, or the model is unsupported.
 
@@ -130,6 +130,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         parameters["strict"] = strict
         strict = None
     events, categories = _pop_event_options(resolved, parameters)
+    if deepen and (events is not None or start_from is not None):
+        raise WrongUsage("deepen=True has no effect with events or start_from; remove it")
     try:
         with parameter_values(resolved, parameters) as values:
             question = question_of(
@@ -146,8 +148,6 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             )
         if not question.may_search_events:
             _refuse_event_options(resolved, parameters, categories)
-        if deepen and not question.extent.deepens:
-            warn_without_raising("deepen=True has no effect with events or start_from; remove it", 3)
         with deadline, parameter_values(resolved, parameters):  # which spells options as keywords in errors
             report = run_check(question)
     except WrongUsage as error:

@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from attrs import evolve
 
-from seatrial.checker._finding import Samples, recovery_notes
+from seatrial.checker._finding import Samples
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -146,7 +146,13 @@ class Coverage:
         """Add the results of a sampled search to those of the earlier ones, which had no finding."""
         earlier = self.samples or Samples()
         calls = most_deviating(earlier.rule_calls, samples.rule_calls)
-        self.samples = evolve(samples, searches=(*earlier.searches, *samples.searches), rule_calls=calls)
+        self.samples = evolve(
+            samples,
+            searches=(*earlier.searches, *samples.searches),
+            rule_calls=calls,
+            has_added=earlier.has_added or samples.has_added,
+            faulty=earlier.faulty or samples.faulty,
+        )
 
     def add_failure(self, failure: Failure) -> None:
         """Record the violated property and the steps of a counterexample.
@@ -205,7 +211,7 @@ class Coverage:
     def conclude(self, *, is_strict: bool) -> None:
         """Warn of the notes of a test whose runs have passed. If it is strict, fail for those that count."""
         __tracebackhide__ = True
-        notes = [*self.notes, *recovery_notes(self._goals.get("violated_beyond_bounds", ()))]
+        notes = [*self.notes]
         if self.samples and self.samples.stop:
             notes.append(Note(NoteKind.UNFINISHED, f"{self.samples.stopped_by} ended the sampled runs"))
         if is_strict and (failures := [note for note in notes if note.kind in STRICT_CODES]):
@@ -242,6 +248,7 @@ class Coverage:
             for key, value in size:
                 drawn.setdefault(key, set()).add(value)
         sequences = {**self.sequences.statistics(), "distinct": len(self._distinct), "faults": self._faults}
+        sampled_faults = self.samples.faulty.group if self.samples and self.samples.faulty else {}
         optional: dict[str, Json] = {
             "own properties": [name for name in case.added if name in models.evaluated | self._violated],
             "violated": sorted(self._violated),
@@ -256,7 +263,7 @@ class Coverage:
             "faults off": [
                 name
                 for name in faults_never_taken(case, models.fuzz.weights)
-                if all(name in off for off in self._faults_off)
+                if all(name in off for off in self._faults_off) and name not in sampled_faults
             ],
             "recovery goals": {key: sorted(names - self._violated) for key, names in self._goals.items()},
             "allows outages": case.scenario.failure_model() is not None,

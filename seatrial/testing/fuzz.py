@@ -15,8 +15,8 @@ of examples, each as a Hypothesis state machine of its own. A default test of ``
 A default test of a whole cluster runs 100 sequences of incidents instead, and then examples like those of the
 last series: one, or six if the sequences cannot do all that the test asks for.
 
-The search for rare states, the check for vacuity and the sampled searches follow. The first failure ends the
-test.
+The search for rare states, the sampled searches and the check for vacuity follow. The sampled searches of
+Raft turn on the faults that the test has not set. The first failure ends the test.
 
 Hypothesis deletes a stored example once it passes, and the same example means another run in another series.
 Each series must therefore have its own database key. The keys must not change between releases, or users
@@ -170,23 +170,22 @@ class Fuzz(FuzzTest):
         scenario: The scenario to fuzz, or its name. Required.
         parameters: Values that override the defaults of the scenario or mutant. A value may be a Hypothesis
             strategy, from which each example draws. Size bounds that are not set here are also tried with
-            wide values.
+            wide values, and Raft's faults occur unless they are set to 0.
         properties: A list of functions to check besides the scenario's properties, as for `check`.
         start_from: A `Cluster`, a trace, its file or id, or a function that returns one of these. Every run
             continues it. Its parameters and mutant are the defaults.
         mutant: A mutant class or name, to fuzz instead of the correct protocol.
         traces: The directory in which counterexamples are saved.
-        never: Names of witnesses, properties and action kinds that need not occur, and of a whole cluster's
-            recovery goals that need not be met.
+        never: Names of witnesses, properties and action kinds that need not occur, and of recovery goals
+            that need not be met.
         reaches: Names of witnesses that some run must reach.
         weights: Per action kind, a factor for how likely it is. With 0, no run takes it, but a
             recovery may, unless it is a fault.
         recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
-            it is on for a whole cluster and for combined Raft features, and other Raft scenarios warn
-            of a stall.
-        strict: Whether to fail, rather than warn, if a stall or a violation beyond your bounds was seen, or
-            if a declaration had no effect.
+            it is on for a whole cluster and for combined Raft features, and other Raft scenarios check the
+            recovery in sampled runs.
+        strict: Whether to fail, rather than warn, for remarks that may be true of a correct model.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
         settings: Hypothesis settings. Defaults to the active profile. Unless one of them sets
@@ -315,14 +314,11 @@ class _Runner:
             self._run_all_series(wide)
             self._search_rare_states(models, self._coverage.first)
             self._search_rare_states(wide, self._coverage.wide)
-            self._check_vacuity()
             if self._generates(self._settings):
-                run_sampled_searches(models, self._coverage, self._effort(), is_strict=is_strict)
+                run_sampled_searches(models, self._coverage, self._effort())
+            self._check_vacuity()
             samples = self._coverage.samples or Samples()
-            if not samples.finding:
-                self._coverage.survivor = most_deviating(
-                    models.rule_calls, wide.rule_calls, samples.rule_calls
-                )
+            self._coverage.survivor = most_deviating(models.rule_calls, wide.rule_calls, samples.rule_calls)
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
             raise failure.with_traceback(None) from failure.__cause__
         finally:

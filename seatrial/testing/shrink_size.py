@@ -44,7 +44,7 @@ def shrink_run(model: Model, failure: Failure) -> None:
         isinstance(failure, NotRecovered)
         and model.recovery
         and failure.unmet.kind is not FindingKind.LIVENESS
-        and not failure.unmet.is_verdict
+        and not failure.unmet.is_decisive
     ):
         failure.unmet = model.recovery.shrink(failure.unmet)
         failure.args = (failure.unmet,)

@@ -288,7 +288,7 @@ def test_violation_exits_12_with_trace(run: Run) -> None:
     assert "\n  2. n2 times out and becomes a candidate\n" in result.out
 
 
-def test_report_order_is_verdict_counterexample_statistics(run: Run) -> None:
+def test_report_order_is_decisive_counterexample_statistics(run: Run) -> None:
     output = run("check", "raft", "--mutant", "quorum-half", *REFERENCE).out
     parts = ("VIOLATED", "\nCounterexample: ", "\nTrace ST-", "\nStatistics:\n", " distinct states, ")
     positions = [output.index(part) for part in parts]

@@ -104,7 +104,7 @@ def fuzz(directory, **members):
 @pytest.mark.parametrize(("mutant", "servers"), [(ChangesAtOnce, 4), (OverlapsAdditions, 5)])
 def test_a_membership_bug_needs_a_larger_group(mutant, servers):
     finding = finding_of("raft-single-change", mutant)
-    assert finding.is_verdict
+    assert finding.is_decisive
     assert finding.trace.parameters["servers"] == servers
     assert not finding.trace.unbounded
     assert replay(finding.trace).finding == finding.trace.finding
@@ -161,7 +161,7 @@ def test_correct_rules_raise_no_alarm(scenario, mutant):
 
 
 @pytest.mark.parametrize(
-    ("given", "is_verdict"),
+    ("given", "is_decisive"),
     [
         ({}, True),
         ({"servers": 5}, True),
@@ -171,8 +171,8 @@ def test_correct_rules_raise_no_alarm(scenario, mutant):
         ({"entries": 0}, False),
     ],
 )
-def test_a_violation_is_the_verdict_if_it_keeps_the_bounds(given, is_verdict):
-    assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_verdict == is_verdict
+def test_a_violation_is_the_verdict_if_it_keeps_the_bounds(given, is_decisive):
+    assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_decisive == is_decisive
 
 
 def test_a_chosen_size_is_kept():

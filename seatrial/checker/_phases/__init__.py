@@ -13,7 +13,8 @@ The first search may turn out to be large, and a simple bug should not have to w
 then *postpones* it, and `EARLY_PHASES` look for such bugs with a share of the time limit. If they find none,
 `first.search` runs again and finishes that search. `Searches` keeps the results, so that none is repeated.
 
-To add a phase, write such a function in a module of this package, and give it a place in `PHASES`.
+`conclude` then decides the verdict. To add a phase, write such a function in a module of this package,
+and give it a place in `PHASES`.
 """
 
 from collections.abc import Callable, Sequence
@@ -36,11 +37,11 @@ from seatrial.checker._phases import (
     shortest,
     smaller,
 )
+from seatrial.checker._phases.conclusion import conclude
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import follow_mutant
-from seatrial.checker.check import idle_exemptions
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget, time_limit
@@ -67,6 +68,8 @@ PHASES = (
     _search_first,
     # If it started from a story that is ambiguous: the same search with the story's other meaning.
     readings.compare,
+    # For the user's properties: random runs with the faults that the first search has left out.
+    sampled.sample_faults,
     # With a time limit: the further searches below, until half of the time has passed.
     further.search_until_halfway,
     # With a time limit: random runs, because the time may run out before their turn.
@@ -87,8 +90,6 @@ PHASES = (
     deepened.search,
     # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
     progress.check,
-    # Notes: the command that repeats a related scenario's finding, or what a surviving mutant was spared.
-    advice.add,
 )
 
 EARLY_PHASES = (
@@ -128,12 +129,10 @@ def run_check(question: Question, listener: Listener = Listener()) -> Report:  #
             known = _run_both_lists(question, known)
         else:
             known = _run_phases(question, known, PHASES_WITHOUT_MODE if question.chooses_mode else PHASES)
+    known = known.with_report(conclude(question, known))
+    if not question.chooses_mode or question.asks_for_all_states:
+        known = advice.add(question, known)
     report = evolve(known.report, total_seconds=monotonic() - started)
-    result = report.result
-    for name, problem in idle_exemptions(report.case, question.never, result.evaluated).items():
-        # A release has passed any other such check, including one that expects this violation.
-        if question.is_strict or (name in result.violated and question.settings.property is None):
-            raise WrongUsage(problem)
     return report.judged_strictly() if question.is_strict else report
 
 
@@ -145,11 +144,11 @@ def _run_both_lists(question: Question, known: Known) -> Known:
     except WrongUsage:  # some parameters suit only the search of all states
         return _run_phases(question, known, PHASES)
     report = plain.report
-    if report.result.violated or report.result.interrupted:
+    if report.result.violated or report.result.interrupted or sampled.finding_of(report):
         return plain
     if limit := Budget().reached(more_bytes=None):
         return plain.with_report(stopped(report, limit))
-    notes = report.case.findings
+    notes = [note for note in report.case.notes if note.kind is NoteKind.LAPSE]
     if report.survival and report.verdict == "holds":
         heading = say("The check without a limit HOLDS. It tries sequences of failures instead:")
         notes += [Note(NoteKind.REMARK, text) for text in (heading, *report.survival.summary)]

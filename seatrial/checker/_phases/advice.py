@@ -1,4 +1,4 @@
-"""The last phase: say how to repeat a finding in another scenario, or why a mutant may have survived."""
+"""Say how to repeat a finding in another scenario, or why a mutant may have survived."""
 
 from collections.abc import Iterator
 
@@ -6,7 +6,6 @@ from attrs import evolve
 
 from seatrial.checker._phases.known import Known, has_passed
 from seatrial.checker._phases.question import Question
-from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker.case import Case
 from seatrial.core._note import Note, NoteKind
 from seatrial.support.text import Identifier, listed, say
@@ -17,14 +16,14 @@ def add(question: Question, known: Known) -> Known:
     report = known.report
     if report.case.mutant is None or report.case.witness:
         return known
-    finding = finding_of(report)
-    if (report.trace or finding) and question.settings.properties:
+    if report.result.violation and question.settings.properties:
         return known  # the command to repeat it would leave out the user's properties
-    if report.trace or finding:
+    if report.result.violation:
         from seatrial.checker.reproduction import how_to_repeat  # noqa: PLC0415  # slow to import
 
-        case = finding.case if finding and finding.case else report.case
-        command = how_to_repeat("check", case, question.given, [("--property", question.settings.property)])
+        command = how_to_repeat(
+            "check", report.case, question.given, [("--property", question.settings.property)]
+        )
         return known.with_notes(*command)
     if has_passed(report):
         return known.with_notes(*why_it_survived(question, report.case))

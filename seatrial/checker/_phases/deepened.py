@@ -16,6 +16,7 @@ from seatrial.checker._phases.frontier import Frontier, Values
 from seatrial.checker._phases.known import Known
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import SearchRun
+from seatrial.checker._phases.sampled import finding_of
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker._phases.work import BUDGET, STEP, work_of
 from seatrial.checker.case import Case
@@ -106,7 +107,7 @@ def search(question: Question, known: Known) -> Known:
 
 def default_budget(question: Question, report: Report) -> float:
     """Return the work of a check without a time limit. After a stall, the user should not wait as long."""
-    is_brief = report.case.findings and question.extent is not Extent.REQUESTED_DEEPENING
+    is_brief = finding_of(report) and question.extent is not Extent.REQUESTED_DEEPENING
     return BUDGET / 2 if is_brief else BUDGET
 
 
@@ -199,7 +200,7 @@ def deepen(question: Question, searches: Searches, first: Report, budget: float)
         samples=first.samples,
         other_searches=first.other_searches,
         skipped_searches=first.skipped_searches,
-        cut_short_by=first.cut_short_by,
+        cut_short=first.cut_short,
         can_deepen=first.can_deepen,
     )
 

@@ -103,7 +103,7 @@ def run_jobs(
             done.append((job, evolve(SearchSummary.of(report, job.purpose), omits_added=job.omits_added)))
             first = evolve(first, other_searches=tuple(summary for _, summary in done))
             if limit := limits.requested(result.stop):
-                return evolve(_with_unstarted(first, limit, job, jobs), cut_short_by=limit.text)
+                return evolve(_with_unstarted(first, limit, job, jobs), cut_short=limit)
             # By default, a pass must not depend on the machine.
             if result.stop and not job.run(limits).limits.reached(result.states, result.depth):
                 return stopped(_with_unstarted(first, result.stop, job, jobs), result.stop)

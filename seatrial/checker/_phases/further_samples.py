@@ -18,7 +18,7 @@ from seatrial.checker._phases.work import STEP
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import StopReason
+from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits
 from seatrial.registry.modules import is_reference
@@ -38,7 +38,7 @@ def sample(question: Question, known: Known) -> Known:
     """
     report = known.report
     applies = question.extent.deepens and is_reference(report.case.mutant) and is_open(report)
-    if not applies or known.samples is None or report.cut_short_by:
+    if not applies or known.samples is None or report.cut_short:
         return known
     from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415  # slow to import
 
@@ -53,15 +53,18 @@ def sample(question: Question, known: Known) -> Known:
     for share, limits in _rounds(question):
         for index, (case, before) in enumerate(sampled):
             earlier = evolve(before, finding=finding)
-            after = _sampling.sample(case, question.given, limits, effort=1 + share * extra, earlier=earlier)
-            assert after is not None
+            effort = 1 + share * extra
+            after = _sampling.sample(
+                case, question.given, limits, never=question.never, effort=effort, earlier=earlier
+            )
+            if after is None:
+                continue
             work.spent += (after.steps - before.steps) * STEP
             finding = after.finding
             sampled[index] = case, after
             report = _with_new_count(report, case, before, after)
-            if after.stop or (finding and finding.is_verdict):
-                is_own_limit = limits.seconds and after.stop and after.stop.reason is StopReason.SECONDS
-                stop = None if is_own_limit else after.stop
+            if after.stop or (finding and finding.is_decisive):
+                stop = after.stop if after.stop == CTRL_C else None  # a limit may end open-ended work
                 return _with_result(
                     question, known, report, evolve(sampled[0][1], finding=finding, stop=stop)
                 )
@@ -95,12 +98,5 @@ def _with_new_count(report: Report, case: Case, before: Samples, after: Samples)
 
 
 def _with_result(question: Question, known: Known, report: Report, samples: Samples) -> Known:
-    """Return `known` with `report` as its report, and with `samples` in place of the earlier samples.
-
-    A new finding adds a note or becomes the verdict. One that `report` already has gets no second note.
-    """
-    earlier = finding_of(report)
-    is_known = earlier is not None and samples.finding is earlier
-    new = evolve(samples, finding=None) if is_known else samples
-    known = with_samples(question, evolve(known, samples=new).with_report(evolve(report, samples=None)))
-    return known.with_report(evolve(known.report, samples=samples))
+    """Return `known` with `report` as its report, and with `samples` in place of the earlier samples."""
+    return with_samples(question, evolve(known, samples=samples, report=evolve(report, samples=None)))

@@ -2,7 +2,8 @@
 
 from attrs import evolve, frozen
 
-from seatrial.checker._finding import Samples
+from seatrial.checker._finding import Sample, Samples
+from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import Case
@@ -24,6 +25,8 @@ class Known:
         postponed: The forms of the first search that were found to be large, the latest one last.
         is_postponed: Whether the `report` has only the beginning of that latest one.
         smaller: The search of the largest smaller group, if there was one.
+        smaller_violation: The report of that search, if it violates one of the scenario's own properties.
+        faulty: The random runs with the faults that are off by default.
         samples: The sampled searches, which may have run before the report could include them.
         related_samples: Those of each related scenario.
     """
@@ -33,6 +36,8 @@ class Known:
     postponed: tuple[SearchRun, ...] = ()
     is_postponed: bool = False
     smaller: SearchSummary | None = None
+    smaller_violation: Report | None = None
+    faulty: Sample | None = None
     samples: Samples | None = None
     related_samples: tuple[tuple[Case, Samples], ...] = ()
 
@@ -75,6 +80,13 @@ def stopped(report: Report, stop: Stop) -> Report:
         return evolve(report, result=evolve(report.result, is_interrupted_later=stop == CTRL_C))
     result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
     return evolve(report, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=report.result)
+
+
+def capped_by_user(question: Question, report: Report) -> Stop | None:
+    """Return the user's limit on states or depth, if it has ended one of the searches of a report."""
+    results = [report.result, *(search.result for search in report.other_searches)]
+    limits = (question.limits.reached(result.states, result.depth) for result in results if result.stop)
+    return next(filter(None, limits), None)
 
 
 def found_after(first: Report, found: Report) -> Report:

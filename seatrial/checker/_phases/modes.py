@@ -20,7 +20,7 @@ from contextlib import suppress
 
 from attrs import evolve
 
-from seatrial.checker._finding import Sample, Samples, recovery_notes
+from seatrial.checker._finding import Sample, Samples
 from seatrial.checker._phases import first, readings, sampled
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
@@ -34,7 +34,6 @@ from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._exposure import RUNS
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
@@ -182,11 +181,11 @@ def sample(question: Question, known: Known) -> Known:
             only_sampled += [name for name in exposure.parameters if name not in question.given]
     has_goals = bool(goals) or not settings.property  # only a recovery judges them
     never = [*question.never, *other_goals]
-    samples, notes = _run_at_random(case, only_sampled, never, has_recoveries=has_goals)
+    samples = _run_at_random(case, only_sampled, never, has_recoveries=has_goals)
     if not samples.finding and not samples.stop and (further := escalate(case, never)):
         samples = evolve(further, searches=(*samples.searches, *further.searches))
     report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
-    return sampled.with_samples(question, evolve(known, report=report, samples=samples).with_notes(*notes))
+    return sampled.with_samples(question, evolve(known, report=report, samples=samples))
 
 
 def finish_level(question: Question, known: Known) -> Known:
@@ -213,8 +212,10 @@ def finish_level(question: Question, known: Known) -> Known:
     if result.interrupted:
         raise KeyboardInterrupt
     known = known.with_report(evolve(report, explored=result))
-    if question.limits.requested(result.stop) or question.limits.reached(result.states, result.depth):
-        return known.with_notes(Note(NoteKind.UNFINISHED, say("the interleavings that a limit has left out")))
+    if limit := question.limits.requested(result.stop) or question.limits.reached(
+        result.states, result.depth
+    ):
+        return known.with_report(evolve(known.report, cut_short=limit))
     return known
 
 
@@ -237,8 +238,8 @@ def require_enough_events(question: Question, known: Known) -> Known:
 
 def _run_at_random(
     case: Case, only_sampled: Collection[str], never: Collection[str], *, has_recoveries: bool
-) -> tuple[Samples, list[Note]]:
-    """Make the random runs, and return them with the notes on their recoveries.
+) -> Samples:
+    """Make the random runs.
 
     `only_sampled` has the parameters that the report must name beside them.
     """
@@ -255,10 +256,9 @@ def _run_at_random(
     if finding and finding.trace:
         if case.mutant:
             assert_replays(finding.trace)
-        finding = evolve(finding, is_verdict=finding.is_violation)
+        finding = evolve(finding, is_decisive=finding.is_violation)
     recoveries = len(range(0, simulation.runs, recovery.interval)) if recovery else 0
     counts = Sample(
         {name: case.values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
     )
-    notes = recovery_notes(recovery.run.beyond_bounds) if recovery else []
-    return Samples((counts,), finding, simulation.stop, has_added=True), notes
+    return Samples((counts,), finding, simulation.stop, has_added=True)

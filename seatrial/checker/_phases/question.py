@@ -83,10 +83,7 @@ class Question:
 
     @property
     def is_restricted(self) -> bool:
-        """Whether the user has asked for just one search of their chosen scenario.
-
-        A violation in a sampled run is then a warning, and not the verdict.
-        """
+        """Whether the user has asked for just one search of their chosen scenario."""
         return self.extent is Extent.ONE_SEARCH and self.settings.asked is None
 
     @property

@@ -7,7 +7,7 @@ so naming that scenario repeats a finding.
 from attrs import evolve
 
 from seatrial.checker._phases import further, sampled
-from seatrial.checker._phases.known import Known, is_open, stopped
+from seatrial.checker._phases.known import Known, capped_by_user, is_open, stopped
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker._phases.searches import Searches
@@ -15,8 +15,7 @@ from seatrial.checker.case import Case, build_case, try_related
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note, NoteKind
-from seatrial.support.text import Identifier, say
+from seatrial.core._note import Note
 
 MAX_STATES = 2_000_000
 """The limit on the first search of a related scenario, for which the user's bounds may be far too large."""
@@ -28,6 +27,7 @@ def check(question: Question, known: Known) -> Known:
     if not is_open(report) or report.case.has_own_bounds:
         return known
     notes: list[Note] = []
+    capped = None
     for case in try_related(question.settings, build_case, notes.append):
         other = _check_case(question, known.with_report(report), case)
         if other.result.violated:
@@ -36,15 +36,14 @@ def check(question: Question, known: Known) -> Known:
             known = evolve(known, related_samples=(*known.related_samples, (case, other.samples)))
         if sampled.finding_of(other):
             report = evolve(report, samples=other.samples)
-            notes += other.case.notes
         elif other.samples or other.result.states:  # after a stall, with --no-deepen, nothing has run
             notes.append(case.survival_note(other.samples.runs if other.samples else 0))
-        notes += _unfinished(question, other)
+        capped = capped or capped_by_user(question, other)
         report = evolve(report, rule_calls=other.most_deviating_calls(report.rule_calls))
         report = _with_limit_of(question, report, other)
-        if report.cut_short_by or not is_open(report):
+        if report.cut_short or not is_open(report):
             break
-    return known.with_report(report).with_notes(*notes)
+    return known.with_report(evolve(report, cut_short=report.cut_short or capped)).with_notes(*notes)
 
 
 def _check_case(question: Question, known: Known, case: Case) -> Report:
@@ -65,19 +64,10 @@ def _check_case(question: Question, known: Known, case: Case) -> Report:
     return sampled.with_samples(question, sampled.run_samples(question, inner.with_report(report), 1)).report
 
 
-def _unfinished(question: Question, other: Report) -> list[Note]:
-    """Return a note if the user's limit on states or depth has ended a search of a related scenario."""
-    results = [other.result, *(search.result for search in other.other_searches)]
-    if not any(result.stop and question.limits.reached(result.states, result.depth) for result in results):
-        return []
-    return [Note(NoteKind.UNFINISHED, say("the rest of the searches of {}", Identifier(other.case.name)))]
-
-
 def _with_limit_of(question: Question, report: Report, other: Report) -> Report:
     """Return `report` with the limit, if any, that ended the check of a related scenario in `other`."""
     stop = other.result.stop
     limit = question.later_limits.requested(stop)
     if limit is None and stop and stop.reason not in {StopReason.STATES, StopReason.ACTIONS}:
         return stopped(report, stop)
-    cut_short_by = other.cut_short_by if limit is None else limit.text
-    return evolve(report, cut_short_by=report.cut_short_by or cut_short_by)
+    return evolve(report, cut_short=report.cut_short or limit or other.cut_short)

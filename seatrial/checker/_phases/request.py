@@ -50,7 +50,7 @@ def question_of(
         default_seconds: The time after which the first search gives up. It is ignored if the user has set
             or lifted a limit, or has given `events`, `categories` or an `EventsParameter`.
         is_command: Whether the request comes from the command line; see `Question.is_plain_command`.
-        is_strict: Whether a finding outside the question, or anything cut short, fails the check.
+        is_strict: Whether a remark that may be true of a correct model fails the check too.
     """
     scenario = resolve_scenario(settings.scenario)
     needs_engine = names_engine or open_checkpoint is not None or engine.cluster is not None

@@ -15,14 +15,27 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Result, Verdict
-from seatrial.checker.trace.recent import remember
-from seatrial.checker.trace.trust import trust_options
-from seatrial.core._note import Note
-from seatrial.registry.local import LocalName
-from seatrial.support.text import Identifier, say
+from seatrial.registry.modules import is_reference
 
 RUNS = 600
 """The random runs with the user's properties, first with the bounds of the check and then with wide ones."""
+
+
+def sample_faults(question: Question, known: Known) -> Known:
+    """Make random runs with the faults that are off by default, if no story would test the user's code."""
+    case = known.report.case
+    is_own_mutant = is_reference(case.mutant)
+    if not is_open(known.report) or not (is_own_mutant or (case.added and not question.is_restricted)):
+        return known
+    from seatrial.checker.fuzzing import _faulty_runs, _sampling  # noqa: PLC0415
+
+    if not case.added and _sampling.can_sample(case):
+        return known
+    samples = _faulty_runs.sample_faults(case, question.given, _faulty_runs.RUNS, _share_of(question, 1))
+    known = evolve(known, faulty=samples.faulty)
+    if samples.finding or samples.stop:
+        return with_samples(question, evolve(known, samples=samples))
+    return known
 
 
 def sample_halfway(question: Question, known: Known) -> Known:
@@ -60,9 +73,15 @@ def run_samples(question: Question, known: Known, share: float) -> Known:
         return known
     from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415
 
-    limits = _share_of(question, share)
+    if question.is_restricted and not _sampling.has_users_rules(case):
+        return known
     samples = _sampling.sample(
-        case, question.given, limits, is_restricted=question.is_restricted, earlier=earlier or Samples()
+        case,
+        question.given,
+        _share_of(question, share),
+        never=question.never,
+        max_failures=1 if question.is_restricted else _sampling.MAX_FAILURES,
+        earlier=earlier or Samples(),
     )
     if samples:
         known.searches.work.spent += (samples.steps - (earlier.steps if earlier else 0)) * STEP
@@ -91,29 +110,24 @@ def _sample_added_properties(question: Question, case: Case) -> Report | None:
 
 
 def with_samples(question: Question, known: Known) -> Known:
-    """Add the samples to a report without a violation. Their violation may become its verdict."""
+    """Add the samples to a report without a violation. A decisive one becomes its verdict at once."""
     report = known.report
     samples = known.samples
+    if known.faulty:
+        samples = evolve(samples or Samples(), faulty=known.faulty, has_added=True)
     if samples is None or report.samples or report.result.violated:
         return known
-    finding = samples.finding
-    if finding and finding.is_verdict:
-        found = found_after(report, violation_report(finding))
-        result = evolve(
-            found.result, is_interrupted_later=report.result.interrupted or samples.stop == CTRL_C
-        )
-        return known.with_report(evolve(found, result=result, samples=samples))
+    if samples.finding and samples.finding.is_decisive:
+        return known.with_report(failed_by_finding(evolve(report, samples=samples)))
     if samples.stop and samples.stop.reason is StopReason.CTRL_C:
         report = stopped(report, samples.stop)
-    elif samples.stop and not report.cut_short_by and not report.result.stop:
+    elif samples.stop and not report.cut_short and not report.result.stop:
         limit = samples.stop
         if (
             limit.reason is StopReason.SECONDS and question.limits.seconds
         ):  # the samples had only a share of it
             limit = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
-        report = evolve(report, cut_short_by=limit.text)
-    if finding:
-        report = evolve(report, case=report.case.with_notes(_note_of(finding, report.case)))
+        report = evolve(report, cut_short=limit)
     return known.with_report(evolve(report, samples=samples))
 
 
@@ -122,20 +136,18 @@ def finding_of(report: Report) -> Finding | None:
     return report.samples.finding if report.samples else None
 
 
-def _note_of(finding: Finding, case: Case) -> Note:
-    """Return the note that describes a finding, and says how to see its run."""
-    kind = finding.note_kind
-    if finding.trace is None:
-        return Note(kind, finding.sentence)
-    if isinstance(case.mutant, LocalName) or isinstance(case.name, LocalName):
-        return Note(kind, finding.sentence, say("To see the run, print report.samples.finding.trace."))
-    remember(finding.trace.as_json())
-    command = f"seatrial show {finding.trace.id}{trust_options(case.name, case.mutant)}"
-    return Note(kind, say("{} To see the run:", finding.sentence), Identifier(command))
+def failed_by_finding(report: Report) -> Report:
+    """Return the report of the samples' finding, if they have one and no search has found a violation."""
+    samples = report.samples
+    if samples is None or samples.finding is None or report.result.violated:
+        return report
+    found = found_after(report, violation_report(samples.finding))
+    is_interrupted = report.result.interrupted or samples.stop == CTRL_C
+    return evolve(found, result=evolve(found.result, is_interrupted_later=is_interrupted), samples=samples)
 
 
 def violation_report(finding: Finding) -> Report:
-    """Return the report of a violation that a random run has found."""
+    """Return the report of a violation or a stall that a random run has found."""
     assert finding.case is not None
     violation = finding.violation
     steps = len(violation.actions)

@@ -17,7 +17,8 @@ MAX_STATES = 10_000_000
 def search(_: Question, known: Known) -> Known:
     """Search ever larger groups below the user's size, and announce the verdict of the largest that ends.
 
-    That verdict says nothing about the user's size, so it does not change the verdict of the check.
+    A violation fails the check unless a later search finds one at the user's size. That of a property of the
+    user's does not, because it may rely on the size.
     """
     first = known.postponed[-1]
     case = known.report.case
@@ -40,6 +41,8 @@ def search(_: Question, known: Known) -> Known:
         size = ", ".join(f"{name} {value}" for name, value in change.items())
         verdict = " ".join([largest.result.verdict.value.upper(), *result.violated])
         notice = f"this search is large; with {size} instead, the verdict is {verdict}"
+        if set(result.violated).difference(case.added):
+            known = evolve(known, smaller_violation=report)
         if result.violated:
             break
     if notice:

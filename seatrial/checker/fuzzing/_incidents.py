@@ -216,7 +216,7 @@ class Sequences:
         case = self.run.case
         if failure.is_unsafe:  # unlike a goal, it needs no larger bounds to be judged in a replay
             case = smallest_case(self.check.case, self.procedure.parameters, failure.violation.actions)
-        return evolve(failure, case=case, trace=self.check.trace_of(failure, case), is_verdict=True)
+        return evolve(failure, case=case, trace=self.check.trace_of(failure, case), is_decisive=True)
 
     def _replay(self, steps: Sequence[Step]) -> Finding | None:
         """Play some steps from the initial state, up to a failure. Return that, if there is one."""

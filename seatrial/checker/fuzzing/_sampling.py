@@ -56,20 +56,20 @@ def sample(
     given: Mapping[str, object],
     limits: Limits = Limits(),
     *,
-    is_restricted: bool = False,
+    never: Collection[str] = (),
     effort: float = 1.0,
+    max_failures: int = MAX_FAILURES,
     recovers: bool = True,
     disabled: Collection[str] = (),
     earlier: Samples = Samples(),  # noqa: B008  # it is immutable
 ) -> Samples | None:
     """Run the sampled searches of a case, or return None if none applies.
 
-    If the question `is_restricted`, no finding is a verdict. Neither is a run with a `disabled` action kind.
-    The searches continue after the `earlier` ones, which a limit has cut short.
+    A stall on a goal in `never` is no failure. The searches continue after the `earlier` ones, which a limit
+    has cut short.
     """
-    scenario = case.scenario
-    if case.mutant is None and scenario.protocol and scenario.protocol.__module__.startswith("seatrial."):
-        effort *= 0 if is_restricted else UNCHANGED_SHARE
+    if not has_users_rules(case):
+        effort *= UNCHANGED_SHARE
     if effort * STEPS < MIN_STEPS or not can_sample(case):
         return None
     sampler = _Sampler(
@@ -77,7 +77,8 @@ def sample(
         given,
         disabled,
         effort * STEPS,
-        is_restricted,
+        never,
+        max_failures,
         recovers,
         [*earlier.searches],
         earlier.finding,
@@ -91,10 +92,21 @@ def sample(
     except LimitReached as error:
         stop = error.stop
     except KeyboardInterrupt:
-        stop = evolve(CTRL_C, text="Ctrl-C")  # as in the JSON of earlier releases
-    return Samples(
-        tuple(sampler.searches), sampler.finding, stop, sampler.failures, rule_calls=sampler.rule_calls
+        stop = CTRL_C
+    return evolve(
+        earlier,
+        searches=tuple(sampler.searches),
+        finding=sampler.finding,
+        stop=stop,
+        failures=sampler.failures,
+        rule_calls=sampler.rule_calls,
     )
+
+
+def has_users_rules(case: Case) -> bool:
+    """Return whether a case has a mutant, or a protocol that is not seatrial's own."""
+    protocol = case.scenario.protocol
+    return bool(case.mutant) or not (protocol and protocol.__module__.startswith("seatrial."))
 
 
 def can_sample(case: Case) -> bool:
@@ -102,7 +114,7 @@ def can_sample(case: Case) -> bool:
 
 
 def sampled_checks(
-    case: Case, given: Mapping[str, object], disabled: Collection[str] = ()
+    case: Case, given: Mapping[str, object], disabled: Collection[str] = (), never: Collection[str] = ()
 ) -> Iterator[tuple[Mapping[str, int], RecoveryCheck]]:
     """Yield a check for each size. It leaves out the user's properties, which may rely on the size."""
     names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness} - {*case.added}
@@ -113,7 +125,7 @@ def sampled_checks(
             sized = build_case(evolve(settings, given={**given, **group}))
             sized = sized.rebuilt(wide_values(sized, given))
             sized = evolve(sized, checked=tuple(prop for prop in sized.checked if prop.name in names))
-            check = recovery_check(sized, ENDLESS_STEPS, never=(), disabled=disabled)
+            check = recovery_check(sized, ENDLESS_STEPS, never, disabled)
         except WrongUsage:  # the user's parameters or mutant rule this size out
             continue
         if check is not None:
@@ -131,7 +143,8 @@ class _Sampler:
     _given: Mapping[str, object]
     _disabled: Collection[str]
     _steps: float
-    _is_restricted: bool
+    _never: Collection[str]
+    _max_failures: int
     _recovers: bool
     searches: list[Sample]
     finding: Finding | None
@@ -139,15 +152,16 @@ class _Sampler:
     rule_calls: RuleCalls | None
 
     def run(self, budget: Budget) -> None:
-        max_failures = 1 if self._is_restricted else MAX_FAILURES
-        for index, (group, check) in enumerate(sampled_checks(self._case, self._given, self._disabled)):
+        for index, (group, check) in enumerate(
+            sampled_checks(self._case, self._given, self._disabled, self._never)
+        ):
             if index == len(self.searches):
                 self.searches.append(Sample(group))
             with check.run.case.checking_determinism():
                 while failed := budget.call(partial(self._run_until_failure, index, check, budget)):
                     self.searches[index], failure = failed
                     self._record(check, failure)
-                    if self.failures == max_failures or (self.finding and self.finding.is_verdict):
+                    if self.failures >= self._max_failures or (self.finding and self.finding.is_decisive):
                         return
             self.rule_calls = most_deviating(self.rule_calls, check.run.case.rule_calls())
             check.run.clear()
@@ -181,16 +195,16 @@ class _Sampler:
         return None
 
     def _record(self, check: RecoveryCheck, failure: Finding) -> None:
-        """Shrink a failure, and keep it if it is the first, or the verdict."""
+        """Shrink a failure, and keep it if it is the first, or says more than the one before."""
         with keeping_failure() as shrinking:
             failure = _without_endless_steps(check.shrink(_without_duplicates(check, failure)))
         case = self._fitted(check.case_of(failure), failure)
         failure = evolve(failure, case=case, trace=check.trace_of(failure, case))
-        if failure.is_unsafe and failure.trace and not (self._is_restricted or shrinking.is_interrupted):
+        if failure.is_unsafe and failure.trace and not shrinking.is_interrupted:
             allowed = self._within_bounds(failure, case)
             if allowed and not any(action.kind in self._disabled for action in allowed.violation.actions):
-                failure = evolve(allowed, is_verdict=True)
-        if failure.is_verdict or self.finding is None:
+                failure = evolve(allowed, is_decisive=True)
+        if failure.is_decisive or self.finding is None or (failure.is_unsafe and not self.finding.is_unsafe):
             self.finding = failure
         self.failures += 1
         if shrinking.is_interrupted:

@@ -77,6 +77,7 @@ class RecoveryCheck:
         self.run = RecoveryRun(case, self.procedure.parameters, disabled)
         self.case = case
         self._max_steps = max_steps
+        self._never = never
 
     def statistics(self, failed: Collection[str] = ()) -> dict[str, list[str]]:
         """Return lists of names for a report, without the goals and properties that have `failed`.
@@ -189,7 +190,7 @@ class RecoveryCheck:
             else:
                 assert self.procedure.provoke is not None
                 stall = self.procedure.provoke(attempt, fault_scripts)
-            if stall is None:
+            if stall is None or stall.goal in self._never:
                 return None
             violation = Violation(stall.goal, stall.message, tuple(run.actions))
             kind = FindingKind.OUT_OF_STEPS if stall.is_out_of_steps else FindingKind.STALL

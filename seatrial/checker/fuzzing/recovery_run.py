@@ -1,12 +1,13 @@
 """The steps of a scenario's own recovery. They may exceed the bounds, and are checked for safety."""
 
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from math import inf
 
 from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
+from seatrial.checker.fuzzing.plan import faults_among
 from seatrial.checker.fuzzing.script import ScriptedExecution
 from seatrial.checker.fuzzing.shrink import similar_moves
 from seatrial.checker.fuzzing.table import Move
@@ -20,7 +21,8 @@ from seatrial.core.system import Action, GlobalState
 class RecoveryRun(ScriptedExecution):
     """Continues the runs of a case, on a model with larger `parameters`.
 
-    The user's properties may rely on the bounds, as in ``term <= 3``. They fail a run only within those.
+    The user's properties may rely on the bounds that they have set, as in ``term <= 3``. They fail a run only
+    within those.
     No fault of a `disabled` kind is taken.
 
     Attributes:
@@ -30,12 +32,10 @@ class RecoveryRun(ScriptedExecution):
     """
 
     def __init__(self, case: Case, parameters: Mapping[str, int | None], disabled: Collection[str]) -> None:
-        self._disabled = {
-            kind.name
-            for kind in case.system.kinds
-            if kind.name in disabled and (kind.fault or any(map(case.system.is_fault, kind.static)))
-        }
+        self._disabled = faults_among(case.system, disabled)
         self._bounded = case.system
+        self._unset = case.unset
+        self._has_fixed_actions = not case.unset.issuperset(parameters)
         self._offered = {action for kind in case.system.kinds for action in kind.static}
         names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
         larger = case.rebuilt(parameters) if parameters else case
@@ -128,16 +128,26 @@ class RecoveryRun(ScriptedExecution):
         if not found:
             raise WrongUsage(NONDETERMINISTIC)
         for observation in found:
-            if observation.prop.source is None or self._is_within_bounds():
+            if observation.prop.source is None or self._is_within_users_bounds():
                 raise Violated(Violation(observation.prop.name, observation.message, tuple(self.actions)))
             self.beyond_bounds.add(observation.prop.name)
         self._snapshots[-1] = after._replace(reached=0)
         self._execution.restore(self._snapshots[-1])
 
     def _is_within_bounds(self) -> bool:
-        if not all(action.message is not None or action in self._offered for action in self.actions):
+        return self._has_only_offered_actions() and not any(self._exceeded_bounds())
+
+    def _is_within_users_bounds(self) -> bool:
+        if self._has_fixed_actions and not self._has_only_offered_actions():
             return False
-        return not any(self._bounded.exceeded(_state(snapshot)) for snapshot in reversed(self._snapshots))
+        return self._unset.issuperset(self._exceeded_bounds())
+
+    def _has_only_offered_actions(self) -> bool:
+        return all(action.message is not None or action in self._offered for action in self.actions)
+
+    def _exceeded_bounds(self) -> Iterator[str]:
+        for snapshot in reversed(self._snapshots):
+            yield from self._bounded.exceeded(_state(snapshot))
 
 
 def _state(snapshot: Snapshot) -> GlobalState:

@@ -29,7 +29,7 @@ from seatrial.checker.fuzzing.plan import (
 from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.fuzzing.widening import faults_off, wide_values
+from seatrial.checker.fuzzing.widening import fault_values, faults_off, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import (
@@ -109,9 +109,7 @@ class SimulationReport:
 
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
     verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
-    `simulation` describe the first runs, even if the trace comes from the `wide` ones. A stall, such as a
-    system that answers no request, is only bounded evidence. It counts as a violation if the user has asked
-    for recovery checks, which `demands_recovery` records.
+    `simulation` describe the first runs, even if the trace comes from the `wide` ones.
     """
 
     case: Case
@@ -124,7 +122,6 @@ class SimulationReport:
     is_vacuous: bool = False
     wide: WideRuns | None = None
     total_seconds: float | None = None
-    demands_recovery: bool = False
     related_calls: tuple[RuleCalls | None, ...] = ()
 
     @property
@@ -136,7 +133,7 @@ class SimulationReport:
 
     @property
     def verdict(self) -> Verdict:
-        if _is_violated(self.simulation, self.trace, demands_recovery=self.demands_recovery):
+        if _is_violated(self.simulation, self.trace):
             return Verdict.VIOLATED
         return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
 
@@ -172,8 +169,7 @@ class SimulationReport:
         if self.interrupted:
             return INTERRUPTED
         is_lasso = self.trace is not None and self.trace.loop is not None
-        has_stalled = self.demands_recovery and _has_stalled(self.simulation)
-        return LIVENESS_VIOLATED if is_lasso or has_stalled else self.verdict.exit_code
+        return LIVENESS_VIOLATED if is_lasso or _has_stalled(self.simulation) else self.verdict.exit_code
 
     def as_json(self) -> Json:
         """Return the report as one JSON object."""
@@ -281,8 +277,8 @@ def simulate(
 
     @cache
     def run_wide() -> WideRuns | None:
-        values = wide_values(case, {*given, *given_parameters(settings.start_from)}) if plan.runs else {}
-        return _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
+        chosen = {*given, *given_parameters(settings.start_from)}
+        return _walk_widened(case, chosen, plan, on_progress, budget, never=never) if plan.runs else None
 
     with (
         deadline,
@@ -319,7 +315,7 @@ def simulate(
         else:
             simulation, trace = _shorten_recovery(simulation)
         if checkpoint is not None:
-            is_violated = _is_violated(simulation, trace, demands_recovery=not default_recovery)
+            is_violated = _is_violated(simulation, trace)
             checkpoint.record_verdict("violated" if is_violated else "incomplete")
     if shrinking.is_interrupted:
         simulation = evolve(simulation, stop=CTRL_C)
@@ -335,7 +331,6 @@ def simulate(
         missing or unexercised,
         bool(missing),
         wide,
-        demands_recovery=not default_recovery,
     )
 
 
@@ -370,6 +365,42 @@ def _unexercised(case: Case, simulation: Simulation, never: Collection[str]) -> 
     reached = {name for name, runs in simulation.witnesses.items() if runs}
     return find_unexercised(
         case, never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
+    )
+
+
+def _walk_widened(
+    case: Case,
+    given: Collection[str],
+    plan: Plan,
+    on_progress: ProgressCallback,
+    budget: Budget,
+    *,
+    never: Collection[str],
+) -> WideRuns | None:
+    """Make runs with wide bounds and, unless they fail, with the faults that are off by default too.
+
+    The faults get runs of their own, because they make a bug that needs none rarer.
+    """
+    values = wide_values(case, given)
+    wide = _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
+    faults = fault_values(case, given)
+    if not faults or (wide and (wide.simulation.failed_run is not None or wide.simulation.interrupted)):
+        return wide
+    faulty = _walk_wide(partial(case.rebuilt, {**values, **faults}), plan, on_progress, budget, never)
+    if wide is None or faulty is None or faulty.simulation.failed_run is not None:
+        return faulty or wide
+    return WideRuns(faulty.case, _both(wide.simulation, faulty.simulation))
+
+
+def _both(first: Simulation, second: Simulation) -> Simulation:
+    """Add the counts of two series of runs that have passed."""
+    return evolve(
+        _with_recoveries_of(first, second),
+        runs=first.runs + second.runs,
+        steps=first.steps + second.steps,
+        kinds={name: count + first.kinds.get(name, 0) for name, count in second.kinds.items()},
+        witnesses={name: count + first.witnesses.get(name, 0) for name, count in second.witnesses.items()},
+        evaluated=first.evaluated | second.evaluated,
     )
 
 
@@ -503,9 +534,9 @@ def _has_stalled(simulation: Simulation) -> bool:
     return unmet is not None and unmet.kind is FindingKind.STALL and unmet.property in goals
 
 
-def _is_violated(simulation: Simulation, trace: Trace | None, *, demands_recovery: bool) -> bool:
+def _is_violated(simulation: Simulation, trace: Trace | None) -> bool:
     if _has_stalled(simulation):
-        return demands_recovery
+        return True
     return trace is not None or (simulation.unmet is not None and simulation.unmet.is_violation)
 
 

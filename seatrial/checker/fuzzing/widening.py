@@ -1,4 +1,4 @@
-"""Wide values for the size bounds that the user did not set.
+"""Wide values for the size bounds and the faults that the user did not set.
 
 A scenario's defaults keep an exhaustive search small, and hide many bugs from random runs, which can afford
 more. So `Fuzz` and ``simulate`` make a second series of runs with each parameter's `wide` value. The first
@@ -9,12 +9,15 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing.plan import disabled_kinds
+from seatrial.checker.fuzzing.plan import disabled_kinds, faults_among
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
 from seatrial.registry.catalogue import find_mutant
+
+FAULT_BUDGET = 3
+"""How often a run may have each kind of fault that the user has not set."""
 
 
 def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
@@ -35,6 +38,24 @@ def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
             wide = min(wide, parameter.maximum)
         if wide is None or wide > current:
             raised[parameter.name] = parameter.validate(wide, values)
+    return _valid_part(case, raised)
+
+
+def fault_values(case: Case, given: Collection[str]) -> dict[str, int]:
+    """Return budgets for the faults that are off only by default, if seatrial may choose them.
+
+    It may not for a user's own scenario, or for a case that asks about its own bounds.
+    """
+    if case.has_own_bounds or not case.scenario.sampled_groups({}):
+        return {}
+    off = (parameter.name for parameter in case.parameters_at_zero() if parameter.name not in given)
+    valid = _valid_part(case, {name: FAULT_BUDGET for name in off if name in FAULT_COUNTERS})
+    return dict.fromkeys(valid, FAULT_BUDGET)
+
+
+def _valid_part(case: Case, raised: dict[str, int | None]) -> dict[str, int | None]:
+    """Return the new parameter values, without those that the other values of a case rule out."""
+    values = case.values
     if _are_valid(case, values | raised):
         return raised
     valid: dict[str, int | None] = {}
@@ -83,14 +104,8 @@ def faults_off(case: Case) -> list[str]:
 
 def faults_never_taken(case: Case, weights: Mapping[str, float]) -> list[str]:
     """Return the `faults_off`, and the kinds of fault that have the weight 0."""
-    system = case.system
-    disabled = (kind for kind in system.kinds if kind.name in disabled_kinds(weights))
-    faults = (
-        kind
-        for kind in disabled
-        if kind.fault or kind.name in {"lose", "drop", "duplicate"} or any(map(system.is_fault, kind.static))
-    )
-    return [*faults_off(case), *(f"{kind.name} (weight 0)" for kind in faults)]
+    disabled = faults_among(case.system, disabled_kinds(weights))
+    return [*faults_off(case), *(f"{name} (weight 0)" for name in disabled)]
 
 
 def _system_limits(case: Case) -> dict[str, int | None]:

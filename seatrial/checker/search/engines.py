@@ -14,7 +14,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.property import Property
 from seatrial.core.system import System
-from seatrial.core.view import NeedsMessages, warn_without_raising
+from seatrial.core.view import NeedsMessages
 from seatrial.support.collector import collecting_rarely
 
 if TYPE_CHECKING:
@@ -78,11 +78,10 @@ class Engine:
         until: str | None = None,
     ) -> Result:
         self._reject_compiled_options()
-        # Earlier releases accepted these options, so warn instead of refusing them.
         for option, is_given in (("--symmetry", self.symmetric), ("--workers", self.workers != 1)):
             if is_given:
-                warn_without_raising(
-                    f"{option} has no effect, because this model needs the reference engine", 1
+                raise WrongUsage(
+                    f"{option} has no effect, because this model needs the reference engine; remove it"
                 )
         with fast_paths(enabled=self.name != REFERENCE):
             result = reference.search(system, properties, limits, on_progress, until)

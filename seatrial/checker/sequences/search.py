@@ -115,7 +115,7 @@ def check_sequences(
     if unfinished is not None:
         purpose = say("first placements that differ only in names")
         summary = SearchSummary(purpose, {}, unfinished, None, ())
-        report = evolve(report, other_searches=(summary,), cut_short_by=unfinished.stopped_by)
+        report = evolve(report, other_searches=(summary,), cut_short=unfinished.stop)
     if report.trace is not None and case.mutant:
         assert_replays(report.trace)
     return report

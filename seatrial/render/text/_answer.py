@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
-from seatrial.core._note import CAVEATS, FINDINGS, REMARKS, Note, NoteKind, Output, select, texts_of
+from seatrial.core._note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
 from seatrial.render.language import localize
@@ -33,7 +33,6 @@ LABELS = {
     NoteKind.MESSAGES: NOT_CHECKED,
     NoteKind.WARNING: None,
     NoteKind.IGNORED: None,
-    NoteKind.CUT_SHORT: None,
     NoteKind.NO_PROPERTY: None,
     NoteKind.METHOD: None,
     NoteKind.FAIRNESS: None,
@@ -76,7 +75,7 @@ class Answer:
         """Return ``answer`` of the JSON report."""
         return {
             "headline": self.headline,
-            "findings": texts_of(select(self.notes, Output.JSON, FINDINGS | REMARKS)),
+            "findings": texts_of(select(self.notes, Output.JSON, REMARKS)),
             "model": next(iter(texts_of(select(self.notes, Output.JSON, [NoteKind.MODEL]))), None),
             "checked": list(self.checked),
             "caveats": [
@@ -116,7 +115,7 @@ def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], 
     """
     lines = coloured(paragraph(answer.headline, "", "  ", language=language), answer.colour)
     notes = select(answer.notes, Output.PIPE if statistics else Output.TERMINAL)
-    for text in texts_of(note for note in notes if note.kind in FINDINGS | REMARKS):
+    for text in texts_of(note for note in notes if note.kind in REMARKS):
         lines += coloured(sentence_lines(text, language))
     lines += coloured([*exhibits, ""])
     if statistics and (labelled := texts_of(select(answer.notes, Output.LINE))):

@@ -18,7 +18,6 @@ from seatrial.render.text.further import (
     all_searches,
     bounds_in_words,
     count_unfinished,
-    cut_short_notes,
     doubt_line,
     first_search,
     format_bounds,
@@ -29,7 +28,7 @@ from seatrial.render.text.further import (
 )
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_notes, unfinished_lines
-from seatrial.support.text import clauses, joined, say
+from seatrial.support.text import Identifier, clauses, joined, listed, say
 
 MAX_NAMES = 3
 """More properties than this are counted instead of named."""
@@ -62,7 +61,7 @@ def _notes(report: Report) -> Iterator[Note]:
     if report.survival:  # events replace the budgets of faults
         faults = {parameter.name: 0 for parameter in case.scenario.parameters if parameter.is_fault}
         context = evolve(context, parameters={**case.parameters, **faults})
-    own = [note for note in case.all_notes(context) if note not in case.findings]
+    own = [*case.all_notes(context)]
     yield from _first_notes(report)
     for note in own:
         if note.kind is NoteKind.MODEL and note.outputs & Output.REPORT and _has_other_models(report):
@@ -87,12 +86,9 @@ def _notes(report: Report) -> Iterator[Note]:
 
 
 def _first_notes(report: Report) -> Iterator[Note]:
-    """Yield the findings outside the question, and the answers to the scenario's separate questions."""
-    yield from report.case.findings
-    if report.case.findings and report.exit_code == 0:
-        yield Note(NoteKind.REMARK, STRICT_HINT)
-    if report.case.findings and report.result.verdict is Verdict.VACUOUS:
-        yield Note(NoteKind.REMARK, say("This never occurred: {}.", names_of(report.unexercised)))
+    """Yield what a sampled run has found, and the answers to the scenario's separate questions."""
+    if (finding := report.finding) and finding.is_stall:
+        yield Note(NoteKind.REMARK, finding.sentence)
     if answers := sentences.separate_answers(report):
         yield Note(NoteKind.REMARK, answers)
 
@@ -118,6 +114,8 @@ def _colour(report: Report, notes: Sequence[Note]) -> str:
 
 
 def _coverage_warnings(report: Report) -> Iterator[Note]:
+    if report.exit_code == 0 and any(note.kind is NoteKind.LAPSE for note in report.case.notes):
+        yield Note(NoteKind.REMARK, STRICT_HINT)
     if not report.case.scenario.has_property:  # a report has it in its headline
         yield Note(NoteKind.NO_PROPERTY, sentences.NO_PROPERTY, outputs=Output.WARNING)
     if options := only_sampled(report):
@@ -126,7 +124,6 @@ def _coverage_warnings(report: Report) -> Iterator[Note]:
         )
         yield Note(NoteKind.REMARK, text)
         yield Note(NoteKind.WARNING, text, outputs=Output.WARNING)
-    yield from cut_short_notes(report)
 
 
 def _properties(names: Sequence[str]) -> str:
@@ -178,6 +175,9 @@ def _sampled_searches(report: Report) -> Iterator[str]:
     if options := only_sampled(report):
         text = say("{}, with {}", text, options)
     yield clauses(text, report.case.scenario.describe_groups([search.group for search in samples.searches]))
+    if samples.faulty:
+        faults = listed(map(Identifier, samples.faulty.group))
+        yield say("{} of those runs kept your size and bounds, and added {}", samples.faulty.runs, faults)
 
 
 def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
@@ -194,7 +194,7 @@ def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str,
 
 
 def _omissions(report: Report) -> Iterator[Note]:
-    if report.trace is None:
+    if report.trace is None and report.finding is None:
         yield from _unsearched(report)
         if report.result.verdict is not Verdict.INCOMPLETE:  # otherwise they may still occur
             for note in _unexercised(report):
@@ -274,7 +274,7 @@ def _method_caveats(report: Report) -> Iterator[Note]:
 
 
 def _next_step(report: Report, *, is_saved: bool) -> str | None:
-    if report.case.findings and report.trace is None:
+    if report.finding and report.trace is None:
         return None
     if report.result.verdict is not Verdict.VACUOUS:
         return after_check(report, is_saved=is_saved)

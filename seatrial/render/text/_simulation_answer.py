@@ -40,7 +40,7 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
 def _notes(report: SimulationReport) -> Iterator[Note]:
     unmet = report.simulation.unmet
     if unmet and unmet.kind is FindingKind.STALL and not checks_availability(report):
-        yield Note(NoteKind.STALL, say("This protocol can stop making progress."))
+        yield Note(NoteKind.REMARK, say("This protocol can stop making progress."))
     omitted = {NoteKind.CONCLUSION}
     if has_failed(report) or checks_availability(report):
         omitted.add(NoteKind.SCOPE)

@@ -7,7 +7,6 @@ from attrs import evolve
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output
 from seatrial.render.lines import format_pairs, grid_lines, label_of, names_of, paragraph
 from seatrial.support.text import Identifier, as_typed, clauses, joined, say
 
@@ -156,25 +155,6 @@ def method_lines(report: Report) -> Iterator[str]:
 def doubt_line(result: Result) -> str:
     """Return why a reduction could not decide a search, noting if the ordinary search replaced it."""
     return say("{}", result.doubt) if result.method else say("{}; the ordinary search was used", result.doubt)
-
-
-def cut_short_notes(report: Report) -> Iterator[Note]:
-    """Yield the warning for a check that holds although a limit ended its further searches."""
-    if report.cut_short_by is None or report.result.verdict is not Verdict.HOLDS:
-        return
-    purposes = [search.purpose for search in report.other_searches if search.result.stopped_by]
-    if report.samples and report.samples.stopped_by:
-        purposes.append("sampled runs")
-    unfinished = "; ".join(dict.fromkeys(purposes)) or "those with the mutant's features"
-    text = (
-        f"holds only for the bounds that were finished: {report.cut_short_by} cut short "
-        f"the further searches ({unfinished}). Raise the limit to finish them"
-    )
-    keyword = "first_nodes" if report.survival else "deepen=False"
-    yield Note(NoteKind.CUT_SHORT, f"it {text}, or pass {keyword}", outputs=Output.WARNING)
-    option = "" if report.result.method or report.survival else ", or pass --no-deepen"
-    hint = "" if report.strict_failure else f". {STRICT_HINT}"
-    yield Note(NoteKind.CUT_SHORT, f"{report.case.name} {text}{option}{hint}", outputs=Output.NOTICE)
 
 
 def _search_line(report: Report, search: SearchSummary) -> str:

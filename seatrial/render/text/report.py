@@ -8,6 +8,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
+from seatrial.core._note import NoteKind
 from seatrial.core._suggestion import suggest_options
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
@@ -23,6 +24,7 @@ from seatrial.render.text.further import (
     real_bounds,
 )
 from seatrial.render.text.next_step import after_events
+from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.survival import brief_story, relevant_parameters
 from seatrial.support.text import Glossed, Identifier, clauses, joined, listed, say
 
@@ -59,13 +61,10 @@ shows it. The probability grows roughly with the square of the number of states,
 def headline(report: Report) -> str:
     """Return a report's first line: the scenario, any mutant, and the verdict."""
     verdict: str
-    has_findings = report.case.findings and not report.result.violated and report.verdict in VERDICT_LABELS
-    if report.strict_failure and not has_findings:
+    if report.strict_failure is NoteKind.LAPSE:
+        verdict = say("{} ({}).", VERDICT_LABELS[report.verdict], Identifier("--strict"))
+    elif report.strict_failure:
         verdict = say("INCOMPLETE (--strict). Nothing is violated, but something was cut short or ignored.")
-    elif has_findings:  # the next sentence states them
-        label = VERDICT_LABELS[report.verdict]
-        reason = Identifier("--strict") if report.strict_failure else report.result.stopped_by
-        verdict = say("{} ({}).", label, reason) if reason else say("{}.", label)
     else:
         verdict = _verdict(report)
     return say("{}: {}", subject_of(report.case), verdict)
@@ -86,8 +85,10 @@ def separate_answers(report: Report) -> str:
 def counterexample_lines(
     report: Report, narrative: "Narrative | None", language: str, *, verbose: bool
 ) -> Iterator[str]:
-    """Yield the trace of a report, if it has one."""
+    """Yield the trace of a report, or the steps of a failure that no trace can hold."""
     if report.trace is None:
+        if report.finding:
+            yield from ("", *render_unmet(report.finding, language).splitlines())
         return
     from seatrial.render.text.trace import trace_lines  # noqa: PLC0415  # slow to import
 
@@ -299,7 +300,16 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
         case Verdict.DEADLOCK:
             return say("DEADLOCK. A state was reached in which no action is enabled.")
         case Verdict.VIOLATED:
-            return say("VIOLATED: {}.", violated)
+            return _violated(result, violated)
+
+
+def _violated(result: Result, names: str) -> str:
+    if result.violation is None and result.stop:
+        remedy = say(
+            "The search stopped at {} before it had the trace; raise the limit to see it.", result.stop.text
+        )
+        return say("{} {}", say("VIOLATED: {}.", names), remedy)
+    return say("VIOLATED: {}.", names)
 
 
 def _finished_part(report: Report) -> str:
@@ -373,11 +383,7 @@ def rule_notes(report: Report) -> Iterator[str]:
     There are none without a mutant, if the mutant caused a violation, or if a finding shows its bug.
     """
     calls = report.rule_calls if report.trace else report.most_deviating_calls()
-    if (
-        calls is None
-        or report.case.findings
-        or (report.result.verdict is Verdict.VIOLATED and calls.deviations)
-    ):
+    if calls is None or report.finding or (report.result.verdict is Verdict.VIOLATED and calls.deviations):
         return
     yield clauses(joined("; ", map(_describe_calls, calls.by_rule)), _conclusion(report, calls))
     searches: tuple[Report | SearchSummary, ...] = (report, *report.other_searches)
