@@ -1,6 +1,6 @@
 """The settings and results of a random simulation. `walks` runs it."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from enum import Enum
 from math import inf
 
@@ -156,13 +156,3 @@ class Simulation:
     def interrupted(self) -> bool:
         """Whether Ctrl-C ended the runs, or the shrinking of a failure."""
         return self.stop == CTRL_C
-
-
-def faults_among(system: System, names: Collection[str]) -> list[str]:
-    """Return the names of those action kinds that inject a fault."""
-    named = (kind for kind in system.kinds if kind.name in names)
-    return [
-        kind.name
-        for kind in named
-        if kind.fault or kind.name in {"lose", "drop", "duplicate"} or any(map(system.is_fault, kind.static))
-    ]

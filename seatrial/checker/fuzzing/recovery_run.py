@@ -7,7 +7,6 @@ from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Execution, Snapshot, Violated
-from seatrial.checker.fuzzing.plan import faults_among
 from seatrial.checker.fuzzing.script import ScriptedExecution
 from seatrial.checker.fuzzing.shrink import similar_moves
 from seatrial.checker.fuzzing.table import Move
@@ -15,7 +14,7 @@ from seatrial.checker.search.inspection import NONDETERMINISTIC, Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import OutOfStepsError
-from seatrial.core.system import Action, GlobalState
+from seatrial.core.system import Action, GlobalState, System
 
 
 class RecoveryRun(ScriptedExecution):
@@ -148,6 +147,16 @@ class RecoveryRun(ScriptedExecution):
     def _exceeded_bounds(self) -> Iterator[str]:
         for snapshot in reversed(self._snapshots):
             yield from self._bounded.exceeded(_state(snapshot))
+
+
+def faults_among(system: System, names: Collection[str]) -> list[str]:
+    """Return the names of those action kinds that inject a fault."""
+    named = (kind for kind in system.kinds if kind.name in names)
+    return [
+        kind.name
+        for kind in named
+        if kind.fault or kind.name in {"lose", "drop", "duplicate"} or any(map(system.is_fault, kind.static))
+    ]
 
 
 def _state(snapshot: Snapshot) -> GlobalState:

@@ -9,7 +9,8 @@ from collections.abc import Collection, Mapping
 from contextlib import suppress
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing.plan import disabled_kinds, faults_among
+from seatrial.checker.fuzzing.plan import disabled_kinds
+from seatrial.checker.fuzzing.recovery_run import faults_among
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
