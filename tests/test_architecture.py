@@ -280,14 +280,14 @@ def test_rules_do_not_read_history() -> None:
 def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     """A lower layer cannot evade ``make lint`` by naming a higher one in a string.
 
-    The same run shows that a model may not import `_compat`.
+    The same run shows that a model may not import `stored`.
     """
     required_module("importlinter")
     for name in ("seatrial", "tools"):
         shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("traces", "__pycache__"))
     shutil.copy(ROOT / "pyproject.toml", tmp_path)
     (tmp_path / "seatrial/core/lazy.py").write_text('RENDERER = "seatrial.render.formats:FORMATS"\n')
-    (tmp_path / "seatrial/model/old.py").write_text("import seatrial.stored.table\n")
+    (tmp_path / "seatrial/model/old.py").write_text("import seatrial.stored.names\n")
     program = "from importlinter.cli import lint_imports_command as lint; lint(['--no-cache'])"
     done = subprocess.run(
         [sys.executable, "-X", "utf8", "-c", program],
@@ -298,7 +298,7 @@ def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     )
     assert done.returncode == 1
     assert "seatrial.core.lazy -> seatrial.render.formats" in done.stdout
-    assert "seatrial.model.old -> seatrial.stored.table" in done.stdout
+    assert "seatrial.model.old -> seatrial.stored.names" in done.stdout
 
 
 def test_no_literal_can_become_a_fuzzing_seed() -> None:

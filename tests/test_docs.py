@@ -100,7 +100,6 @@ def test_docs_named_in_the_source_exist() -> None:
         "examples",
         "benchmarks",
         "conformance",
-        "compat",
         "tools",
         ".ci",
     )

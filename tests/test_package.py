@@ -34,7 +34,7 @@ from properties import never_three
 from seatrial.core import Action, ActionKind, Bound, Outcome, Parameter, ProcessId, Scenario, System
 
 COUNTER = ProcessId("counter")
-COUNT = ActionKind("count", "increment", (Action("count", ((COUNTER, "count"),), sentence="increment"),))
+COUNT = ActionKind("count", "increment", (Action("count", ((COUNTER, "count"),), description="increment"),))
 
 def build(parameters, protocol):
     return System(

@@ -18,7 +18,6 @@ from importlib import import_module
 from itertools import product
 from multiprocessing import get_context
 from pathlib import Path
-from pkgutil import resolve_name
 from statistics import median
 from tempfile import TemporaryDirectory
 from time import process_time
@@ -33,9 +32,12 @@ from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Fault, Plan
 from seatrial.examples.replicated_store.test_store import TestStore
 
-# The baseline imports this file too, and has these functions only under their former paths.
-draw_plan = resolve_name("seatrial.aio.planner:draw_plan")
-run_plan = resolve_name("seatrial.aio.run:run_plan")
+try:
+    from seatrial.aio.execution.planner import draw_plan
+    from seatrial.aio.execution.run import run_plan
+except ModuleNotFoundError:  # the baseline imports this file too
+    from seatrial.aio.planner import draw_plan
+    from seatrial.aio.run import run_plan
 
 ROOT = Path(__file__).parents[2]
 

@@ -55,7 +55,7 @@ CONTRACT = {
     "Low level: safety properties": ("always", "each_step", "sometimes", "Shape"),
     "Low level: liveness": ("eventually", "always_eventually", "leads_to", "eventually_always", "Fairness"),
     "Low level: scenarios": ("Parameter", "Scenario", "Description", "Figure", "Box"),
-    "Low level: mutation testing": ("rule", "mutant", "mutation_test", "hunt"),
+    "Low level: mutation testing": ("rule", "mutant", "mutation_test"),
 }
 """The names of `seatrial.core`."""
 
@@ -91,9 +91,6 @@ def _entry(module: ModuleType, name: str) -> Iterator[str]:
         )
         assert docstring is not None
         yield _markdown(docstring[1])
-        return
-    if value.__name__ != name:
-        yield f"An alias of `{value.__name__}`."
         return
     if not isinstance(value, type) or (hasattr(value, "__attrs_attrs__") and name != "Report"):
         yield f"`{name}({_parameters(value)})`\n"

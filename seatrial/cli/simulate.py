@@ -98,7 +98,6 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     steps: int,
     seed: int,
     strategy: str | None,
-    max_delays: int | None,
     recovery_steps: int | None,
     weights: tuple[tuple[str, float], ...],
     time_limit: float | None,
@@ -114,6 +113,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     *,
     verbose: bool = False,
     language: str | None = None,
+    max_delays: int | None = None,  # absent if the scenario has a parameter of that name
 ) -> int:
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 

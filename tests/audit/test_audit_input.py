@@ -1,7 +1,10 @@
 """The forms that a dump can take, and the errors for anything else."""
 
+import gzip
 import io
 import json
+import re
+import shutil
 import sys
 
 import pytest
@@ -56,11 +59,42 @@ def test_form(tmp_path, expected, form):
 
 
 @pytest.mark.parametrize("form", ["YAML list", "JSON array"])
-@pytest.mark.parametrize("encoding", ["utf-8", "utf-16-le", "utf-16-be"])
-@pytest.mark.parametrize("mark", ["", "\ufeff"], ids=["plain", "BOM"])
+@pytest.mark.parametrize(
+    ("encoding", "mark"),
+    [("utf-8", ""), ("utf-8", "\ufeff"), ("utf-16-le", "\ufeff"), ("utf-16-be", "\ufeff")],
+)
 def test_encoding(tmp_path, expected, form, encoding, mark):
     (tmp_path / "dump").write_bytes((mark + FORMS[form]).replace("\n", "\r\n").encode(encoding))
     assert expected == audit_cluster(tmp_path / "dump", drain="a").as_json()
+
+
+OTHER_UNICODE = ["utf-16-le", "utf-16-be", "utf-32", "utf-32-be"]
+
+
+@pytest.mark.parametrize("form", ["YAML list", "JSON array"])
+@pytest.mark.parametrize("encoding", OTHER_UNICODE)
+def test_other_unicode_is_refused(tmp_path, form, encoding):
+    (tmp_path / "dump").write_bytes(FORMS[form].encode(encoding))
+    with pytest.raises(WrongUsage, match="without a byte order mark; save it as UTF-8"):
+        audit_cluster(tmp_path / "dump", drain="a")
+
+
+@pytest.mark.parametrize("name", ["pdb.yaml", "extra.json", "notes.txt", "extra", "collect.log", "extra.gz"])
+@pytest.mark.parametrize("encoding", OTHER_UNICODE)
+@pytest.mark.parametrize("is_archive", [False, True])
+def test_other_unicode_in_a_bundle_is_not_skipped(tmp_path, capsys, name, encoding, is_archive):
+    bundle = tmp_path / "bundle"
+    bundle.mkdir()
+    write_dump(bundle, two_nodes())
+    data = yaml.safe_dump(as_list([budget("web", {"app": "web"}, minAvailable=1)])).encode(encoding)
+    (bundle / name).write_bytes(gzip.compress(data) if name.endswith(".gz") else data)
+    source = shutil.make_archive(bundle, "gztar", bundle) if is_archive else bundle
+    result = run_in_process(capsys, "audit", source, "--drain", "a")
+    assert result.code in {2, 20}
+    assert name in result.out + result.err
+    assert re.search(
+        "save it as UTF-8|unpack, convert or remove it", " ".join((result.out + result.err).split())
+    )
 
 
 def test_several_files(tmp_path, expected):

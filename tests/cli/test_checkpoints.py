@@ -58,9 +58,9 @@ def assert_matches_manifest(result: CliResult) -> None:
 CRASHING_MAIN = """
 import itertools, os, sys
 from seatrial.__main__ import main
-from seatrial.checker.search.folder import Folder
+from seatrial.checker.search.checkpoint import Checkpoint
 
-Folder.is_due = True
+Checkpoint.is_due = True
 calls, last = itertools.count(1), int(sys.argv.pop(1))
 os.fsync = lambda _: next(calls) == last and os._exit(99)
 main()

@@ -26,8 +26,6 @@ from console import (
     start_subprocess,
     wait_for_exit,
 )
-from seatrial.stored.cli import FORMER_COMMANDS
-from seatrial.stored.table import PROPERTIES
 
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.cli import list as catalogue_command
@@ -78,8 +76,7 @@ def test_list_prints_one_line_per_item(run: Run) -> None:
     *sections, _hint = run("list", "--all").out.split("\n\n")
     names = [line.split()[0] for section in sections for line in section.splitlines()[1:]]
     kinds = ("scenarios", "properties", "liveness", "mutants", "lemmas", "tables")
-    # JSON keeps the stored names of properties and lemmas, and text shows the current ones.
-    items = {(kind, PROPERTIES.get(item["name"], item["name"])) for kind in kinds for item in listing[kind]}
+    items = {(kind, item["name"]) for kind in kinds for item in listing[kind]}
     assert sorted([*(name for _, name in items), *listing["examples"]]) == sorted(names)
     assert re.search(r"^  raft-election +Three servers elect a leader, ", sections[0], re.MULTILINE)
 
@@ -191,9 +188,7 @@ def test_help_groups_commands_and_shows_examples(run: Run) -> None:
     groups = ["Checking", "Models", "Traces", "Proofs", "Cluster design", "Teaching"]
     assert ["Options", *groups, "Examples"] == list(sections)
     commands = [line.split()[0] for group in groups for line in sections[group].splitlines()]
-    assert sorted(cli.seatrial.list_commands(click.Context(cli.seatrial))) == sorted(
-        [*commands, *FORMER_COMMANDS]
-    )
+    assert sorted(cli.seatrial.list_commands(click.Context(cli.seatrial))) == sorted(commands)
     assert sections["Examples"].startswith("  seatrial check raft ")
 
 

@@ -8,7 +8,6 @@ import z3
 
 from seatrial import Venn, WrongUsage, check_lemma, lemma
 from seatrial.cli.main import main
-from seatrial.cli.streams import configure_streams
 
 X, Y = z3.Ints("x y")
 
@@ -32,11 +31,6 @@ def test_mistake_names_the_users_line(tmp_path, capsys):
     with pytest.raises(SystemExit, match="2"):
         main(["prove", str(path)])
     assert "f (slash.py, line 3)" in capsys.readouterr().err
-
-
-def test_notation_is_readable_in_ascii():
-    configure_streams()
-    assert b"for all a: a and b => not c" == "∀ a: a ∧ b ⇒ ¬c".encode("ascii", "seatrial")
 
 
 def test_pytest_checks_a_lemma_named_like_a_test(tmp_path):

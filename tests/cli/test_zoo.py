@@ -301,7 +301,7 @@ def test_deepest_mutants(name: str) -> None:
 
 def test_interrupt_exits_130_despite_earlier_results() -> None:
     outcome = run_mutation_test(find_entry("prevote-raises-term"))
-    result = evolve(outcome.report.result, interrupted=True)
+    result = evolve(outcome.report.result, is_interrupted_later=True)
     assert [0, 130] == [exit_code([outcome]), exit_code([outcome, evolve(outcome, control=result)])]
 
 

@@ -21,7 +21,7 @@ COMMANDS = {
     "process": CHECK,
     "finished": CHECK,
     "cluster": CHECK,
-    "simulation": "simulate tickets:office --runs 80 --late 0 --strategy kinds",
+    "simulation": "simulate tickets:office --runs 80 --max-delays 0 --strategy kinds",
     "zoo": "zoo --scenario kubernetes-topology --all",
 }
 

@@ -11,7 +11,7 @@ import pytest
 from console import run_in_process
 from seatrial import replay
 from seatrial.checker.trace.file import load, read
-from seatrial.checker.trace.replay import steps_as_released
+from seatrial.checker.trace.replay import steps_on
 
 WALKS = (Path(__file__).with_name("traces") / "0.1.0-controllers.jsonl").read_text(encoding="utf-8")
 
@@ -21,7 +21,7 @@ def test_a_run_of_the_earlier_controllers_replays_with_its_changes(trace):
     stored, replayed = read(trace, "trace"), replay(trace).trace
     assert stored.id == replayed.id
     assert [step.changes for step in stored.steps] == [step.changes for step in replayed.steps]
-    assert replayed.steps == steps_as_released(stored)
+    assert replayed.steps == steps_on(lambda scenario: scenario.with_released_states(), stored)
 
 
 @pytest.mark.parametrize("identifier", ["ST-RE4TIZSAQD", "ST-UXXMTONNKQ"])

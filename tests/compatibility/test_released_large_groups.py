@@ -37,19 +37,23 @@ def term_states(monkeypatch):
 @pytest.mark.parametrize("options", ["", "--max-states 20000"])
 def test_symmetry_gives_the_counts_of_0_4(run, options):
     report = run(f"{ONE_ELECTION} --symmetry {options}")
-    assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["stands_for"])
+    assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["unreduced_states"])
 
 
-def test_symmetry_in_python_stands_for_the_states_of_a_plain_search():
+def test_symmetry_in_python_unreduced_states_the_states_of_a_plain_search():
     never = ["leader-replaced"]
     given = {"servers": 5, "terms": 1, "entries": 0, "requests": 0, "never": never}
     plain = check("raft", **given, deepen=False).result.states
-    assert plain == check("raft", **given, symmetry=True).result.stands_for
+    assert plain == check("raft", **given, symmetry=True).result.unreduced_states
 
 
 def test_symmetry_keeps_the_verdict_if_the_engine_cannot_finish(run):
     report = run(f"{ONE_ELECTION} --symmetry --max-states 100")
-    assert ("vacuous", "term-by-term", None) == (report["verdict"], report["engine"], report["stands_for"])
+    assert ("vacuous", "term-by-term", None) == (
+        report["verdict"],
+        report["engine"],
+        report["unreduced_states"],
+    )
 
 
 def test_a_limit_on_states_gives_the_report_of_0_4(run, term_states):

@@ -107,8 +107,8 @@ def test_take_refuses_what_was_ambiguous():
 class OneRange(Kubernetes):
     """Every node has the addresses of w1."""
 
-    def range_of(self, node):
-        return super().range_of("w1")
+    def pod_cidr(self, node):
+        return super().pod_cidr("w1")
 
 
 def test_a_mutant_of_the_basic_rules_applies():

@@ -23,7 +23,7 @@ CORRECTED = [
 ]
 
 CHECK = "check tickets:office"
-SIMULATE = "simulate tickets:office --runs 80 --late 0 --strategy kinds"
+SIMULATE = "simulate tickets:office --runs 80 --max-delays 0 --strategy kinds"
 
 # An edit of the model stands for a correction in a later release: a checkpoint cannot tell them apart.
 STEP = {"< 3": "< 1"}

@@ -344,7 +344,7 @@ def test_patient_action_is_disabled_while_an_urgent_one_is_enabled() -> None:
     system = counter_system(
         increment_kind("arrives", 1, urgent=True),
         increment_kind("ticks", 9),
-        increment_kind("times out", 9, patient=True),
+        increment_kind("times out", 9, waits_for_urgent=True),
     )
     initial = system.initial()
     assert [str(action) for action, _, _ in system.actions(initial)] == ["arrives", "ticks"]
@@ -360,7 +360,7 @@ def test_patient_action_is_disabled_while_an_urgent_one_is_enabled() -> None:
 def test_urgent_kinds_must_precede_patient_kinds() -> None:
     with pytest.raises(ValueError, match="'arrives' is urgent; list it before those that wait for it"):
         counter_system(
-            increment_kind("times out", 9, patient=True), increment_kind("arrives", 1, urgent=True)
+            increment_kind("times out", 9, waits_for_urgent=True), increment_kind("arrives", 1, urgent=True)
         )
 
 

@@ -93,7 +93,7 @@ def test_simulation(report, strategy):
 
 
 def test_the_macro_step_search_says_what_it_does_not_support(run):
-    result = run("simulate", *mutated("Stale"), "--strategy", "calm")
+    result = run("simulate", *mutated("Stale"), "--strategy", "macro-steps")
     assert 20 == result.code
     assert "macro steps do not support" in " ".join(result.out.split())
 

@@ -21,7 +21,7 @@ SMALL = "--servers 2 --max-states 200"
 
 
 class Unrecorded(Raft):
-    def vote_recorded(self, voted_for, candidate):
+    def vote_after_grant(self, voted_for, candidate):
         return voted_for
 
 

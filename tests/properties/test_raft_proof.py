@@ -262,8 +262,8 @@ def test_custom_rule_is_not_reported_as_proved(name: str, expected: str) -> None
     assert expected in text
 
 
-def test_json_keeps_the_released_name_of_a_conjunct() -> None:
+def test_json_names_an_unproved_conjunct() -> None:
     obligation = Obligation(after="adopt", name="terms-are-monotonic")
     unproved = ((obligation, ObligationResult.UNKNOWN),)
     result = InductionResult(induction=PROOF, unproved=unproved, obligations=1, seconds=0)
-    assert [item["what"] for item in induction_json(result)["open"]] == ["terms-are-left-for-good"]
+    assert [item["what"] for item in induction_json(result)["open"]] == ["terms-are-monotonic"]

@@ -489,9 +489,9 @@ def scenario(make_grant):
                 return Outcome("has it")
 
     def build(parameters, protocol):
-        ask = tuple(Action("ask", ((LOCK, ("ask", client)),), sentence=client + " asks") for client in (A, B))
-        deliver = lambda m: Action("deliver", ((m.destination, Receive(m)),), m, sentence="it arrives")
-        kinds = ActionKind("deliver", "it arrives", about=deliver), ActionKind("ask", "a client asks", ask)
+        ask = tuple(Action("ask", ((LOCK, ("ask", c)),), description=c + " asks") for c in (A, B))
+        deliver = lambda m: Action("deliver", ((m.destination, Receive(m)),), m, description="it arrives")
+        kinds = ActionKind("deliver", "it arrives", for_message=deliver), ActionKind("ask", "one asks", ask)
         return System(processes, ("waits", "waits", "free"), react, kinds)
 
     return Scenario("lock", "A lock.", (), build, (mutual_exclusion,))

@@ -11,6 +11,7 @@ from attrs import evolve
 
 from seatrial.checker.check import check
 from seatrial.checker.report import SearchSummary
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.next_step import after_check
@@ -42,7 +43,7 @@ def search(reduction=None, purpose="a purpose", **values):
 
 
 def stopped(summary):
-    result = evolve(summary.result, verdict=Verdict.INCOMPLETE, stopped_by="the limit of 9 seconds")
+    result = evolve(summary.result, verdict=Verdict.INCOMPLETE, stop=Stop.at_limit(StopReason.SECONDS, 9))
     return evolve(summary, result=result)
 
 
@@ -143,8 +144,8 @@ def test_rows_and_the_gap_line_keep_the_caveats():
 )
 def test_first_line_counts_the_finished_searches(verdict, finished, mutant):
     first, second, third = grid()
-    limit = "the limit of 9 seconds" if verdict is Verdict.INCOMPLETE else None
-    report = report_of(first, second, stopped(third), verdict=verdict, stopped_by=limit)
+    limit = Stop.at_limit(StopReason.SECONDS, 9) if verdict is Verdict.INCOMPLETE else None
+    report = report_of(first, second, stopped(third), verdict=verdict, stop=limit)
     report = evolve(report, case=evolve(report.case, mutant=mutant))
     assert re.match(rf"raft-election.*: {verdict.name}\b.* {finished} of 4 searches fin", headline(report))
     for text in (summary(report), render_report(report)):

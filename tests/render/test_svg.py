@@ -187,7 +187,7 @@ def test_summary_of_figure_8_has_five_panels() -> None:
 
 def test_text_stays_text() -> None:
     heading = words(elements(trace_svg(awkward_narrative()), "heading")[0])
-    assert '</text><script>&amp;"' + "\ufffd" * 4 in heading
+    assert r'</text><script>&amp;"\x00\x1b\ud800\u202e' in heading
     assert 60 == heading.count("W")
 
 

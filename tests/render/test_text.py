@@ -16,6 +16,7 @@ from narratives import trace_of, zoo_replay
 from seatrial.checker.case import Case
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.report import Report
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.step import FieldChange, Step
@@ -79,7 +80,7 @@ def make_report(
         "transitions": 1,
         "depth": 1,
         "seconds": 0.0,
-        "asked": evaluated,
+        "evaluated": evaluated,
     }
     checked = tuple(prop for prop in scenario.properties if selected in {None, prop.name} or prop.is_witness)
     system = scenario.build({"seats": 2}, None)
@@ -104,10 +105,10 @@ REPORTS = {
     ),
     "a mutant survives": make_report(Verdict.HOLDS, mutant="dining:JustAsGood"),
     "a limit ended the search": make_report(
-        Verdict.INCOMPLETE, stopped_by="the limit of 7 seconds", seconds=7.0, states=700
+        Verdict.INCOMPLETE, stop=Stop.at_limit(StopReason.SECONDS, 7), seconds=7.0, states=700
     ),
     "with symmetry, workers and fingerprints": make_report(
-        Verdict.HOLDS, states=10, stands_for=25, workers=4, collision_probability=0.00012
+        Verdict.HOLDS, states=10, unreduced_states=25, workers=4, collision_probability=0.00012
     ),
     "a violation": make_report(
         Verdict.VIOLATED,
@@ -129,7 +130,7 @@ REPORTS = {
         liveness=dict(
             zip([prop.name for prop in feast.hungry.liveness], ("holds", "undetermined"), strict=False)
         ),
-        uncalled=(feast.hungry.liveness[0].name,),
+        untriggered=(feast.hungry.liveness[0].name,),
     ),
 }
 

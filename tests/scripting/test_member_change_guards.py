@@ -7,7 +7,6 @@ import pytest
 from console import run_in_process
 
 from seatrial import CheckFailed, Cluster, NotPossible, replay
-from seatrial.article.questions import find_question
 from seatrial.model.raft.variants.membership import SingleChange
 
 SERVER = "raft-etcd-server"
@@ -129,11 +128,6 @@ def test_the_runbook_reports_two_members_in_one_zone():
     assert "3 of 3 members up" == members
     assert "zone a" in risk
     assert "zone b" not in risk
-
-
-@pytest.mark.parametrize(("word", "name"), [("replace", "stateful-pod"), ("all", "silent-nodes")])
-def test_a_keyword_of_release_0_7_keeps_its_question(word, name):
-    assert name == find_question([word]).id
 
 
 @pytest.mark.parametrize(

@@ -86,6 +86,6 @@ def test_agrees_with_the_manifest(
         pytest.skip("needs the reference engine, which has no disk store")
     open_checkpoint = partial(Checkpoint, tmp_path / "run", resumes=False)
     report = manifest.search(
-        scenario, mutant, killed_by, limits=Limits(memory=memory), folder=open_checkpoint
+        scenario, mutant, killed_by, limits=Limits(memory=memory), open_checkpoint=open_checkpoint
     )
     assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)

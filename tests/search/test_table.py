@@ -9,6 +9,7 @@ import pytest
 from attrs import evolve
 from console import assert_usage_error, run_in_process
 
+from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.table import Confirmation, _mismatch, confirm
 from seatrial.cli import prove, screen
@@ -120,7 +121,9 @@ def test_violation_is_a_mismatch() -> None:
 
 @pytest.mark.parametrize("reached", [True, False])
 def test_incomplete_search_confirms_nothing(*, reached: bool) -> None:
-    result = Result(Verdict.INCOMPLETE, "any", 1200, 5000, 9, 60.0, stopped_by="the limit of 60 seconds")
+    result = Result(
+        Verdict.INCOMPLETE, "any", 1200, 5000, 9, 60.0, stop=Stop.at_limit(StopReason.SECONDS, 60)
+    )
     assert (
         _mismatch(result, "entry-committed", reached=reached)
         == "entry-committed is undecided: the limit of 60 seconds stopped the search at 1,200 states"

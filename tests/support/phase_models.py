@@ -4,11 +4,12 @@ from attrs import evolve
 
 from seatrial import Process, System, may, scenario
 from seatrial.core import Scenario
+from seatrial.core._note import Note, NoteKind
+from seatrial.core._suggestion import suggest_command
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_scenario
-from seatrial.support.text import Identifier
 
 
 class NeverVotes(Raft):
@@ -97,16 +98,13 @@ def idle():
 
 
 class Described(Scenario):
-    """A scenario with the hooks that releases have called for their reports."""
+    """A scenario that adds notes to its reports."""
 
-    def describe_scope(self, parameters, mutant=None):
-        return ["modelled: an election", "not checked: logs. For those:", Identifier("seatrial check raft")]
-
-    def remarks(self, parameters):
-        return ["The servers have no disks."]
-
-    def conclusions(self, parameters, *, has_moved):
-        return ["One term is very few."]
+    def report_notes(self, context):
+        yield Note(NoteKind.MODEL, "an election")
+        yield Note(NoteKind.SCOPE, "logs", suggest_command("seatrial check raft"))
+        yield Note(NoteKind.REMARK, "The servers have no disks.")
+        yield Note(NoteKind.CONCLUSION, "One term is very few.")
 
     def design_warning(self, given):
         return "three servers tolerate one failure"

@@ -8,7 +8,6 @@ from console import run_in_process
 from picture_files import picture_svg
 from test_course import site, words
 
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.captions import SETTLING, with_generated_captions
 from seatrial.checker.trace.file import Caption
 from seatrial.checker.trace.library import SHIPPED
@@ -17,7 +16,6 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel
 from seatrial.core.picture import Host, Part, Picture
 from seatrial.render.formats import render_in_format
-from seatrial.render.pictures import states, style
 from seatrial.teaching.course import load_courses
 
 
@@ -66,14 +64,6 @@ def test_picture_made_of_lists_is_drawn():
     with_lists = Picture([[Host("a", [Part("db", ["ready"])])]])
     with_tuples = Picture(((Host("a", (Part("db", ("ready",)),)),),))
     assert picture_svg(with_tuples) == picture_svg(with_lists)
-
-
-def test_released_drawing_functions():
-    state = narrate(replay("figure-7")).moments[0].states[0]
-    row = states.draw_boxes(state.figure, 1000)
-    assert states.draw_boxes(state.figure, 100).height > row.height
-    assert states.draw_state(state, 1000, "en").width > row.width
-    assert style.epoch_fill(0) == style.EPOCHS[0]
 
 
 @pytest.mark.parametrize("base", [object, FailureModel])

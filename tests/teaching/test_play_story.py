@@ -32,7 +32,7 @@ def test_raft_commits_without_an_isolated_server():
 
 def test_repairing_a_link_leaves_the_others_cut():
     state = after(LiveStory(make_case("raft", {})), "isolate n1", "reconnect n1 and n2")
-    assert re.findall(r">(\w+ cannot reach \w+)</text", state["picture"][0]) == ["n1 cannot reach n3"]
+    assert set(re.findall(r"\w+ cannot reach \w+", json.dumps(state["scene"]))) == {"n1 cannot reach n3"}
 
 
 @pytest.mark.parametrize("move", ["copy", "restart:n1", "crash:n9", "take:nothing"])
@@ -58,7 +58,10 @@ def test_second_click_repairs_each_part_of_the_picture(scenario):
     page = LiveStory(make_case(scenario, {"zones": 3, "workers": 2}))
     start = after(page)
     labels = {control["target"]: control["text"][0] for control in start["controls"] if control["target"]}
-    assert sorted(labels) == sorted(re.findall('data-target="(.*?)"', start["picture"][0]))
+    hosts = [host for row in start["scene"]["rows"] for host in row]
+    targets = {part["target"] for part in (*hosts, *start["scene"]["zones"])}
+    targets |= {f"{host['target']} {side}" for host in hosts for side in ("above", "below") if host["target"]}
+    assert labels.keys() == targets - {"", None}
     for target, label in labels.items():
         (repair,) = (item["text"][0] for item in after(page, label)["controls"] if item["target"] == target)
         assert without_containers(start) == without_containers(after(page, label, repair))

@@ -403,7 +403,7 @@ def test_unknown_destination_in_every_engine(run: Run, write_mutant: WriteMutant
 
 
 def test_unknown_destination_in_kubernetes(run: Run, write_mutant: WriteMutant) -> None:
-    name = write_mutant("def backend_for(self, pool, last): return 'apiserver-cp77'", "Kubernetes")
+    name = write_mutant("def select_backend(self, pool, last): return 'apiserver-cp77'", "Kubernetes")
     result = run("check", "kubernetes-balancer", "--mutant", name)
     assert_usage_error(result, "to apiserver-cp77, an unknown process; use one of etcd, apiserver-cp1,")
 

@@ -11,7 +11,6 @@ from pathlib import Path
 
 import pytest
 from console import ROOT, CliResult, assert_usage_error
-from seatrial.stored.table import PROPERTY_ALIASES
 from trace_files import (
     DEADLOCK_TRACE,
     STOLEN_FORK_TRACE,
@@ -81,7 +80,8 @@ def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> 
 def test_renamed_properties_exist() -> None:
     """Every rename points to a property of a built-in or plugin scenario."""
     names = {prop.name for scenario in (*scenarios(), *plugin.SCENARIOS) for prop in scenario.all_properties}
-    assert set(map(current_property, PROPERTY_ALIASES)) <= names
+    table = load_json(ROOT / "seatrial" / "stored" / "names.json")
+    assert set(map(current_property, table["negated_witnesses"])) <= names
 
 
 def test_step_descriptions_are_regenerated_from_actions(run: Run, file: Path) -> None:

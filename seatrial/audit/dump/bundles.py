@@ -41,15 +41,6 @@ class BundleFile(NamedTuple):
     size: int
     open: Callable[[], IO[bytes] | None]
 
-    def read(self) -> str:
-        """Return the file's text. Raises WrongUsage unless it is a regular text file within the limit."""
-        if self.size > documents.MAX_BYTES:
-            raise documents.too_large(self.label)
-        if (stream := self.open()) is None:
-            raise WrongUsage(f"{self.label} is a link or a device; replace it with a copy")
-        with stream:
-            return documents.decode(stream.read(), self.label)
-
 
 def directory_files(directory: Path) -> Iterator[BundleFile]:
     """Yield the entries below a directory. Hidden and linked directories are not entered."""

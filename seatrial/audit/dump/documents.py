@@ -40,6 +40,7 @@ _FAREWELL = re.compile(r"^Cluster info dumped to .*\s*\Z", re.MULTILINE)
 _TAR_MAGIC = re.compile(rb"ustar( {2})?\0")
 _TAR_MAGIC_OFFSET = 257
 _OTHER_ARCHIVES = (b"PK\x03\x04", b"BZh", b"\xfd7zXZ", b"\x28\xb5\x2f\xfd")  # zip, bzip2, xz, zstd
+_OTHER_UNICODE = re.compile(rb"\xff\xfe\0\0|\0\0\xfe\xff|\0{0,3}(?:[\t\n\r -~]\0{1,3}){2}")
 _SPACE = re.compile(r"\s*(?:#.*\s*)*")  # with comments
 _JSON_START = re.compile(r"(?!---)(?:.*\n){0,5}?[\[{]")  # a stray line above JSON is an error at that line
 
@@ -71,12 +72,19 @@ def is_tar(data: bytes) -> bool:
     return bool(_TAR_MAGIC.match(data, _TAR_MAGIC_OFFSET))
 
 
+def is_other_unicode(data: bytes) -> bool:
+    """Return whether a file is UTF-32, or UTF-16 without a mark. It would decode, but as other text."""
+    return bool(_OTHER_UNICODE.match(data))
+
+
 def decode(data: bytes, name: str) -> str:
     """Return the text of a file, in UTF-8 or UTF-16."""
     if is_tar(data):
         raise WrongUsage(f"{name} is a tar archive; compress it with gzip, or unpack it")
     if data.startswith(_OTHER_ARCHIVES):
         raise WrongUsage(f"{name} is compressed, but not as .tar.gz; unpack it, and audit the result")
+    if is_other_unicode(data):
+        raise WrongUsage(f"{name} is UTF-32, or UTF-16 without a byte order mark; save it as UTF-8")
     has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
     try:
         return decode_text(data, "replace" if has_logs else "strict")

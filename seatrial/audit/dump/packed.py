@@ -58,7 +58,8 @@ def may_hold_objects(data: bytes, *, is_compressed: bool, name: str) -> bool:
             file = _entry(member)
             if relevance.kind_of_resource(directory) and not relevance.kind_in_path(file):
                 file = _entry(f"{directory}/{file.path.name}")  # an archive's name counts like a directory's
-            if size > documents.MAX_BYTES or _shows_objects(file, content):
+            is_unreadable = size > documents.MAX_BYTES or documents.is_other_unicode(content)
+            if is_unreadable or _shows_objects(file, content):
                 return True
     except _ERRORS:
         return True

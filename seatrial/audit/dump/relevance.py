@@ -17,7 +17,7 @@ from itertools import combinations, pairwise
 from pathlib import PurePath
 
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents, without_logs
+from seatrial.audit.dump.documents import KUBECTL_ERROR, is_other_unicode, parse_documents, without_logs
 from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
 from seatrial.support.files import decode_text
@@ -319,6 +319,8 @@ def reports_failure(text: str) -> bool:
 
 def shows_objects(data: bytes, *, at_start: bool = False) -> bool:
     """Return whether some bytes, which need not be valid text, look like objects that are read."""
+    if is_other_unicode(data):
+        data = data.translate(None, b"\0\xfe\xff")  # what is left of ASCII shows the keys
     text = re.sub(r"\0+", "\n", decode_text(data, "replace"))
     has_keys = _OBJECTS.match(text.lstrip("-\r\n")) if at_start else _OBJECTS.search(text)
     return bool(_LIST.match(text) or (has_keys and GROUPS.keys() & _KIND.findall(text)))

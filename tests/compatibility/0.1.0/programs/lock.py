@@ -52,7 +52,7 @@ def both(what, sentence, with_lock):
     return ActionKind(
         what,
         f"a client {sentence}",
-        tuple(Action(what, ((c, Do(what)), *lock), sentence=f"{c} {sentence}") for c in (A, B)),
+        tuple(Action(what, ((c, Do(what)), *lock), description=f"{c} {sentence}") for c in (A, B)),
     )
 
 
@@ -105,7 +105,7 @@ def waiting_ends(fairness):
 def scenario(name, fairness, counts):
     return Scenario(
         name=name,
-        sentence="Two clients share a lock.",
+        summary="Two clients share a lock.",
         parameters=(Parameter("takes", "how often each takes it", 2),) if counts else (),
         build=building(counts),
         properties=(one_holder, taken),

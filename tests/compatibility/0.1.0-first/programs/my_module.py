@@ -1,9 +1,0 @@
-# my_module.py
-from model.raft.rules import Raft
-
-
-class EveryLogWillDo(Raft):
-    """A vote is given without a look at the candidate's log."""
-
-    def log_is_up_to_date(self, last_log_index, last_log_term, log):
-        return True
