@@ -6,7 +6,7 @@
 
 A name is that of a mutant, or of a group: tuning, held-out or bugs from `public_bugs.py`; server-tuning,
 server-held-out, server-bugs or server-earlier from `server_bugs.py`; or correct from `correct_variants.py`.
-Both commands are strict. ``--no-deepening`` ends a check before its further samples and its deepening.
+``--no-deepening`` ends a check before its further samples and its deepening.
 The exit code is 1 if a target is missed among the selected cases.
 """
 
@@ -62,15 +62,15 @@ def harm_of(bug: Bug, mutant: type | None) -> str:
 def outcome_of(report: dict) -> str:
     """Describe the JSON report of a check."""
     finding = report.get("sampled", {}).get("finding")
+    if finding and report["verdict"] == "violated" and finding["kind"] == "stall":
+        return f"{finding['kind']}: {finding['property']}"
     if report["trace"]:
         return f"violation: {report['trace']['property']}, in {report['scenario']}"
-    if finding:
-        return f"{finding['kind']}: {finding['property']}"
     return NOTHING if report["verdict"] == "holds" else f"ALARM: {report['verdict']}"
 
 
 def run_command(mutant: type) -> str:
-    command = [sys.executable, "-m", "seatrial", "check", "raft", "--strict", "--format", "json"]
+    command = [sys.executable, "-m", "seatrial", "check", "raft", "--format", "json"]
     command += ["--mutant", f"{mutant.__module__}:{mutant.__name__}"]
     result = subprocess.run(command, cwd=Path(__file__).parent, capture_output=True, text=True, check=False)
     return outcome_of(json.loads(result.stdout)) if result.stdout else f"ALARM: {result.stderr.strip()}"
@@ -80,7 +80,7 @@ def run_check(mutant: type) -> str:
     """Run the phases before deepening. That one gets no work."""
     try:
         with patch("seatrial.checker._phases.deepened.BUDGET", 0):
-            report = check("raft", mutant=mutant, strict=True)
+            report = check("raft", mutant=mutant)
     except CheckFailed as failure:
         report = failure.report
     return outcome_of(report.as_json())
@@ -89,15 +89,14 @@ def run_check(mutant: type) -> str:
 def run_fuzz(mutant: type) -> str:
     with TemporaryDirectory() as traces:
         quiet = settings(database=None, verbosity=Verbosity.quiet)
-        members = {"scenario": "raft", "mutant": mutant, "traces": traces, "settings": quiet, "strict": True}
+        members = {"scenario": "raft", "mutant": mutant, "traces": traces, "settings": quiet}
         test = seed(0)(type("Test", (Fuzz,), members))
         try:
             test().test_keeps_its_properties()
         except (CheckFailed, ExceptionGroup) as failure:
             violated = test.fuzzed.get("violated")
             return f"failure: {', '.join(violated)}" if violated else f"ALARM: {failure}"
-    finding = test.fuzzed.get("sampled", {}).get("finding")
-    return f"warning: {finding['property']}" if finding else NOTHING
+    return NOTHING
 
 
 def cpu_seconds() -> float:

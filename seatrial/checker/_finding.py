@@ -1,7 +1,7 @@
 """The failures that recovery checks and sampled searches find, and the record of those searches."""
 
 import builtins
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from enum import Enum, auto
 
 from attrs import frozen
@@ -11,9 +11,10 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.system import Action
-from seatrial.support.text import Identifier, joined, say
+from seatrial.support.text import Identifier, joined, listed, say
 
 RANDOM_RUNS = "random runs"
 """The engine in the report of a violation that no exhaustive search has found."""
@@ -192,3 +193,10 @@ class Samples:
             "added_properties": self.has_added,
             "with_faults": self.faulty and {"runs": self.faulty.runs, "budgets": dict(self.faulty.group)},
         }
+
+
+def recovery_notes(names: Collection[str]) -> list[Note]:
+    """Return a note if these added properties were false, but only in recoveries beyond the bounds."""
+    shown = listed(map(Identifier, sorted(names)))
+    text = say("{} does not hold in a recovery beyond the bounds; raise the bounds to see the run.", shown)
+    return [Note(NoteKind.LAPSE, text)] if names else []

@@ -20,6 +20,7 @@ from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.state_machine import NotRecovered
 from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.verdict import Limits
+from seatrial.checker.start import given_parameters
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.testing.counterexample import explain_finding
 from seatrial.testing.coverage import Coverage
@@ -93,7 +94,8 @@ def _sample_faults(models: Models, model: Model, coverage: Coverage, effort: flo
     case = model.case
     runs = max(round(RUNS * effort), MIN_RUNS) if has_users_code(case) else BUILT_IN_RUNS
     disabled = disabled_kinds(models.fuzz.weights)
-    samples = sample_faults(case, models.sizes.given(model.size), runs, Limits(), disabled)
+    given = {*models.sizes.given(model.size), *given_parameters(models.sizes.settings.start_from)}
+    samples = sample_faults(case, given, runs, Limits(), disabled)
     if samples.faulty:
         coverage.add_samples(samples)
 

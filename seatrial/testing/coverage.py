@@ -5,7 +5,7 @@ from collections.abc import Mapping
 
 from attrs import evolve
 
-from seatrial.checker._finding import Samples
+from seatrial.checker._finding import Samples, recovery_notes
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
@@ -211,7 +211,7 @@ class Coverage:
     def conclude(self, *, is_strict: bool) -> None:
         """Warn of the notes of a test whose runs have passed. If it is strict, fail for those that count."""
         __tracebackhide__ = True
-        notes = [*self.notes]
+        notes = [*self.notes, *recovery_notes(self._goals.get("violated_beyond_bounds", ()))]
         if self.samples and self.samples.stop:
             notes.append(Note(NoteKind.UNFINISHED, f"{self.samples.stopped_by} ended the sampled runs"))
         if is_strict and (failures := [note for note in notes if note.kind in STRICT_CODES]):

@@ -11,7 +11,6 @@ from seatrial import Fuzz
 
 class TestEtcdRaft(Fuzz):
     scenario = "raft-etcd-server"
-    strict = True
     parameters = {"crashes": 2, "losses": 2, "duplicates": 2, "cuts": 2}
     # A few short runs keep seatrial's own suite quick. In your test, omit this line to get 20 longer ones.
     settings = settings(max_examples=3, stateful_step_count=20)

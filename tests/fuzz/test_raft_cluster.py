@@ -12,7 +12,6 @@ from seatrial import Fuzz
 
 class TestRaft(Fuzz):
     scenario = "raft"
-    strict = True
     parameters = {"servers": st.integers(3, 5), "crashes": 2, "losses": 2, "duplicates": 2, "cuts": 2}
     recovery_steps = 5000
     # A few short runs keep seatrial's own suite quick. In your test, omit this line to get 100 longer ones.

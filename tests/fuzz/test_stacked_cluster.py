@@ -11,7 +11,6 @@ from seatrial import Fuzz
 
 class TestStackedCluster(Fuzz):
     scenario = "kubernetes-stacked"
-    strict = True
     parameters = {"zones": 3, "stateful_replicas": 1, "stops": 2, "operations": 2}
     # A few short runs keep seatrial's own suite quick. In your test, omit this line to get 100 sequences.
     settings = settings(max_examples=3, stateful_step_count=20)

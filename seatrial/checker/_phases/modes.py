@@ -20,7 +20,7 @@ from contextlib import suppress
 
 from attrs import evolve
 
-from seatrial.checker._finding import Sample, Samples
+from seatrial.checker._finding import Sample, Samples, recovery_notes
 from seatrial.checker._phases import first, readings, sampled
 from seatrial.checker._phases.known import Known, stopped
 from seatrial.checker._phases.question import Extent, Question
@@ -34,6 +34,7 @@ from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._exposure import RUNS
+from seatrial.core._note import Note
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
@@ -181,11 +182,11 @@ def sample(question: Question, known: Known) -> Known:
             only_sampled += [name for name in exposure.parameters if name not in question.given]
     has_goals = bool(goals) or not settings.property  # only a recovery judges them
     never = [*question.never, *other_goals]
-    samples = _run_at_random(case, only_sampled, never, has_recoveries=has_goals)
+    samples, notes = _run_at_random(case, only_sampled, never, has_recoveries=has_goals)
     if not samples.finding and not samples.stop and (further := escalate(case, never)):
         samples = evolve(further, searches=(*samples.searches, *further.searches))
     report = evolve(report, rule_calls=most_deviating(report.rule_calls, case.rule_calls()))
-    return sampled.with_samples(question, evolve(known, report=report, samples=samples))
+    return sampled.with_samples(question, evolve(known, report=report, samples=samples).with_notes(*notes))
 
 
 def finish_level(question: Question, known: Known) -> Known:
@@ -238,8 +239,8 @@ def require_enough_events(question: Question, known: Known) -> Known:
 
 def _run_at_random(
     case: Case, only_sampled: Collection[str], never: Collection[str], *, has_recoveries: bool
-) -> Samples:
-    """Make the random runs.
+) -> tuple[Samples, list[Note]]:
+    """Make the random runs, and return them with the notes on their recoveries.
 
     `only_sampled` has the parameters that the report must name beside them.
     """
@@ -261,4 +262,5 @@ def _run_at_random(
     counts = Sample(
         {name: case.values[name] for name in only_sampled}, simulation.runs, simulation.steps, recoveries
     )
-    return Samples((counts,), finding, simulation.stop, has_added=True)
+    notes = recovery_notes(recovery.run.beyond_bounds) if recovery else []
+    return Samples((counts,), finding, simulation.stop, has_added=True), notes

@@ -24,8 +24,8 @@ RUNS = 600
 def sample_faults(question: Question, known: Known) -> Known:
     """Make random runs with the faults that are off by default, if no story would test the user's code."""
     case = known.report.case
-    is_own_mutant = is_reference(case.mutant)
-    if not is_open(known.report) or not (is_own_mutant or (case.added and not question.is_restricted)):
+    has_users_code = is_reference(case.mutant) or (case.added and not question.is_restricted)
+    if not has_users_code or not is_open(known.report) or case.start or case.witness:
         return known
     from seatrial.checker.fuzzing import _faulty_runs, _sampling  # noqa: PLC0415
 

@@ -33,8 +33,9 @@ class RecoveryRun(ScriptedExecution):
     def __init__(self, case: Case, parameters: Mapping[str, int | None], disabled: Collection[str]) -> None:
         self._disabled = faults_among(case.system, disabled)
         self._bounded = case.system
-        self._unset = case.unset
-        self._has_fixed_actions = not case.unset.issuperset(parameters)
+        # The recovery of a whole cluster creates pods of its own, which a property may rightly rule out.
+        self._unset = case.unset if case.scenario.failure_model() is None else frozenset()
+        self._may_add_actions = self._unset.issuperset(parameters)
         self._offered = {action for kind in case.system.kinds for action in kind.static}
         names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness}
         larger = case.rebuilt(parameters) if parameters else case
@@ -137,9 +138,10 @@ class RecoveryRun(ScriptedExecution):
         return self._has_only_offered_actions() and not any(self._exceeded_bounds())
 
     def _is_within_users_bounds(self) -> bool:
-        if self._has_fixed_actions and not self._has_only_offered_actions():
-            return False
-        return self._unset.issuperset(self._exceeded_bounds())
+        is_offered = self._has_only_offered_actions() or (
+            self._may_add_actions and all(map(self.offers, self.actions))
+        )
+        return is_offered and self._unset.issuperset(self._exceeded_bounds())
 
     def _has_only_offered_actions(self) -> bool:
         return all(action.message is not None or action in self._offered for action in self.actions)

@@ -18,7 +18,7 @@ from seatrial.core.faults import FAULT_COUNTERS
 from seatrial.registry.catalogue import find_mutant
 
 FAULT_BUDGET = 3
-"""How often a run may have each kind of fault that the user has not set."""
+"""The faults of each kind that a run may have beyond the default, unless the user has set that kind."""
 
 
 def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
@@ -43,15 +43,20 @@ def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
 
 
 def fault_values(case: Case, given: Collection[str]) -> dict[str, int]:
-    """Return budgets for the faults that are off only by default, if seatrial may choose them.
+    """Return larger budgets for the faults that are not `given`, if seatrial may choose them.
 
-    It may not for a user's own scenario, or for a case that asks about its own bounds.
+    It may not for a user's own scenario. A built-in mutant has the faults of its mutation test, unless the
+    user has added a property.
     """
-    if case.has_own_bounds or not case.scenario.sampled_groups({}):
+    scenario = case.scenario
+    if not scenario.sampled_groups({}) or (scenario.find_mutation_test(case.mutant) and not case.added):
         return {}
-    off = (parameter.name for parameter in case.parameters_at_zero() if parameter.name not in given)
-    valid = _valid_part(case, {name: FAULT_BUDGET for name in off if name in FAULT_COUNTERS})
-    return dict.fromkeys(valid, FAULT_BUDGET)
+    budgets = {
+        name: value + FAULT_BUDGET  # a starting run may have used up the budget
+        for name, value in case.values.items()
+        if name in FAULT_COUNTERS and name not in given and value is not None
+    }
+    return {name: budgets[name] for name in _valid_part(case, {**budgets})}
 
 
 def _valid_part(case: Case, raised: dict[str, int | None]) -> dict[str, int | None]:

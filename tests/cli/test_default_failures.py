@@ -1,0 +1,234 @@
+"""With default settings, a bug that seatrial has seen fails however the user asks, and its twin passes."""
+
+import json
+import runpy
+
+import pytest
+from console import ROOT, run_in_process
+from hypothesis import settings
+from hypothesis.stateful import invariant
+from phase_models import NeverCatchesUp
+
+from seatrial import CheckFailed, Cluster, Fuzz, check
+from seatrial.checker._phases import first
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing._faulty_runs import MIN_RUNS, sample_faults
+from seatrial.checker.search.verdict import Limits
+from seatrial.checker.trace.library import find_trace
+from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.variants.etcd import Etcd
+from seatrial.registry.catalogue import scenarios
+
+FAULTS = {"crashes", "losses", "duplicates", "cuts"}
+
+
+class LongerLogWins(Raft):
+    """It needs three terms."""
+
+    def log_is_up_to_date(self, last_log_index, last_log_term, log):
+        return last_log_index >= len(log)
+
+
+class ElectsNobodyWithOneDown(Raft):
+    def vote_quorum(self):
+        return len(self.servers)
+
+
+class Same(Raft):
+    def vote_quorum(self):
+        return len(self.servers) // 2 + 1
+
+
+class SameEtcd(Etcd):
+    def vote_quorum(self):
+        return len(self.servers) // 2 + 1
+
+
+class UnsafeForThree(Raft):
+    def vote_quorum(self):
+        return 1 if len(self.servers) == 3 else len(self.servers) // 2 + 1
+
+
+def commit_index_only_grows(before, after):
+    return all(
+        new.commit_index >= old.commit_index for old, new in zip(before.servers, after.servers, strict=True)
+    )
+
+
+def all_are_up(cluster):
+    return all(server.is_up for server in cluster.servers)
+
+
+def three_servers_and_two_terms(cluster):
+    return len(cluster.servers) == 3 and all(server.term <= 2 for server in cluster.servers)
+
+
+def fuzz(tmp_path, **members):
+    few = settings(max_examples=20, database=None, derandomize=True, deadline=None)
+    test = type("Test", (Fuzz,), {"traces": tmp_path, "settings": few, **members})
+    test().test_keeps_its_properties()
+    return test.fuzzed
+
+
+def reference(value):
+    return f"{value.__module__}:{value.__name__}"
+
+
+BUGS = {NeverCatchesUp: 13, ElectsNobodyWithOneDown: 13, LongerLogWins: 12, Same: 0}
+WAYS = [
+    [],
+    ["--servers", "3"],
+    ["--terms", "2", "--entries", "1"],
+    ["--max-states", "100"],
+    ["--terms", "1"],
+    ["--engine", "compiled"],
+    ["--property", "leader-completeness"],
+    ["--add-property", reference(all_are_up), "--crashes", "0"],
+]
+CODES_OF_CORRECT_RULES = {"--max-states 100": 20, "--terms 1": 14}
+
+
+@pytest.mark.parametrize("options", WAYS, ids=" ".join)
+@pytest.mark.parametrize("mutant", BUGS)
+def test_a_bug_decides_the_exit_code_however_the_user_asks(mutant, options, capsys):
+    """It wins over the VACUOUS and INCOMPLETE that the correct rules get."""
+    arguments = ["check", "raft", "--no-deepen", "--mutant", reference(mutant), *options, "--format", "json"]
+    result = run_in_process(capsys, *arguments)
+    report = json.loads(result.out)
+    assert (BUGS[mutant] or CODES_OF_CORRECT_RULES.get(" ".join(options), 0)) == result.code
+    assert bool(BUGS[mutant]) == (report["verdict"] == "violated") == bool(report["trace"])
+
+
+@pytest.mark.quick
+def test_a_stall_raises_in_python_and_its_trace_replays(tmp_path, capsys):
+    with pytest.raises(
+        CheckFailed, match=r"(?s)VIOLATED: followers-catch-up.*stop making progress"
+    ) as failure:
+        check("raft-election", mutant=NeverCatchesUp, deepen=False)
+    report = failure.value.report
+    assert (13, "violated") == (report.exit_code, report.verdict)
+    report.trace.save(tmp_path / "stall.json")
+    replayed = run_in_process(capsys, "replay", tmp_path / "stall.json", "--import", "phase_models")
+    assert "reproduced" in replayed.out
+
+
+@pytest.mark.parametrize("mutant", BUGS)
+def test_a_bug_fails_a_fuzz_test(mutant, tmp_path):
+    members = {"scenario": "raft", "mutant": mutant, "parameters": {"terms": 2}}
+    if BUGS[mutant]:
+        with pytest.raises(CheckFailed):
+            fuzz(tmp_path, **members)
+    else:
+        assert fuzz(tmp_path, **members)["sampled"]["recoveries"]
+
+
+def test_a_stall_fails_a_simulation_with_the_default_recovery(capsys):
+    result = run_in_process(capsys, "simulate", "raft+pre-vote", "--mutant", reference(NeverCatchesUp))
+    assert 13 == result.code
+
+
+def test_a_goal_in_never_declares_a_stall_intended(tmp_path):
+    never = ["a-leader-is-elected"]
+    assert (
+        "holds" == check("raft-election", mutant=ElectsNobodyWithOneDown, deepen=False, never=never).verdict
+    )
+    assert fuzz(tmp_path, scenario="raft", mutant=ElectsNobodyWithOneDown, never=never)["sampled"][
+        "recoveries"
+    ]
+    with pytest.raises(CheckFailed, match="followers-catch-up"):
+        check("raft-election", mutant=NeverCatchesUp, deepen=False, never=never)
+
+
+def test_a_violation_beyond_the_users_bounds_names_those_that_it_needs():
+    with pytest.raises(CheckFailed, match="needs other bounds than yours: terms 3"):
+        check("raft", mutant=LongerLogWins, terms=2, deepen=False)
+
+
+def test_a_violation_in_a_smaller_group_fails(monkeypatch, capsys):
+    monkeypatch.setattr(first, "LARGE_REDUCED_STATES", 1)
+    arguments = ["--servers", "5", "--terms", "1", "--entries", "0", "--mutant", reference(UnsafeForThree)]
+    result = run_in_process(capsys, "check", "raft-election", *arguments, "--time-limit", "20")
+    assert 12 == result.code
+    assert "other bounds than yours: servers 3" in result.out
+
+
+@pytest.mark.quick
+def test_a_limit_that_ends_a_further_search_is_incomplete(capsys):
+    result = run_in_process(capsys, "check", "raft-election", "--max-states", "5000", "--format", "json")
+    assert (20, "the limit of 5,000 states") == (result.code, json.loads(result.out)["cut_short_by"])
+
+
+# The user's properties meet faults
+
+
+@pytest.mark.quick
+def test_a_check_crashes_a_server_for_the_users_property():
+    with pytest.raises(CheckFailed, match="commit-index-only-grows") as failure:
+        check("raft-election", properties=[commit_index_only_grows], entries=1)
+    assert "crash" in [action["kind"] for action in failure.value.trace.actions]
+
+
+def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
+    properties = [all_are_up, three_servers_and_two_terms]
+    report = check("raft-election", properties=properties, crashes=0, terms=2)
+    assert FAULTS - {"crashes"} == report.samples.faulty.group.keys()
+    fuzzed = fuzz(tmp_path, scenario="raft", properties=properties, parameters={"crashes": 0, "terms": 2})
+    assert ["crashes"] == fuzzed["faults off"]
+
+
+@pytest.mark.parametrize("name", [item.name for item in scenarios() if item.name.startswith("raft")])
+def test_every_scenario_of_raft_meets_its_faults_without_a_false_alarm(name):
+    case = make_case(name, {}, None, None)
+    samples = sample_faults(case, {}, MIN_RUNS, Limits())
+    assert samples.finding is None
+    assert FAULTS & case.values.keys() == samples.faulty.group.keys()
+    if "crashes" in case.values and not case.values.get("down"):
+        case = make_case(name, {}, None, None, properties=[all_are_up])
+        assert "all-are-up" == sample_faults(case, {}, MIN_RUNS, Limits()).finding.property
+
+
+def elected():
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    return cluster
+
+
+@pytest.mark.parametrize(
+    "members",
+    [{}, {"scenario": "raft+pre-vote"}, {"scenario": "raft-progress"}, {"start_from": staticmethod(elected)}],
+    ids=["plain", "combined", "liveness", "story"],
+)
+def test_an_invariant_of_a_fuzz_test_meets_a_crash(members, tmp_path):
+    @invariant()
+    def nobody_is_down(self):
+        assert all_are_up(self.cluster)
+
+    with pytest.raises(CheckFailed, match="nobody-is-down"):
+        fuzz(tmp_path, **{"scenario": "raft", "nobody_is_down": nobody_is_down, **members})
+
+
+def test_a_fault_with_the_weight_0_stays_off(tmp_path):
+    members = {"properties": [all_are_up], "weights": {"crash": 0}, "never": ["restart"]}
+    assert "crash (weight 0)" in fuzz(tmp_path, scenario="raft-faults", **members)["faults off"]
+
+
+def test_a_simulation_crashes_a_server_unless_crashes_are_off(capsys):
+    arguments = ["simulate", "raft", "--runs", "200", "--add-property", reference(all_are_up)]
+    assert 12 == run_in_process(capsys, *arguments).code
+    assert 20 == run_in_process(capsys, *arguments, "--crashes", "0").code
+
+
+# The stall that etcd really has
+
+STORY = runpy.run_path(str(ROOT / "examples" / "etcd_elects_nobody.py"))["story"]
+
+
+def test_the_story_in_which_etcd_elects_nobody_is_a_built_in_trace():
+    assert STORY().trace.id == find_trace("etcd-elects-nobody")["id"]
+
+
+def test_no_mutant_is_blamed_for_that_state_but_a_real_stall_after_it_fails(tmp_path):
+    members = {"scenario": "raft+etcd+single-change+learners", "start_from": staticmethod(STORY)}
+    assert fuzz(tmp_path, mutant=SameEtcd, **members)["recoveries"]
+    with pytest.raises(CheckFailed, match=r"followers-catch-up|a-request-commits"):
+        fuzz(tmp_path, mutant=NeverCatchesUp, **members)
