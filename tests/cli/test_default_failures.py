@@ -230,5 +230,5 @@ def test_the_story_in_which_etcd_elects_nobody_is_a_built_in_trace():
 def test_no_mutant_is_blamed_for_that_state_but_a_real_stall_after_it_fails(tmp_path):
     members = {"scenario": "raft+etcd+single-change+learners", "start_from": staticmethod(STORY)}
     assert fuzz(tmp_path, mutant=SameEtcd, **members)["recoveries"]
-    with pytest.raises(CheckFailed, match=r"followers-catch-up|a-request-commits"):
-        fuzz(tmp_path, mutant=NeverCatchesUp, **members)
+    with pytest.raises(CheckFailed, match="a-leader-is-elected"):
+        fuzz(tmp_path, mutant=ElectsNobodyWithOneDown, **members)

@@ -1,13 +1,12 @@
-"""`check` says below the verdict if a user's mutant is safe but stops making progress."""
+"""`check` fails if a user's mutant is safe but stops making progress."""
 
 import json
-import shlex
 
 import pytest
 from attrs import evolve
 from console import run_in_process
 
-from seatrial import ModelWarning, check
+from seatrial import check
 from seatrial.checker._phases import deepened, run_check
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.case import CaseSettings
@@ -15,8 +14,6 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
-from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.summary import summarize
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support import clock
 
@@ -68,37 +65,21 @@ class Harmless(Raft):
 
 
 @pytest.mark.parametrize(
-    ("mutant", "exit_code", "goal"),
+    ("mutant", "goal"),
     [
-        ("NeverElected", 14, "a-leader-is-elected"),
-        ("NeverRepairs", 0, "followers-catch-up"),
-        ("CommitsOnAll", 0, "a-request-commits"),
-        pytest.param("HidesCommitIndex", 0, "followers-catch-up", marks=pytest.mark.deep),
-        pytest.param("KeepsVote", 0, "a-leader-is-elected", marks=pytest.mark.deep),
-        pytest.param("CampaignsOnce", 0, "a-leader-is-elected", marks=pytest.mark.deep),
+        ("NeverElected", "a-leader-is-elected"),
+        ("NeverRepairs", "followers-catch-up"),
+        ("CommitsOnAll", "a-request-commits"),
+        ("HidesCommitIndex", "followers-catch-up"),
+        pytest.param("KeepsVote", "a-leader-is-elected", marks=pytest.mark.deep),
+        pytest.param("CampaignsOnce", "a-leader-is-elected", marks=pytest.mark.deep),
     ],
 )
-def test_command_below_the_verdict_shows_the_stall(capsys, mutant, exit_code, goal):
+def test_a_stall_is_the_verdict(capsys, mutant, goal):
     result = run_in_process(capsys, *ELECTION, "--mutant", f"{__name__}:{mutant}", "--format", "json")
-    assert result.code == exit_code
-    finding, command = json.loads(result.out)["remarks"]
-    assert finding.startswith(WARNING)
-    _, *arguments = shlex.split(command)
-    assert f"violates {goal}" in run_in_process(capsys, *arguments).out
-
-
-@pytest.mark.parametrize("is_terminal", [True, False])
-def test_warning_follows_the_verdict_and_the_command_is_one_line(is_terminal):
-    with pytest.warns(ModelWarning, match=WARNING):
-        report = check("raft-election", mutant=HidesCommitIndex, deepen=False)
-    lines = (
-        [line for line, _ in summarize(report, None, language="en", answer=answer_of(report))]
-        if is_terminal
-        else str(report).splitlines()
-    )
-    details = [line.strip() for line in lines if line.startswith("  ")]
-    assert any(line.startswith(WARNING) for line in details[:2])
-    assert report.as_json()["remarks"][1] in details
+    report = json.loads(result.out)
+    assert (13, goal) == (result.code, report["trace"]["property"])
+    assert report["answer"]["findings"][0].startswith(WARNING)
 
 
 def test_harmless_mutant_gets_no_warning():
@@ -120,10 +101,10 @@ ONE_TERM = evolve(
 )
 
 
-@pytest.mark.parametrize(("given", "verdict"), [({}, "violated"), ({"terms": 1}, "vacuous")])
-def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given, verdict):
+@pytest.mark.parametrize("given", [{}, {"terms": 1}])
+def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given):
     report = run_check(Question(settings=CaseSettings(ONE_TERM, given, SkipsTheLogCheck), may_reduce=False))
-    assert verdict == report.verdict
+    assert "violated" == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]
 
 
@@ -141,6 +122,5 @@ def test_deepening_until_a_time_limit_leaves_the_stall_in_the_report(monkeypatch
         extent=Extent.REQUESTED_DEEPENING,
         limits=Limits(seconds=1_000),
         may_reduce=False,
-        is_strict=True,
     )
     assert 13 == run_check(question).exit_code

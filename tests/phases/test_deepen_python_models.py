@@ -147,9 +147,8 @@ def test_a_report_says_whether_deepening_could_be_requested():
 
 
 def test_deepening_after_a_starting_run_is_not_ignored_silently():
-    with pytest.warns(ModelWarning, match="deepen=True has no effect") as caught:
+    with pytest.raises(WrongUsage, match="deepen=True has no effect"):
         check(crashing, start_from=Cluster(crashing), deepen=True)
-    assert [__file__] == [warning.filename for warning in caught]
 
 
 class Issuer(Process):

@@ -7,7 +7,7 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 
-from seatrial import CheckFailed, ModelWarning, check
+from seatrial import CheckFailed, check
 from seatrial.checker import _phases
 from seatrial.checker._phases import run_check, searches
 from seatrial.checker._phases.further_plan import plan_jobs
@@ -79,7 +79,8 @@ def test_a_default_limit_in_a_further_search_is_no_pass(stop, exit_code, monkeyp
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
 def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     text = run_in_process(capsys, "check", "raft-election", *limit).out
-    assert "HOLDS. 1 of 2 searches finished" in text.splitlines()[0]
+    assert "INCOMPLETE (the limit of" in text.splitlines()[0]
+    assert "1 of 2 searches finished" in text.splitlines()[0]
     assert "UNFINISHED" in text
 
 
@@ -102,15 +103,16 @@ def test_given_faults_apply_to_the_further_searches():
 
 
 def test_deepen_false_runs_one_search():
-    with pytest.warns(ModelWarning, match="With other bounds"):
-        report = check("raft", mutant=VotesForAll, deepen=False)
-    assert (28_048, ()) == (report.result.states, report.other_searches)
+    with pytest.raises(CheckFailed, match="A sampled run found this") as failure:
+        check("raft", mutant=VotesForAll, deepen=False)
+    assert [28_048] == [search.result.states for search in failure.value.report.other_searches]
 
 
 def test_given_bounds_are_obeyed_exactly():
     """With two messages in flight, only a lost request makes room for a second election."""
-    with pytest.warns(ModelWarning, match="With other bounds"):
-        report = check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2, losses=0)
+    with pytest.raises(CheckFailed, match="other bounds than yours: in-flight") as failure:
+        check("raft", mutant=VotesForAll, in_flight=2, requests=2, terms=2, losses=0)
+    report = failure.value.report
     for name in ("in-flight", "terms", "requests"):
         assert 2 == max(item.parameters[name] for item in report.other_searches)
 
@@ -167,7 +169,7 @@ def no_term_is_contested(cluster):
 
 def test_added_properties_meet_a_contested_election():
     with pytest.raises(CheckFailed, match="no-term-is-contested") as failure:
-        check("raft", properties=[no_term_is_contested])
+        check("raft", properties=[no_term_is_contested], crashes=0, losses=0, duplicates=0, cuts=0)
     assert CONTESTED.parameters.items() <= failure.value.report.trace.parameters.items()
 
 
@@ -175,10 +177,9 @@ def nobody_is_down(cluster):
     assert all(server.is_up for server in cluster.servers)
 
 
-def test_new_faults_meet_only_the_built_in_properties():
-    with pytest.raises(CheckFailed, match="one-vote-per-term") as failure:
+def test_the_users_properties_meet_new_faults():
+    with pytest.raises(CheckFailed, match="nobody-is-down"):
         check("raft", mutant=ForgetsItsVote, properties=[nobody_is_down])
-    assert "nobody-is-down" not in failure.value.report.result.violated
 
 
 def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
@@ -262,41 +263,39 @@ def slow_first_search(monkeypatch):
 
 @pytest.mark.quick
 @pytest.mark.usefixtures("slow_first_search")
-def test_only_the_users_time_limit_may_cut_the_further_searches_short():
-    with pytest.warns(ModelWarning, match="the limit of 600 seconds cut short.*already tainted") as caught:
-        report = check(SMALL, seconds=600)
-    assert [__file__] == [warning.filename for warning in caught]
-    assert "UNFINISHED" in str(report)
+def test_a_time_limit_that_cuts_the_further_searches_short_fails():
+    with pytest.raises(CheckFailed, match=r"(?s)INCOMPLETE .the limit of 600 seconds.*UNFINISHED"):
+        check(SMALL, seconds=600)
     with pytest.raises(CheckFailed, match="INCOMPLETE"):
         check(SMALL)
 
 
 @pytest.mark.usefixtures("slow_first_search")
 @pytest.mark.parametrize("options", [(), ("--deepen",)])
-def test_the_command_warns_of_searches_that_were_cut_short(capsys, options):
+def test_the_command_fails_for_searches_that_were_cut_short(capsys, options):
     done = run_in_process(capsys, "check", SMALL, "--time-limit", "9", "--format", "json", *options)
-    assert (0, "the limit of 9 seconds") == (done.code, done.json["cut_short_by"])
-    assert "holds only for the bounds that were finished" in done.err
+    assert (20, "the limit of 9 seconds") == (done.code, done.json["cut_short_by"])
 
 
 @pytest.mark.usefixtures("slow_first_search")
 def test_searches_that_never_began_are_listed():
-    with pytest.warns(ModelWarning, match="cut short"):
-        report = check("raft", seconds=9)
+    with pytest.raises(CheckFailed, match="INCOMPLETE") as failure:
+        check("raft", seconds=9)
+    report = failure.value.report
     assert 10 == str(report).partition("Statistics:")[2].count("UNFINISHED")
     assert all(search.result.method for search in report.other_searches)
 
 
 @pytest.mark.parametrize(
-    ("stop", "exit_code"),
+    ("stop", "is_users"),
     [
-        (Stop.at_limit(StopReason.SECONDS, 9).during_liveness_analysis(), 0),
-        (Stop.at_limit(StopReason.MEMORY, 2048 * MIB), 0),
-        (Stop.at_limit(StopReason.MEMORY, 900 * MIB), 20),
-        (OUT_OF_MEMORY, 20),
+        (Stop.at_limit(StopReason.SECONDS, 9).during_liveness_analysis(), True),
+        (Stop.at_limit(StopReason.MEMORY, 2048 * MIB), True),
+        (Stop.at_limit(StopReason.MEMORY, 900 * MIB), False),
+        (OUT_OF_MEMORY, False),
     ],
     ids=str,
 )
-def test_a_limit_of_the_machine_is_not_the_users(stop, exit_code, monkeypatch):
+def test_a_limit_of_the_machine_is_not_the_users(stop, is_users, monkeypatch):
     report = with_further_search_stopped(monkeypatch, stop, Limits(seconds=9, memory=2048 * MIB))
-    assert exit_code == report.exit_code
+    assert (20, is_users) == (report.exit_code, report.cut_short_by is not None)

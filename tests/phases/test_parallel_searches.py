@@ -83,7 +83,8 @@ def test_what_a_mutant_prints_is_not_lost(run, forks):
 def test_no_child_is_started_without_room_for_it(run, forks, monkeypatch):
     monkeypatch.setattr(parallel, "GROWTH", 2)
     code, _ = run(f"{SMALL} --max-memory {3 * platform.resident_bytes() // 2**20}")
-    assert (0, []) == (code, forks)
+    assert code in {0, 20}  # a search may reach that limit too
+    assert [] == forks
 
 
 @pytest.mark.usefixtures("forks")

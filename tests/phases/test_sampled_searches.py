@@ -10,7 +10,7 @@ from attrs import evolve
 from console import run_in_process
 from hypothesis import settings
 
-from seatrial import CheckFailed, Fuzz, ModelWarning, check, replay
+from seatrial import CheckFailed, Fuzz, check, replay
 from seatrial.checker._phases import first, frontier
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._sampling import sample, sampled_checks
@@ -19,6 +19,7 @@ from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import LimitReached
+from seatrial.checker.trace.recent import remember
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Durable, Entry, Server
 from seatrial.model.raft.variants.membership import SingleChange
@@ -120,7 +121,7 @@ def test_a_membership_bug_needs_a_larger_group(mutant, servers):
     ],
 )
 def test_a_stall_has_a_trace_that_replays(scenario, mutant, goal):
-    trace = finding_of(scenario, mutant, is_restricted=True).trace
+    trace = finding_of(scenario, mutant, max_failures=1).trace
     assert trace.property == goal
     assert replay(trace).finding == trace.finding
 
@@ -139,13 +140,15 @@ def test_a_saved_report_shows_its_stall_in_chinese(capsys, tmp_path):
 
 
 def test_a_stall_is_gone_once_the_rule_is_fixed():
-    trace = finding_of("raft", CommitsOnAll, is_restricted=True).trace
+    trace = finding_of("raft", CommitsOnAll, max_failures=1).trace
     assert replay(evolve(trace, mutant=None)).finding is None
 
 
 def test_a_stall_can_be_cited(capsys):
-    with pytest.warns(ModelWarning, match=STALL):
-        trace = check("raft-election", mutant=CommitsOnAll, deepen=False).samples.finding.trace
+    with pytest.raises(CheckFailed, match=STALL) as failure:
+        check("raft-election", mutant=CommitsOnAll, deepen=False)
+    trace = failure.value.trace
+    remember(trace.as_json())
     result = run_in_process(capsys, "cite", trace.id, "--import", __name__)
     assert result.code == 0
     assert f"{trace.id}.json" in result.out
@@ -192,7 +195,7 @@ def test_the_report_keeps_samples_apart():
 
 
 @pytest.mark.parametrize(
-    ("error", "code"), [(LimitReached(Stop.at_limit(StopReason.SECONDS, 1)), 0), (KeyboardInterrupt(), 130)]
+    ("error", "code"), [(LimitReached(Stop.at_limit(StopReason.SECONDS, 1)), 20), (KeyboardInterrupt(), 130)]
 )
 def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     def stop(*_, **__):
@@ -202,7 +205,7 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     result = run_in_process(capsys, "check", "raft-return", "--time-limit", "10m", "--format", "json")
     report = json.loads(result.out)
     assert result.code == code
-    assert report["stopped_by" if code else "cut_short_by"]
+    assert report["stopped_by"]
 
 
 def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
@@ -231,16 +234,16 @@ print(sample(make_case("raft-etcd-server", {}), {}).searches)
 
 
 def test_a_multiset_network_is_sampled():
-    assert not finding_of("raft+no-op", CommitsOnAll, {"copies": 2}, is_restricted=True).is_unsafe
+    assert not finding_of("raft+no-op", CommitsOnAll, {"copies": 2}, max_failures=1).is_unsafe
 
 
 def test_no_server_crashes_if_crashes_are_off():
-    finding = finding_of("raft", CommitsOnAll, {"crashes": 0}, is_restricted=True)
+    finding = finding_of("raft", CommitsOnAll, {"crashes": 0}, max_failures=1)
     assert "crash" not in {action.kind for action in finding.violation.actions}
     assert replay(finding.trace).finding
 
 
-def test_the_warning_survives_deepening(capsys, monkeypatch):
+def test_a_stall_survives_deepening(capsys, monkeypatch):
     smallest = frontier.Frontier.smallest
     monkeypatch.setattr(
         frontier.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
@@ -249,8 +252,8 @@ def test_the_warning_survives_deepening(capsys, monkeypatch):
     monkeypatch.setattr("seatrial.checker._phases.further_samples._rounds", lambda _: ())
     command = "check raft-election --terms 1 --in-flight 2 --deepen --time-limit 10m --format json --mutant"
     report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
-    assert report["deepened"]
-    assert STALL in report["remarks"][0]
+    assert "violated" == report["verdict"]
+    assert any(STALL in finding for finding in report["answer"]["findings"])
 
 
 def few_entries(cluster):
@@ -264,8 +267,8 @@ def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeyp
     assert caught.value.report.trace.property == "few-entries"
 
 
-def test_fuzz_warns_of_a_stall(tmp_path):
-    with pytest.warns(ModelWarning, match=STALL):
+def test_fuzz_fails_for_a_stall(tmp_path):
+    with pytest.raises(CheckFailed, match="a-request-commits"):
         fuzz(tmp_path, mutant=CommitsOnAll)
     assert replay(next(tmp_path.glob("*.json"))).trace.property == "a-request-commits"
 
@@ -297,11 +300,11 @@ def test_fuzz_fails_with_a_trace(tmp_path, members, failed):
     assert replay(caught.value.trace).finding
 
 
-@pytest.mark.parametrize(("is_default", "exit_code"), [(False, 13), (True, 20)])
-def test_simulate_fails_only_if_it_was_asked_to_recover(is_default, exit_code):
+@pytest.mark.parametrize("is_default", [False, True])
+def test_simulate_fails_for_a_stall(is_default):
     plan = Plan(runs=90, late=None, recovery_steps=2000)
     report = simulate("raft+no-op", {}, plan, mutant=f"{__name__}:CommitsOnAll", default_recovery=is_default)
-    assert report.exit_code == exit_code
+    assert report.exit_code == 13
     assert STALL in report.as_json()["answer"]["findings"][0]
 
 

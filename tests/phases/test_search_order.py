@@ -34,6 +34,7 @@ def check_with(search, settings, on_notice=print):
     with (
         patch("seatrial.checker._phases.searches._search", lambda _, run, **__: search(run)),
         patch("seatrial.checker.fuzzing._sampling.sample", return_value=None),
+        patch("seatrial.checker.fuzzing._faulty_runs.sample_faults", return_value=Samples()),
     ):
         return run_check(Question(settings=settings), Listener(on_notice=on_notice))
 
@@ -190,7 +191,6 @@ def test_an_uncovered_property_gets_the_engines_searches():
     [
         ({}, ("holds", 5)),
         ({5: too_large}, ("holds", 4)),
-        ({4: lambda _: VIOLATED}, ("violated", 4)),
         ({5: lambda _: (_ for _ in ()).throw(WrongUsage("no n6"))}, ("holds", 4)),
     ],
 )
@@ -201,11 +201,7 @@ def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smalle
     report, _, notices = simulate(outcome, servers=6, **{"in-flight": 5})
     summary = report.other_searches[0]
     assert ("incomplete", None) == (report.verdict, report.trace)
-    assert (
-        (expected[0] == "violated")
-        == ("VIOLATED" in str(report))
-        == ("none found" not in " ".join(str(report).split()))
-    )
+    assert "none found" in " ".join(str(report).split())
     assert expected == (summary.result.verdict.value, summary.parameters["servers"])
     assert [True] == [
         f"with servers {expected[1]} instead, the verdict is {expected[0].upper()}" in text
@@ -275,7 +271,7 @@ def test_one_endless_further_search_leaves_time_for_the_samples(monkeypatch):
     monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", sample)
     report = run_check(Question(settings=CaseSettings("raft", {}), limits=Limits(seconds=100)))
     assert [10] == seconds_for_samples
-    assert ("holds", "the limit of 100 seconds") == (report.verdict, report.cut_short_by)
+    assert ("incomplete", "the limit of 100 seconds") == (report.verdict, report.cut_short_by)
 
 
 @pytest.mark.quick
