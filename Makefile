@@ -155,7 +155,6 @@ bench: $(READY)
 
 docs: $(READY)
 	$(BIN)/python docs/generate.py
-	$(BIN)/python tools/shown.py
 
 translations: $(READY)
 	$(BIN)/python tools/translations.py

@@ -17,7 +17,7 @@ sys.path.insert(0, str(ROOT / "docs"))
 
 import generate
 from generator import site
-from generator.api import CONTRACT, GROUPS
+from generator.api import CONTRACT, GROUPS, OTHER_MODULES
 from generator.evidence import bundle
 
 from seatrial import core
@@ -28,11 +28,7 @@ PAGES = sorted(
     page for page in ROOT.rglob("*.md") if page.relative_to(ROOT).parts[0] not in {".venv", "build"}
 )
 
-MOVED = {"api.md", "proof.md", "real-code.md"}
-"""Pages that only point to their successor, because 0.1 and 0.2 print their paths."""
-
 PRINTED_BY_RELEASES = {
-    *MOVED,
     "guides/asyncio.md",
     "guides/failures.md",
     "guides/real-code.md",
@@ -40,7 +36,7 @@ PRINTED_BY_RELEASES = {
     "models/proofs.md",
     "reference/api.md",
 }
-"""The pages that a release names in a report, an error or its help."""
+"""The pages that release 0.9 names in a report, an error or its help."""
 
 
 @pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
@@ -116,7 +112,7 @@ def test_docs_named_in_the_source_exist() -> None:
 
 
 def test_pages_that_releases_print_exist() -> None:
-    """If you move one of these pages, leave a link in its place, and add it to `MOVED`."""
+    """If you move one of these pages, give its new path in the changelog."""
     assert [] == [name for name in sorted(PRINTED_BY_RELEASES) if not (site.DOCS / name).is_file()]
 
 
@@ -125,7 +121,7 @@ def test_contents_list_every_page() -> None:
     parts = site.navigation()
     assert ["Start", "Guides", "Models", "Reference", "Development"] == list(parts)
     pages = {page.relative_to(site.DOCS).as_posix() for page in site.DOCS.rglob("*.md")}
-    pages -= {"README.md", *MOVED}
+    pages -= {"README.md"}
     listed = [path for part in parts.values() for path in part.values()]
     assert sorted([*pages, *site.REPORTS.values()]) == sorted(listed)
 
@@ -166,10 +162,12 @@ def test_links_on_the_front_page_stay_within_the_site(sources: str | None) -> No
 
 
 def test_the_public_names() -> None:
-    """The API reference lists exactly the public names of `seatrial` and `seatrial.core`."""
+    """The API reference has exactly the public names of `seatrial` and `seatrial.core`, and each module."""
     for module, groups in ((seatrial, GROUPS), (core, CONTRACT)):
         assert sorted(name for names in groups.values() for name in names) == sorted(module.__all__)
         assert all(hasattr(module, name) for name in module.__all__)
+    shown = json.loads((ROOT / "tests" / "compatibility" / "0.9.0" / "public-names.json").read_bytes())
+    assert shown.keys() <= {"seatrial", "seatrial.core", *OTHER_MODULES}
 
 
 def test_importing_is_cheap() -> None:

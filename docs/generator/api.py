@@ -4,6 +4,7 @@ import inspect
 import re
 from collections.abc import Iterator
 from enum import Enum
+from importlib import import_module
 from textwrap import dedent
 from types import ModuleType
 from typing import Any
@@ -32,6 +33,32 @@ GROUPS = {
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
 """The names of `seatrial`."""
+
+OTHER_MODULES = (
+    "seatrial.checker.trace.file",
+    "seatrial.cli.streams",
+    "seatrial.core.system",
+    "seatrial.core.verbs",
+    "seatrial.core.view",
+    "seatrial.model.kubernetes.rules",
+    "seatrial.model.kubernetes.whole.rules",
+    "seatrial.model.raft.messages",
+    "seatrial.model.raft.mutants.votes",
+    "seatrial.model.raft.rules",
+    "seatrial.model.raft.state",
+    "seatrial.model.raft.variants.new_leader",
+    "seatrial.model.raft.variants.pre_vote",
+    "seatrial.model.raft.variants.sees_server",
+    "seatrial.objects.scenario",
+    "seatrial.properties.kubernetes.view",
+    "seatrial.properties.raft.view",
+    "seatrial.properties.raft.safety",
+    "seatrial.registry.modules",
+    "seatrial.registry.scripts",
+    "seatrial.render.language",
+    "seatrial.support.text",
+)
+"""The public modules besides `seatrial` and `seatrial.core`. The reference lists the `__all__` of each."""
 
 METHODS = {
     "Scenario": ("always", "each_step", "sometimes", "eventually", "always_eventually", "eventually_always"),
@@ -81,6 +108,10 @@ def api() -> Iterator[str]:
             for name in names:
                 yield f"\n### {'core.' if module is core else ''}{name}\n"
                 yield from _entry(module, name)
+    yield "\n## Other modules\n"
+    yield "| Module | Public names |\n|---|---|"
+    for path in OTHER_MODULES:
+        yield f"| `{path}` | {', '.join(f'`{name}`' for name in import_module(path).__all__)} |"
 
 
 def _entry(module: ModuleType, name: str) -> Iterator[str]:

@@ -21,7 +21,7 @@ from seatrial.registry.catalogue import property_name, reference_name
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.registry.modules import is_reference, load_module
 from seatrial.registry.scripts import is_imported
-from seatrial.stored.names import stored_reference
+from seatrial.stored.names import current_reference, stored_reference
 
 AddedProperty = Callable[..., Any] | Property | LivenessProperty | str
 """A function of the cluster, a property of the low-level API, or ``module:name`` for either."""
@@ -169,7 +169,7 @@ def find_function(reference: str) -> Any:
 
     if isinstance(reference, LocalName):
         return reference.target
-    module, colon, path = reference.partition(":")
+    module, colon, path = current_reference(reference).partition(":")
     if not colon or reference.startswith(PREFIX):
         raise WrongUsage(f"invalid property: {reference}; name a function, as in my_module:my_invariant")
     owner: Any = None

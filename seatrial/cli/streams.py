@@ -10,6 +10,8 @@ from typing import Any
 from seatrial.core.errors import ModelWarning
 from seatrial.support.printable import printable
 
+__all__ = ["configure_streams"]
+
 
 def configure_streams() -> None:
     """Escape the characters that a stream's encoding lacks, rather than raise an error."""

@@ -11,6 +11,7 @@ from attrs import field, frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_words
+from seatrial.core.renamed import refuse_former_names
 from seatrial.support.quantities import parse_seconds
 
 T = TypeVar("T")
@@ -68,6 +69,9 @@ class Parameter:
     label: str | None = field(default=None, kw_only=True)
     wide: int | Callable[[Values], int | None] | None = field(default=0, kw_only=True)
     is_fault: bool = field(default=False, kw_only=True)
+
+    def __init_subclass__(cls) -> None:
+        refuse_former_names(cls)
 
     @property
     def metavar(self) -> str:

@@ -217,6 +217,6 @@ def instances_in(modules: tuple[ModuleType, ...], cls: type[T]) -> tuple[T, ...]
 def replaceable(prop: Property) -> Property:
     """Return a copy of a built-in property that a user's property of the same name may replace.
 
-    Use it when adding a property to a released scenario, since existing programs may already use that name.
+    Use it when a scenario gains a property, since a program may already have one of that name.
     """
     return evolve(prop, is_replaceable=True)

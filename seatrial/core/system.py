@@ -14,7 +14,10 @@ from seatrial.core.errors import WrongUsage, check_tuple
 from seatrial.core.faults import is_fault
 from seatrial.core.network import Messages, Network, order_of
 from seatrial.core.process import Bound, Event, Local, Message, Outcome, Passed, ProcessId, React, exceeded
+from seatrial.core.renamed import refuse_former_names
 from seatrial.support.text import say
+
+__all__ = ["Action"]
 
 Parts: TypeAlias = tuple[tuple[ProcessId, Event], ...]
 
@@ -265,6 +268,9 @@ class System:
     _urgent: frozenset[str] = field(init=False, eq=False, repr=False)
     _waiting: frozenset[str] = field(init=False, eq=False, repr=False)
     _faults: frozenset[str] = field(init=False, eq=False, repr=False)
+
+    def __init_subclass__(cls) -> None:
+        refuse_former_names(cls)
 
     def __attrs_pre_init__(self, *args: object, **kwargs: object) -> None:
         """Validate the arguments before the derived fields are computed."""

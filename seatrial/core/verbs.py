@@ -10,6 +10,8 @@ from seatrial.core.process import ANONYMOUS, Event, Message
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.support.text import listed
 
+__all__ = ["Verbs"]
+
 MAX_SETTLE_STEPS = 20_000
 """Far more steps than a built-in model takes to settle. It turns a model that never rests into an error."""
 

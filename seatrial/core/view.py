@@ -14,6 +14,8 @@ from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.core.network import order_of
 from seatrial.core.process import Message
 
+__all__ = ["ClusterView"]
+
 T = TypeVar("T")
 
 

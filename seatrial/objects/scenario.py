@@ -6,7 +6,7 @@ from functools import cache, partial
 from inspect import isfunction, unwrap
 from operator import itemgetter
 from types import SimpleNamespace
-from typing import Any, TypeVar, cast, overload
+from typing import TYPE_CHECKING, Any, TypeVar, cast, overload
 
 from attrs import evolve, frozen
 
@@ -51,6 +51,8 @@ from seatrial.stored import python_models
 from seatrial.stored.migrations import mentions_instance
 from seatrial.support.annotations import class_annotations, signature
 from seatrial.support.text import Identifier, say
+
+__all__ = ["ObjectDescription"]
 
 F = TypeVar("F", bound=PropertyFunction)
 
@@ -100,6 +102,13 @@ class Scenario:
         self.wide: Mapping[str, int] = {}
         self.never: Collection[str] = ()
         self.description: Description = ObjectDescription()
+
+    if not TYPE_CHECKING:  # a type checker would accept every name
+
+        def __setattr__(self, name: str, value: object) -> None:
+            if name == "statements":  # nothing reads it, so the check would pass without those properties
+                raise WrongUsage("statements is now called definitions; assign the properties to that")
+            super().__setattr__(name, value)
 
     def __repr__(self) -> str:
         return f"<Scenario {self.name}>"

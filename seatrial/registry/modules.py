@@ -15,6 +15,8 @@ from types import ModuleType
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.scripts import at_origin
 
+__all__ = ["load_near"]
+
 _REFERENCE = re.compile(r"((?:[A-Za-z]:[\\/])?[^:]*):?(.*)", re.DOTALL)
 
 _paths: dict[str, str] = {}

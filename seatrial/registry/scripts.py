@@ -10,6 +10,8 @@ from pathlib import Path
 from types import ModuleType
 from typing import Any
 
+__all__ = ["stand_in_for_script"]
+
 MAIN = "__main__"
 
 sources: list[ModuleType] = []

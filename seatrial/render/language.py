@@ -2,6 +2,8 @@
 
 from seatrial.locale import translate
 
+__all__ = ["localize"]
+
 ENGLISH = "en"
 
 

@@ -12,6 +12,8 @@ See `seatrial.locale.translated`.
 from collections.abc import Iterable, Mapping
 from typing import Any, Self
 
+__all__ = ["say"]
+
 
 class Text(str):
     """An English string with the template and arguments that produced it.

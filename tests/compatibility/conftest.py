@@ -1,3 +1,3 @@
-"""The programs of earlier releases are input to the tests; some of them are test files themselves."""
+"""The programs that stored data replays on, and those of the manual, are input. Some are test files."""
 
 collect_ignore_glob = ["*/programs"]

@@ -1,9 +1,11 @@
 """A link shows the same run in every release. `links-v1.json` has the role, term and log of each server."""
 
 import json
+import shlex
 from pathlib import Path
 
 import pytest
+from console import run_in_process
 from seatrial import replay
 from seatrial.checker.scripting._short_link import shortest_field
 from seatrial.checker.trace.link import decode_link, encode_link
@@ -18,6 +20,7 @@ CITED = {
     for file in sorted(Path(__file__).parent.glob("*/links.json"))
     for identifier, link in json.loads(file.read_text(encoding="utf-8")).items()
 }
+RUNS = json.loads(Path(__file__).with_name("played-runs.json").read_text(encoding="utf-8"))
 RELEASE_0_8 = Path(__file__).with_name("0.8.0")
 PLAYED = json.loads((RELEASE_0_8 / "played-links.json").read_text(encoding="utf-8"))
 RUNNING = json.loads((RELEASE_0_8 / "running-links.json").read_text(encoding="utf-8"))
@@ -58,6 +61,12 @@ def test_a_link_of_version_3_repeats_the_moves_in_a_cluster(identifier):
     request = {**fields, "step": int(fields.get("step", 0)), "moves": fields["story"].split("/")}
     saved = LiveStory.of("kubernetes-stacked").respond({**request, "wants": "trace"})
     assert identifier == json.loads(saved["trace"])["id"]
+
+
+@pytest.mark.parametrize("arguments", RUNS)
+def test_play_saves_the_run_of_a_link_under_its_id(arguments, tmp_path, capsys):
+    assert 0 == run_in_process(capsys, "play", *shlex.split(arguments), "-o", tmp_path / "run.json").code
+    assert RUNS[arguments] == json.loads((tmp_path / "run.json").read_bytes())["id"]
 
 
 @pytest.mark.parametrize("identifier", RUNNING)

@@ -3,22 +3,26 @@
 ``traces/RELEASE.jsonl`` holds the traces that a release shipped. ``traces/RELEASE-walks.jsonl`` holds random
 runs that it recorded of its scenarios, which cover more kinds of action. From 0.2.0 on, the first file
 has only the new traces. ``-programs`` and ``-stories`` have those of the release's programs. In the runs of
-``-removed-leaders``, a leader goes on leading after its removal is committed. Never regenerate these files.
+``-removed-leaders``, a leader goes on leading after its removal is committed. ``-generated`` has the
+traces that ``show --format pytest`` embedded in tests. Never regenerate these files.
 """
 
 import json
+import shutil
+import subprocess
 import sys
 from pathlib import Path
 
 import pytest
+from console import run_in_process
 from seatrial import replay
 from seatrial.checker.citation import make_citation
 from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
-PROGRAMS = Path(__file__).with_name("0.2.0") / "programs"
-SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"]
+HERE = Path(__file__).parent
+SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"]
 
 
 def stored(suffix, releases=("0.1.0-first", "0.1.0")):
@@ -44,15 +48,33 @@ def test_a_recorded_run_replays(trace):
     assert (result.trace.id, len(result.run)) == (trace["id"], len(trace["actions"]))
 
 
-@pytest.mark.parametrize("trace", list(stored("-programs", ["0.2.0"])))
-def test_a_trace_of_a_program_can_be_cited(trace, monkeypatch):
-    module = trace["scenario"].partition(":")[0]
-    monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
-    del sys.modules[module]
+@pytest.fixture
+def load_programs(monkeypatch):
+    """Return a function that imports the modules that a trace names, as a release had them."""
     monkeypatch.setattr(sys, "path", [*sys.path])
     monkeypatch.setattr("seatrial.registry.modules._directories", [])
-    load_module(str(PROGRAMS / f"{module}.py"), module)
+
+    def load_named(trace, release):
+        references = [name for name in (trace["scenario"], trace["mutant"] or "") if ":" in name]
+        for module in {name.partition(":")[0] for name in references}:
+            monkeypatch.setitem(sys.modules, module, None)  # so that it is restored afterwards
+            del sys.modules[module]
+            load_module(str(HERE / release / "programs" / f"{module}.py"), module)
+
+    return load_named
+
+
+@pytest.mark.parametrize("trace", list(stored("-programs", ["0.2.0"])))
+def test_a_trace_of_a_program_can_be_cited(trace, load_programs):
+    load_programs(trace, "0.2.0")
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
+
+
+@pytest.mark.parametrize("trace", list(stored("-generated", ["0.1.0-first", "0.1.0", "0.2.0", "0.6.0"])))
+def test_the_trace_of_a_generated_test_has_its_finding(trace, load_programs):
+    load_programs(trace, "0.2.0" if "format_version" in trace else "0.1.0")
+    result = replay(trace)
+    assert (trace["id"], trace["finding"]) == (result.trace.id, result.finding)
 
 
 @pytest.mark.parametrize(
@@ -78,10 +100,32 @@ def test_an_audit_report_opens(release):
     assert report["trace"]["id"] == replay(file).trace.id == make_citation(load(file), file).id
 
 
+@pytest.mark.parametrize("release", SINCE_0_3[1:])
+def test_a_report_of_events_opens(release, capsys):
+    file = HERE / release / "programs" / "events-report.json"
+    trace = json.loads(file.read_bytes())["trace"]
+    result = run_in_process(capsys, "replay", file, "--format", "json")
+    assert (12, trace["id"], trace["finding"]) == (result.code, result.json["id"], result.json["finding"])
+    assert trace["id"] == run_in_process(capsys, "cite", file, "--format", "json").json["id"]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("release", SINCE_0_3)
+def test_an_asyncio_failure_opens_and_fails_again(release, tmp_path, capsys):
+    shutil.copytree(HERE / release / "programs", tmp_path, dirs_exist_ok=True)
+    file = tmp_path / "asyncio-failure.json"
+    failure = json.loads(file.read_bytes())
+    shown = run_in_process(capsys, "show", file, "--verbose")
+    assert (0, True) == (shown.code, failure["id"] in shown.out)
+    program = f"{failure['test'].partition(':')[0]}.py"
+    command = [sys.executable, "-m", "seatrial", "replay", file.name, "--import", program]
+    done = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
+    assert (12, True) == (done.returncode, failure["id"] in done.stdout), done.stdout + done.stderr
+
+
 def test_a_trace_with_numbered_messages_replays_without_merging():
-    here = Path(__file__).parent
-    load_module(str(here / "ordered_pings.py"), "ordered_pings")
-    result = replay(here / "traces" / "0.1.0-ordered-pings.json")
+    load_module(str(HERE / "ordered_pings.py"), "ordered_pings")
+    result = replay(HERE / "traces" / "0.1.0-ordered-pings.json")
     assert (result.finding, result.seen_after) == ("server.pings is 2", 3)
 
 

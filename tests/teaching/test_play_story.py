@@ -60,8 +60,8 @@ def test_second_click_repairs_each_part_of_the_picture(scenario):
     labels = {control["target"]: control["text"][0] for control in start["controls"] if control["target"]}
     hosts = [host for row in start["scene"]["rows"] for host in row]
     targets = {part["target"] for part in (*hosts, *start["scene"]["zones"])}
-    targets |= {f"{host['target']} {side}" for host in hosts for side in ("above", "below") if host["target"]}
-    assert labels.keys() == targets - {"", None}
+    targets |= {f"{host['target']} {side}" for host in hosts for side in ("above", "below") if host[side]}
+    assert labels.keys() == {target for target in targets if target and not target.startswith(" ")}
     for target, label in labels.items():
         (repair,) = (item["text"][0] for item in after(page, label)["controls"] if item["target"] == target)
         assert without_containers(start) == without_containers(after(page, label, repair))

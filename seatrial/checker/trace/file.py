@@ -44,6 +44,8 @@ from seatrial.support.text import plural
 if TYPE_CHECKING:
     from cattrs import Converter
 
+__all__ = ["canonical"]
+
 FORMAT_VERSION = 7
 """Written as ``format_version``, which is not part of the id. Versions 1 and 2 lack that key."""
 

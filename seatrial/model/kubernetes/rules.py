@@ -20,6 +20,8 @@ from seatrial.model.kubernetes.api.requests import Ended, Heartbeat, Report, Req
 from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
 from seatrial.model.raft.quorum import majority
 
+__all__ = ["Kubernetes"]
+
 F = TypeVar("F", bound=Callable[..., Any])
 
 DOCS = "Kubernetes documentation"

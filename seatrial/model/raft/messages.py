@@ -8,6 +8,15 @@ from attrs import frozen
 from seatrial.model.raft.state import Entry
 from seatrial.support.text import say
 
+__all__ = [
+    "AppendEntries",
+    "AppendEntriesResponse",
+    "PreVoteResponse",
+    "RequestPreVote",
+    "RequestVote",
+    "RequestVoteResponse",
+]
+
 
 @frozen(cache_hash=True)
 class RequestVote:

@@ -28,6 +28,8 @@ from seatrial.model.raft.state import (
     term_at,
 )
 
+__all__ = ["Raft"]
+
 
 @frozen
 class Raft:

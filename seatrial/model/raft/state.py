@@ -15,6 +15,8 @@ from seatrial.core.process import ArgumentEnum, ProcessId
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
 
+__all__ = ["ServerId", "Volatile"]
+
 
 class ServerId(ProcessId):
     """The name of a server: ``n1``, ``n2``, …"""

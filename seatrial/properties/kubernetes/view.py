@@ -47,6 +47,8 @@ from seatrial.properties.kubernetes.view_parts import (
 )
 from seatrial.support.text import say
 
+__all__ = ["KubernetesView"]
+
 
 @frozen(repr=False)
 class KubernetesView(ClusterView):

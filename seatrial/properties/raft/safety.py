@@ -10,6 +10,8 @@ from seatrial.model.raft.state import Log, Server, term_at
 from seatrial.properties.raft import projections
 from seatrial.support.text import say
 
+__all__ = ["election_safety"]
+
 
 @always(
     Shape.PAIR,

@@ -29,6 +29,8 @@ from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Configuration, Entry, adopted_configuration
 from seatrial.model.raft.store import GET
 
+__all__ = ["RaftView"]
+
 RoleName = Literal["follower", "pre-candidate", "candidate", "leader", "down"]
 
 ServerViewT = TypeVar("ServerViewT", bound="ServerView")

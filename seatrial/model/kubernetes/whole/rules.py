@@ -12,6 +12,8 @@ from seatrial.model.kubernetes.api.requests import Create, Delete
 from seatrial.model.kubernetes.control_plane.decision import Decision, Reconciler, View
 from seatrial.model.kubernetes.rules import Kubernetes
 
+__all__ = ["WholeCluster"]
+
 DEPLOYMENT = "web"
 STATEFUL_SET = "db"
 

@@ -8,6 +8,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, Role, ServerId, last_index, term_at
 from seatrial.support.text import say
 
+__all__ = ["VoteTwice"]
+
 
 @mutant("quorum-half", cites="Raft paper §5.2; akka-raft#42")
 class QuorumHalf(Raft):

@@ -8,6 +8,8 @@ only its arguments.
 from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.rules import Raft
 
+__all__ = ["SeesServer"]
+
 
 class SeesServer(Raft):
     """A base class that gives a mutant's rules `server`. List it in place of `Raft`, or after a variant.

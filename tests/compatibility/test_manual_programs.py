@@ -1,0 +1,48 @@
+"""The programs in the user docs of 0.9 keep working, and the names that those docs show stay public.
+
+``0.9.0/programs/manual/`` has frozen copies, so that a rewrite of the manual cannot drop one.
+"""
+
+import json
+import os
+import shlex
+import shutil
+import subprocess
+import sys
+from importlib import import_module
+from pathlib import Path
+
+import pytest
+from console import ROOT
+
+RELEASE = Path(__file__).with_name("0.9.0")
+PUBLIC_NAMES = json.loads((RELEASE / "public-names.json").read_bytes())
+LINES = (RELEASE / "commands.txt").read_text(encoding="utf-8").splitlines()
+EXIT_CODES = {line.partition(" ")[2]: int(line.split()[0]) for line in LINES if not line.startswith("#")}
+
+
+@pytest.mark.parametrize("path", PUBLIC_NAMES)
+def test_a_shown_name_is_public(path):
+    module = import_module(path)
+    assert set(PUBLIC_NAMES[path]) <= set(module.__all__)
+    assert [] == [name for name in module.__all__ if not hasattr(module, name)]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", EXIT_CODES)
+def test_a_program_gives_its_exit_code(command, tmp_path):
+    shutil.copytree(RELEASE / "programs" / "manual", tmp_path, dirs_exist_ok=True)
+    program, *arguments = shlex.split(command)
+    inherited = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST")}
+    done = subprocess.run(
+        [sys.executable, *([] if program == "python" else ["-m", program]), *arguments],
+        cwd=tmp_path,
+        env=inherited | {"PYTHONPATH": str(ROOT), "PYTHONUTF8": "1", "PYTEST_ADDOPTS": "--hypothesis-seed=0"},
+        capture_output=True,
+        encoding="utf-8",
+        check=False,
+    )
+    output = done.stdout + done.stderr
+    assert EXIT_CODES[command] == done.returncode, output
+    if done.returncode == 1:  # as a crash does too
+        assert "CheckFailed" in output or "To replay it: seatrial replay" in output, output
