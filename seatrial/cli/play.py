@@ -197,14 +197,7 @@ def make_server(
     if story is not None:
         server.add_page(STORY_ROUTE, lambda: story.html(language), story.respond)
     if running is not None:
-        # This address is printed. Programs also ask it for single steps, and append the story's route to it.
-        server.add_page(
-            RUNNING_ROUTE,
-            lambda: running.html(language),
-            lambda request: (page if "model" in request else running).respond(request),
-        )
-        if story is not None:
-            server.add_page(RUNNING_ROUTE + STORY_ROUTE, lambda: story.html(language), story.respond)
+        server.add_page(RUNNING_ROUTE, lambda: running.html(language), running.respond)
     return server
 
 

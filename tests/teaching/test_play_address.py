@@ -1,4 +1,4 @@
-"""The address that ``play`` prints answers the requests of every release."""
+"""Each page that ``play`` serves answers its own requests."""
 
 import json
 from contextlib import closing
@@ -24,17 +24,16 @@ def test_the_printed_address_of_raft(options, capsys, monkeypatch):
     answers = {}
 
     def browse(address):
-        answers["steps"] = post(address, STEPS)
-        answers["root"] = post(address.removesuffix("live"), STEPS)
-        answers["story"] = post(f"{address}story", {"moves": []})
+        root = address.removesuffix("live")
+        answers["steps"] = post(root, STEPS)
+        answers["story"] = post(f"{root}story", {"moves": []})
         answers["running"] = post(address, {"wants": "start", "mutant": None})
         answers["malformed"] = [post(address, body) for body in ({}, [], 3, "model", {"model": 0})]
         raise KeyboardInterrupt
 
     monkeypatch.setattr("webbrowser.open", browse)
     run_in_process(capsys, "play", "raft", *options.split())
-    assert answers["root"]["texts"] == answers["steps"]["texts"]
-    assert answers["root"]["growths"][0] == answers["steps"]["growths"][0]
+    assert answers["steps"].keys() >= {"texts", "growths"}
     assert "controls" in answers["story"]
     assert {"run": 1} == answers["running"]
     assert [400] * 5 == answers["malformed"]
