@@ -28,6 +28,11 @@ def _with_former_nouns(value: object) -> str:
     return str(value).replace("test object ", "thing ")
 
 
+def with_current_nouns(step: str) -> str:
+    """Return today's description of a step that a story's link takes. Release 0.4 wrote "thing a"."""
+    return re.sub(r"\bthing ", "test object ", step)
+
+
 def mentions_instance(text: str) -> bool:
     """Return whether a Python model's trace text shows an instance, whose form depends on the release."""
     return re.search(r"\b(_*[A-Z]\w*|object|iter|reversed)\(|the same as object", text) is not None

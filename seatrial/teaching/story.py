@@ -23,6 +23,7 @@ from seatrial.checker.trace.replay import NotPossible, replay_in
 from seatrial.core.console import SETTLE, Call, Console, Refusal
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
+from seatrial.stored.migrations import with_current_nouns
 
 LINK_PREFIX = "#story/"
 
@@ -162,6 +163,8 @@ def _encode_argument(argument: str | Sequence[str]) -> str:
 
 def _decode_call(text: str) -> Call:
     verb, *arguments = text.split(":")
+    if verb == "take":
+        arguments = [quote(with_current_nouns(unquote(argument)), safe="") for argument in arguments]
     return Call(verb, tuple(map(_decode_argument, arguments)))
 
 

@@ -37,7 +37,7 @@ def term_states(monkeypatch):
 @pytest.mark.parametrize("options", ["", "--max-states 20000"])
 def test_symmetry_gives_the_counts_of_0_4(run, options):
     report = run(f"{ONE_ELECTION} --symmetry {options}")
-    assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["unreduced_states"])
+    assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["stands_for"])
 
 
 def test_symmetry_in_python_unreduced_states_the_states_of_a_plain_search():
@@ -52,7 +52,7 @@ def test_symmetry_keeps_the_verdict_if_the_engine_cannot_finish(run):
     assert ("vacuous", "term-by-term", None) == (
         report["verdict"],
         report["engine"],
-        report["unreduced_states"],
+        report["stands_for"],
     )
 
 

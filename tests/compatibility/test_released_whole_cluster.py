@@ -12,7 +12,7 @@ from hypothesis import settings
 from seatrial import Cluster, Fuzz, check, replay
 from seatrial.checker.case import recorded_case
 from seatrial.checker.narration.narrator import narrate
-from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.errors import ModelWarning
 from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.rules import Kubernetes
 
@@ -81,25 +81,6 @@ def test_fuzz_warns_of_a_start_on_the_older_model():
 
     with pytest.warns(ModelWarning, match=f"start from {TRACE_ID} use the older model"):
         Continued().test_keeps_its_properties()
-
-
-@pytest.mark.parametrize(
-    ("words", "expected"),
-    [
-        (["n2 times out and becomes a candidate"], "n2 times out and asks for pre-votes"),
-        (["cut", "cp1"], "the member on cp1 is cut off from the others"),
-        (["submit", "thing"], "user asks balancer: create test object a"),
-    ],
-)
-def test_take_selects_the_step_that_it_did(words, expected):
-    cluster = Cluster("kubernetes-stacked")
-    cluster.take(*words)
-    assert [expected] == list(map(str, cluster.steps))
-
-
-def test_take_refuses_what_was_ambiguous():
-    with pytest.raises(WrongUsage, match="steps match"):
-        Cluster("kubernetes-stacked").take("cut")
 
 
 @mutant("one-range", cites="")

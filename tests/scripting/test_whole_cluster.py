@@ -57,7 +57,7 @@ def test_a_write_through_an_isolated_api_server_times_out(host):
 
 def test_a_request_that_the_balancer_has_forwarded_stays_with_its_api_server():
     cluster = settled()
-    cluster.take("user asks balancer: create thing a")
+    cluster.take("user asks balancer: create test object a")
     cluster.take("balancer forwards")
     cluster.isolate("cp1")
     cluster.settle()
