@@ -1203,7 +1203,7 @@ def test_subprocess() -> None:
     args = ("check", "dining:scenario", "--mutant", "dining:Grabs", "-o", "/dev/stdout", *REFERENCE)
     result = wait_for_exit(start_subprocess(*args, PYTHONIOENCODING="ascii", FORCE_COLOR="1"))
     assert (result.code, result.err) == (12, "")
-    assert "       f1: held_by p1 -> p2\n" in result.out
+    assert "       f1: held_by p1 \\u2192 p2\n" in result.out
     assert '"verdict": "violated"' in result.out
 
 

@@ -77,13 +77,13 @@ def test_citation_output(run: Run, tmp_path: Path) -> None:
 
 
 def test_author_and_year_match_the_release() -> None:
-    """The author matches pyproject.toml, and the year matches the latest changelog entry."""
+    """The author matches pyproject.toml, and the year matches the latest release in the changelog."""
     project = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
     assert [{"name": AUTHOR}] == project["authors"]
     heading = next(
         line
         for line in (ROOT / "CHANGELOG.md").read_text(encoding="utf-8").splitlines()
-        if line.startswith("## ")
+        if line.startswith("## ") and "unreleased" not in line
     )
     assert project["version"] in heading
     assert str(YEAR) == re.findall(r"\b20\d\d\b", heading)[0]
