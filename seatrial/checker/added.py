@@ -116,6 +116,19 @@ def with_properties(
     return evolve(scenario, properties=tuple(properties), liveness=tuple(liveness))
 
 
+def refuse_idle_checks(scenario: Scenario) -> None:
+    """Raise WrongUsage if an added property has a check that cannot fail.
+
+    A replay does not call this, because the rest of such a property may have found a real violation.
+    """
+    from seatrial.checker.view_property import ViewCheck  # noqa: PLC0415  # slow to import
+
+    classes = getattr(scenario, "classes", {}).values()
+    for prop in scenario.properties:
+        if isinstance(prop.check, ViewCheck):
+            prop.check.refuse_idle_checks(classes)
+
+
 def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) -> Property | LivenessProperty:
     from seatrial.checker.view_property import view_property  # noqa: PLC0415  # slow to import
 

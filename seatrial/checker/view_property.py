@@ -10,12 +10,13 @@ import inspect
 import linecache
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from copy import copy
 from functools import cache, cached_property, lru_cache
+from itertools import chain
 from traceback import walk_tb
-from typing import Any
+from typing import Any, Literal, get_args, get_origin
 
 from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
 from seatrial.checker.view_yaml import register_representers
@@ -36,13 +37,15 @@ from seatrial.core.view import (
 )
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
-from seatrial.objects.inspection.origin import is_user_module
+from seatrial.objects.inspection.origin import is_user_module, location
+from seatrial.objects.predicates.idle_checks import idle_checks, texts_looked_up
 from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
-from seatrial.support.annotations import signature
+from seatrial.support._syntax import syntax_of
+from seatrial.support.annotations import class_annotations, signature
 from seatrial.support.text import Identifier
 
 _NOT_IN_HYPOTHESIS = (
@@ -116,10 +119,11 @@ class ViewCheck:
         ]
         self.preconditions = () if self._test is None else getattr(function, INVARIANT).preconditions
         bodies = Body.of(function, type(self._test).__mro__[:-1])
+        self._bodies = list(reachable(bodies))
         self._interpreter = Interpreter(bodies, is_condition=False)
         try:
             self.arity = self._count_views()
-            check_runs_as_written(bodies, list(reachable(bodies)))
+            check_runs_as_written(bodies, self._bodies)
         except ModelError as error:
             raise WrongUsage(located(self.name, function, error)) from None
         self._watch()
@@ -129,6 +133,16 @@ class ViewCheck:
         self._probed: set[tuple[Any, ...]] = set()
         self._slots_read: set[str] = set()
         self._slots_ignored: set[str] = set()
+
+    def refuse_idle_checks(self, process_classes: Iterable[type]) -> None:
+        """Raise WrongUsage if the function or a helper has a check that cannot fail."""
+        parts = _part_classes(self.view)
+        bodies = [body for body in self._bodies if body.is_user_code]
+        classes = [*process_classes, *parts, type(self._test)]
+        for problem in chain(
+            idle_checks((body.code for body in bodies), classes), _misspellings(bodies, parts)
+        ):
+            raise WrongUsage(f"property {self.name}: {problem}")
 
     def _count_views(self) -> int:
         parameters = signature(self.function).parameters.values()
@@ -307,6 +321,29 @@ class ViewCheck:
                     "cannot keep a history. To compare two states, put a function of (before, after) in "
                     "properties; to record something, use print()"
                 )
+
+
+def _part_classes(view: type[ClusterView]) -> list[type]:
+    """Return the classes of the parts that a view may have, which are defined in the same package."""
+    classes: list[type] = [Part]
+    for cls in classes:
+        classes.extend(cls.__subclasses__())
+    package = view.__module__.rpartition(".")[0]
+    return [cls for cls in classes if cls.__module__.startswith(f"{package}.")]
+
+
+def _misspellings(bodies: Sequence[Body], parts: Sequence[type]) -> Iterator[str]:
+    """Yield an error for each string in a set that a field is looked up in, but that it can never be."""
+    hints = [item for cls in parts for item in class_annotations(cls).items()]
+    choices = {name: get_args(hint) for name, hint in hints if get_origin(hint) is Literal}
+    for body in bodies:
+        lines = {line for _, _, line in body.code.co_lines()}
+        nodes = ast.walk(syntax_of(body.code.co_filename))
+        own = (node for node in nodes if isinstance(node, ast.Compare) and node.lineno in lines)
+        for name, text in texts_looked_up(own, body.variables):
+            if name in choices and text not in choices[name]:
+                hint = suggest_name(text, choices[name])
+                yield f"{name} is never {text!r}; {hint} ({location(body.code)})"
 
 
 def _fields_of(view: object) -> list[str]:

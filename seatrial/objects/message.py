@@ -128,9 +128,14 @@ def remote_only_handlers(cls: type) -> Mapping[str, str]:
         if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
             continue
         if all(op.value is None for op in results_of(method.__code__)):
-            owner = next(base for base in reversed(cls.__mro__) if name in vars(base))
-            found[name] = f"{owner.__name__}.{name}"
+            found[name] = handler_label(cls, name)
     return found
+
+
+def handler_label(cls: type, name: str) -> str:
+    """Return ``Class.name`` for a handler, with the class that introduced it, so that overrides share it."""
+    owner = next((base for base in reversed(cls.__mro__) if name in vars(base)), cls)
+    return f"{owner.__name__}.{name}"
 
 
 class Sent:

@@ -4,6 +4,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache, partial
 from inspect import isfunction, unwrap
+from itertools import starmap
 from operator import itemgetter
 from types import SimpleNamespace
 from typing import Any, TypeVar, cast, overload
@@ -14,7 +15,7 @@ from seatrial.core import system as core
 from seatrial.core._argument import Argument
 from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.encoding import Json, encode
-from seatrial.core.errors import IgnoredDeclaration, ModelError, WrongUsage, unknown_name
+from seatrial.core.errors import ModelError, WrongUsage, unknown_name
 from seatrial.core.interpreter import require_tested_python
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.parameter import Parameter
@@ -30,7 +31,7 @@ from seatrial.objects.guard.determinism import evaluate
 from seatrial.objects.history import linearizable
 from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
-from seatrial.objects.message import UNBOUND, Call, handler_of, remote_only_handlers
+from seatrial.objects.message import UNBOUND, Call, handler_label, handler_of, remote_only_handlers
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
 from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.review import ignored_declarations
@@ -187,7 +188,7 @@ class Scenario:
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
-            build = Build(self, parameters, created={}, ambiguous=[])
+            build = Build(self, parameters, created={})
             BUILD.set(build)
             system = call(self.make, **self.arguments(parameters))
             if not isinstance(system, System):
@@ -435,7 +436,15 @@ class _Compiled(CoreScenario):
         received = {handlers.get(key) for key in objects.received}
         return sorted(set(handlers.values()) - received)
 
-    def ignored_declarations(self, system: core.System) -> Sequence[IgnoredDeclaration]:
+    def sent_messages(self, system: core.System) -> Mapping[str, bool]:
+        objects = _objects_of(system)
+        waiting = dict.fromkeys(starmap(handler_label, objects.postponed), False)
+        return waiting | dict.fromkeys(starmap(handler_label, objects.received), True)
+
+    def handlers(self) -> Collection[str]:
+        return {handler_label(cls, name) for cls in self.classes.values() for name in handler_names(cls)}
+
+    def ignored_declarations(self, system: core.System) -> Sequence[str]:
         return ignored_declarations(_objects_of(system))
 
     def ignores(self, system: core.System, parameter: str) -> bool:

@@ -142,7 +142,7 @@ class System:
 
     Each fault argument is the maximum number of such faults in one run, or ``math.inf``. `crashes` and
     `stops` also take a number for each of some processes, lists or classes, such as ``{"servers": 1}``.
-    A fault that cannot occur, such as a loss in a system without messages, causes a `ModelWarning`.
+    A fault that cannot occur, such as a loss in a system without messages, is refused.
 
     Args:
         crashes: A process restarts, keeping only its `Durable` fields.
@@ -266,6 +266,8 @@ class System:
         self.copiers: dict[bool, Any] = {}
         """The cached results of `seatrial.objects.copying.copier.copiers_of`."""
         self.received = set[tuple[type, str]]()
+        self.postponed = set[tuple[type, str]]()
+        """The handlers that were disabled for a message in flight, so that it had to wait."""
         """The class and method of each handler that has run."""
 
     @property

@@ -136,14 +136,14 @@ PLACES = {
         {"above": f"{HELPER}\nclass Other(Part, Process): pass", "body": "part = Part()"},
     ),
     "nested class": (REFUSED, {"body": f"{HELPER}\npart = Part()"}),
-    "unused nested class": (WARNED, {"body": HELPER}),
-    "unused helper above": (WARNED, {"above": HELPER}),
-    "unused helper below": (WARNED, {"below": HELPER}),
+    "unused nested class": (HOLDS, {"body": HELPER}),
+    "unused helper above": (HOLDS, {"above": HELPER}),
+    "unused helper below": (HOLDS, {"below": HELPER}),
     "helper that a step calls": (
-        WARNED,
+        HOLDS,
         {"above": HELPER, "body": "spare = Part()", "step": "self.spare.fire()"},
     ),
-    "function above": (WARNED, {"above": "HERE"}),
+    "function above": (HOLDS, {"above": "HERE"}),
     "function below": (REFUSED, {"below": "HERE"}),
     "inside a method": (REFUSED, {"body": "def _unused(self):  #!\n    HERE"}),
     "after a return": (REFUSED, {"body": "def _unused(self):  #!\n    return 1\n    HERE"}),
@@ -193,9 +193,9 @@ def test_an_action_with_another_decorator(load, mark, other, is_above):
 
 @pytest.mark.parametrize(("outer", "inner"), list(permutations(["may", "will", "timeout", "initially"], 2)))
 def test_two_marks(load, outer, inner):
-    """`will` only adds fairness to `may`, so that pair is harmless."""
+    """`will` only adds fairness to `may`, so that order is harmless."""
     source = model_with(on_node(action(outer, inner)).replace("= 2", "= 1"), body="HERE")
-    assert (WARNED if {outer, inner} == {"may", "will"} else REFUSED) == outcome(load, source)
+    assert (HOLDS if (outer, inner) == ("will", "may") else REFUSED) == outcome(load, source)
 
 
 # Properties
@@ -243,17 +243,17 @@ RESTART_PLACES = {
     "mixin": (EFFECT, {"above": "class Mixin:\n    HERE", "bases": "Mixin, "}),
     "decorated": (EFFECT, {"body": "@wrapping\nHERE"}),
     "shared object": (REFUSED, {"shared": "HERE"}),
-    "helper": (WARNED, {"above": HELPER, "body": "part = Part()"}),
-    "nested class": (WARNED, {"body": f"{HELPER}\npart = Part()"}),
+    "helper": (HOLDS, {"above": HELPER, "body": "part = Part()"}),
+    "nested class": (HOLDS, {"body": f"{HELPER}\npart = Part()"}),
     "helper that is restarted": (
         EFFECT,
         {"above": HELPER, "body": "part = Part()\ndef restart(self): self.part.restart()"},
     ),
-    "function above": (WARNED, {"above": "HERE"}),
+    "function above": (HOLDS, {"above": "HERE"}),
     "function below": (REFUSED, {"below": "HERE"}),
     "below a base": (REFUSED, {"above": "class Base:\n    def f(self): pass\nHERE", "bases": "Base, "}),
-    "function below another class": (WARNED, {"below": "class Other(Process):\n    def f(self): pass\nHERE"}),
-    "function for another class": (WARNED, {"below": "HERE\nclass Other(Node):\n    restart = restart"}),
+    "function below another class": (HOLDS, {"below": "class Other(Process):\n    def f(self): pass\nHERE"}),
+    "function for another class": (HOLDS, {"below": "HERE\nclass Other(Node):\n    restart = restart"}),
     "inside a method": (REFUSED, {"body": "def _unused(self):\n    HERE"}),
     "property": (REFUSED, {"body": "@property  #!\nHERE"}),
     "cached property": (REFUSED, {"body": "@functools.cached_property  #!\nHERE"}),
@@ -310,7 +310,7 @@ DURABLE_PLACES = {
     "parameter of a handler": (REFUSED, {"body": "count = 0\ndef _set(self, count: HERE): pass  #!"}),
     "property": (REFUSED, {"body": "count = 0\n@property  #!\ndef total(self) -> HERE: return self.count"}),
     "property with a field's name": (
-        WARNED,
+        REFUSED,
         {"body": "count = 0\ntotal: HERE\n@property\ndef total(self): return self.count"},
     ),
     "default value": (REFUSED, {"body": "count = 0\ntotal: int = HERE"}),
@@ -319,12 +319,12 @@ DURABLE_PLACES = {
     "helper": (REFUSED, {"above": PART, "body": "count = 0\npart = Part()"}),
     "nested class": (REFUSED, {"body": f"count = 0\n{PART}\npart = Part()"}),
     "helper from a step": (
-        WARNED,
+        HOLDS,
         {"above": PART, "body": "count = 0\npart = None", "step": "self.part = Part()"},
     ),
-    "helper of a shared object": (WARNED, {"above": PART, "body": "count = 0", "shared": "part = Part()"}),
+    "helper of a shared object": (HOLDS, {"above": PART, "body": "count = 0", "shared": "part = Part()"}),
     "shared object": (REFUSED, {"body": "count = 0", "shared": "count: HERE = 0"}),
-    "every field of a shared object": (WARNED, {"body": "count = 0", "shared": "size: HERE = 1"}),
+    "every field of a shared object": (HOLDS, {"body": "count = 0", "shared": "size: HERE = 1"}),
 }
 
 

@@ -28,8 +28,6 @@ from seatrial import (
     require,
     scenario,
 )
-from seatrial.core._note import STRICT_HINT
-from seatrial.core.errors import IgnoredDeclaration
 
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
 
@@ -232,9 +230,7 @@ def copied():
     "make", [switched, sliced, exchanged, repeated, looked_up, sliced_by_constant, overwritten]
 )
 def test_a_scenario_may_select_among_its_processes(make):
-    with pytest.warns(IgnoredDeclaration, match="of Writer is created") as caught:
-        check(model_of(make))
-    assert len(caught) == 1
+    check(model_of(make))
 
 
 @pytest.mark.parametrize("make", [copied, replaced])
@@ -242,7 +238,7 @@ def test_a_template_need_not_be_in_the_system(make):
     check(model_of(make))
 
 
-def test_a_process_that_may_be_harmless_is_a_warning():
+def test_a_spare_process_is_no_mistake():
     has_spare = False
 
     def by_flag():
@@ -254,8 +250,7 @@ def test_a_process_that_may_be_harmless_is_a_warning():
         return System(store=Store(), writer=Writer())
 
     for make in (by_flag, without_actions):
-        with pytest.warns(ModelWarning, match="is created, but it is not in the System"):
-            check(model_of(make))
+        check(model_of(make))
 
 
 # Faults
@@ -279,7 +274,6 @@ class Fragile(Process):
 
 IDLE_FAULTS = {
     "crashes, not passed on": lambda crashes=1: System(store=Store(), writer=Writer()),
-    "crashes, by an action": lambda crashes=1: System(store=Store(), node=Fragile(crashes)),
     "crashes, no process": lambda crashes=1: System(store=Clock(), crashes=crashes),
     "stops, no process": lambda stops=1: System(store=Clock(), stops=stops),
     "losses, no message": lambda losses=1: System(store=Store(), writer=Writer(), losses=losses),
@@ -288,16 +282,26 @@ IDLE_FAULTS = {
     "partitions, no link": lambda partitions=1: System(store=Store(), writer=Writer(), partitions=partitions),
 }
 
-ACTION_KINDS = {"losses": ["lose"], "duplicates": ["duplicate"], "partitions": ["reunite"]}
-"""Without these in `never`, the verdict is vacuous."""
-
 
 @pytest.mark.parametrize("case", IDLE_FAULTS)
-def test_a_report_claims_no_fault_that_cannot_occur(case):
+def test_a_fault_that_cannot_occur_is_refused(case):
     fault = case.partition(",")[0]
-    with pytest.warns(IgnoredDeclaration, match=rf"{fault} cannot occur without .*; .*line \d+") as caught:
-        report = check(model_of(IDLE_FAULTS[case]), never=ACTION_KINDS.get(fault, ()))
-    assert len(caught) == 1
+    with pytest.raises(WrongUsage, match=rf"{fault} cannot occur without .*; .*line \d+"):
+        check(model_of(IDLE_FAULTS[case]))
+    check(model_of(IDLE_FAULTS[case]), **{fault: 0})
+
+
+OWN_MEANINGS = {
+    "crashes": lambda crashes=1: System(store=Store(), node=Fragile(crashes)),
+    "partitions": lambda partitions=2: System(store=Store(), writers=[Writer() for _ in range(partitions)]),
+    "losses": lambda losses=1: System(store=Store(), nodes=[Fragile(losses) for _ in "ab"]),
+    "cuts": lambda cuts=1, size=1: System(store=Store(), writers=[Writer() for _ in range(size)], cuts=cuts),
+}
+
+
+@pytest.mark.parametrize("fault", OWN_MEANINGS)
+def test_a_parameter_may_have_its_own_meaning_or_need_a_larger_size(fault):
+    report = check(model_of(OWN_MEANINGS[fault]))
     assert fault not in " ".join(report.as_json()["answer"]["checked"])
 
 
@@ -321,28 +325,8 @@ def test_the_scenario_function_gets_only_the_given_parameters():
         seen.add((crashes, count))
         return System(store=Store(), writers=[Writer(), Writer()][:count])
 
-    with pytest.warns(IgnoredDeclaration):
-        str(check(model_of(make), deepen=False))
+    str(check(model_of(make), deepen=False))
     assert seen == {(1, 1)}
-
-
-def test_a_program_can_list_the_warnings_of_a_report():
-    class Mirror(Process):
-        primary: Store
-        backup: Store | None = None
-
-    def make(crashes=1):
-        store = Store()
-        Lock()
-        return System(store=store, writer=Writer(), mirror=Mirror(store))
-
-    with warnings.catch_warnings(record=True, action="error") as caught:
-        case = check(model_of(make)).case
-    listed = case.scenario.ignored_declarations(case.whole_system)
-    assert len(listed) == 3
-    assert [(IgnoredDeclaration, f"{ignored}. {STRICT_HINT}") for ignored in listed] == [
-        (warning.category, str(warning.message)) for warning in caught
-    ]
 
 
 def test_durable_and_restart_need_no_crashes():
@@ -429,8 +413,7 @@ def test_only_the_faulty_models_of_a_module_are_refused(load):
         with pytest.raises(WrongUsage, match=f"@may has no effect on {name}"):
             check(module.model_of(cls), crashes=0)
     for cls in (module.First, module.Last):
-        with pytest.warns(IgnoredDeclaration):
-            check(module.model_of(cls), crashes=0)
+        check(module.model_of(cls), crashes=0)
 
 
 def test_a_test_may_replace_an_action(monkeypatch):
@@ -476,7 +459,7 @@ def test_a_liveness_counterexample_does_not_stand(load):
         check(module.holder, crashes=0)
 
 
-def test_an_error_filter_does_not_fail_a_right_result():
+def test_an_unused_class_may_have_an_action():
     @dataclass
     class Unused:
         @may
@@ -486,9 +469,7 @@ def test_an_error_filter_does_not_fail_a_right_result():
     class Node(Writer):
         pass
 
-    with warnings.catch_warnings(record=True, action="error") as caught:
-        check(model_of(lambda: System(store=Store(), node=Node())))
-    assert "@may has no effect on step" in str(caught[0].message)
+    check(model_of(lambda: System(store=Store(), node=Node())))
 
 
 def test_fuzz_refuses_a_pass(load):
@@ -505,6 +486,5 @@ def test_the_command_line(load, capsys, command):
     assert result.code == 2
     assert "@may has no effect on expire" in error
     output = run_in_process(capsys, *command, f"{name}:first")
-    assert "warning: the fault crashes cannot occur" in output.err
-    assert "with crashes" not in output.out
-    assert "--crashes" not in output.out
+    assert output.code == 2
+    assert "the fault crashes cannot occur" in output.err

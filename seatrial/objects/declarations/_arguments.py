@@ -6,9 +6,7 @@ Those fields are keyword-only in the generated constructor, so that ``Writer(Tru
 from collections import ChainMap
 from typing import Any, Self, get_args, get_origin
 
-from seatrial.core.errors import IgnoredDeclaration
 from seatrial.core.view import warn_without_raising
-from seatrial.objects.declarations._build import BUILD
 from seatrial.objects.declarations.field_types import alternatives
 from seatrial.objects.declarations.fields import (
     classes_by_name,
@@ -44,14 +42,11 @@ def name_processes(cls: type, args: tuple[Any, ...], kwargs: dict[str, Any]) -> 
             kept.append(value)
     if not is_ambiguous or len(kept) == len(args):
         return kept, named
-    warning = IgnoredDeclaration(
+    warn_without_raising(
         f"a positional argument of {cls.__name__} suits two fields, and goes to the one with a default; "
-        f"pass it by keyword ({user_location()})"
+        f"pass it by keyword ({user_location()})",
+        stacklevel=1,
     )
-    if build := BUILD.get():
-        build.ambiguous.append(warning)
-    else:
-        warn_without_raising(warning, stacklevel=1)
     return args, kwargs
 
 

@@ -4,8 +4,6 @@ from collections.abc import Mapping
 from contextvars import ContextVar
 from typing import Any, NamedTuple
 
-from seatrial.core.errors import IgnoredDeclaration
-
 
 class Build(NamedTuple):
     """The record of one call of a scenario function: its parameters, and what it did while it ran."""
@@ -14,8 +12,6 @@ class Build(NamedTuple):
     parameters: Mapping[str, Any]
     created: dict[int, tuple[Any, str]]
     """The processes that it has created, by id, each with its file and line."""
-    ambiguous: list[IgnoredDeclaration]
-    """A warning for each positional argument of a process that may have been meant for another field."""
 
 
 BUILD: ContextVar[Build | None] = ContextVar("build", default=None)

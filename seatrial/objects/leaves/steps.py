@@ -91,8 +91,9 @@ class StepLearner:
         except NeedsSlowPathError:
             summary = self._on_slow_path(handles, event, choices, row)
         columns.check_interner()
-        if summary.patches and isinstance(event, Receive):
-            self._system.received.add((self._system.classes[process], call_of(event).method))
+        if isinstance(event, Receive):
+            handlers = self._system.received if summary.patches else self._system.postponed
+            handlers.add((self._system.classes[process], call_of(event).method))
         return summary._replace(reads=reads + summary.reads)
 
     def _on_fast_path(

@@ -20,7 +20,6 @@ from seatrial.core.errors import ModelError, suggest_name
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.inspection.instructions import ATTRIBUTE_LOADS, Op
 from seatrial.objects.inspection.origin import is_process, is_user_class, is_user_module
-from seatrial.objects.predicates._idle_assertions import warn_of_idle_assertions
 from seatrial.objects.predicates.binding import IN_FLIGHT
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
@@ -92,7 +91,6 @@ def check_runs_as_written(bodies: Sequence[Body], helpers: Sequence[Body]) -> No
         raise ModelError("a generator or coroutine does not run when called; use a plain def with return")
     if sys.flags.optimize and any(map(_lost_assertions, helpers)):
         raise ModelError("python -O removes its assert statements; run without -O and PYTHONOPTIMIZE")
-    warn_of_idle_assertions(body.code for body in helpers if body.is_user_code)
 
 
 def _code_and_strings(function: object, bodies: Sequence[Body]) -> tuple[list[Body], set[str]]:

@@ -1,27 +1,42 @@
 """Find the declarations that have no effect on a system, so that none is ignored silently.
 
 `_marks` looks at decorators, `_crashes` at `Durable` and ``restart``, and `_build` at the processes and
-faults that the scenario function asks for.
+faults that the scenario function asks for. Each finding refuses the check, so whatever a correct model may
+have, such as an unused helper or a spare process, is left out.
 
 `Case.review` reports them only after the search. A counterexample may be right whatever was ignored, and then
 it must still be reported, as its stored traces must still replay.
 """
 
-from seatrial.core.errors import IgnoredDeclaration
+from collections.abc import Iterator
+
+from seatrial.objects.declarations.usage import functions_of
+from seatrial.objects.inspection.bytecode import Body, reachable
+from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.objects.review._build import idle_faults, omitted_processes
 from seatrial.objects.review._crashes import ignored_by_crashes
 from seatrial.objects.review._marks import ignored_marks, nested_decorators
 from seatrial.objects.system import System
 
 
-def ignored_declarations(system: System) -> list[IgnoredDeclaration]:
-    """Return a warning for each declaration in a model that has no effect, such as a misplaced decorator."""
+def ignored_declarations(system: System) -> list[str]:
+    """Return the cause, the remedy and the line of each declaration or check that has no effect."""
     found = [
         *ignored_marks(system),
         *nested_decorators(system),
         *ignored_by_crashes(system),
         *omitted_processes(system),
         *idle_faults(system),
-        *system.build.ambiguous,
+        *_idle_checks(system),
     ]
-    return list({str(ignored): ignored for ignored in found}.values())
+    return list(dict.fromkeys(found))
+
+
+def _idle_checks(system: System) -> Iterator[str]:
+    """Yield an error for each check in the properties and the steps that cannot fail."""
+    classes = tuple(system.survey.classes())
+    functions = [function for cls in system.classes.values() for _, function in functions_of(cls)]
+    for definition in system.build.scenario.definitions:
+        functions += [definition.function, definition.after]
+    bodies = reachable(body for function in functions for body in Body.of(function, classes))
+    return idle_checks((body.code for body in bodies if body.is_user_code), classes)

@@ -3,34 +3,34 @@
 from collections.abc import Iterator
 from itertools import pairwise
 
-from seatrial.core.errors import IgnoredDeclaration
 from seatrial.objects.declarations.fields import fields_of, may_be_wired
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.inspection.bytecode import Body, defined_at, reachable
-from seatrial.objects.inspection.instructions import Op
+from seatrial.objects.inspection.instructions import Op, all_instructions
 from seatrial.objects.inspection.origin import location
 from seatrial.objects.process import NEW, Participant, Process, role_of
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import get_fields
 from seatrial.objects.system import System
 
+LINK_FAULTS = frozenset({"cuts", "partitions"})
 
-def omitted_processes(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield a warning for each process that the scenario function created but did not pass to `System`.
 
-    It is marked as possibly hiding a violation only if the process could affect others, and seems forgotten
-    rather than meant for other values of the parameters.
+def omitted_processes(system: System) -> Iterator[str]:
+    """Yield an error for each process that the scenario function created but forgot to pass to `System`.
+
+    One that could not affect the others, or that may be meant for other values of the parameters, is a spare.
     """
     for process, place in system.build.created.values():
         if role_of(process) == NEW:
             bodies = list(reachable(Body.of(system.build.scenario.make, ())))
             has_variants = bool(system.build.parameters) or any(map(_may_select, bodies))
             is_forgotten = not has_variants or any(place in _unused_assignments(body) for body in bodies)
-            yield IgnoredDeclaration(
-                f"an instance of {type(process).__name__} is created, but it is not in the System and so "
-                f"takes no step; pass it to System, or do not create it ({place})",
-                may_hide_violation=is_forgotten and _could_act_on_others(process),
-            )
+            if is_forgotten and _could_act_on_others(process):
+                yield (
+                    f"an instance of {type(process).__name__} is created, but it is not in the System and so "
+                    f"takes no step; pass it to System, or do not create it ({place})"
+                )
 
 
 def _could_act_on_others(process: Participant) -> bool:
@@ -66,15 +66,38 @@ def _unused_assignments(body: Body) -> Iterator[str]:
             yield location(body.code, line)
 
 
-def idle_faults(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield a warning for each fault that is allowed but cannot occur, such as a loss without messages."""
-    place = defined_at(system.build.scenario.make)
+def idle_faults(system: System) -> Iterator[str]:
+    """Yield an error for each fault that is asked for but cannot occur, such as a loss without messages."""
     for fault, budget in system.faults.items():
-        if (budget or system.build.parameters.get(fault)) and is_idle_parameter(system, fault):
-            need = _unmet_need(system, fault) or f"System({fault}=…)"
-            yield IgnoredDeclaration(
-                f"the fault {fault} cannot occur without {need}; add that, or remove or rename {fault}{place}"
-            )
+        need = None
+        if budget and not _is_too_small_for(system, fault):
+            need = _unmet_need(system, fault)
+        elif not budget and system.build.parameters.get(fault) and not _is_read(system, fault):
+            need = f"System({fault}={fault})"
+        if need:
+            place = defined_at(system.build.scenario.make)
+            yield f"the fault {fault} cannot occur without {need}; add that, or remove {fault}{place}"
+
+
+def _is_too_small_for(system: System, fault: str) -> bool:
+    """Return whether a fault of links lacks only the peers that a longer list of processes would supply."""
+    listed = (system.classes[name] for key, group in system.groups.items() for name in group if name != key)
+    return fault in LINK_FAULTS and any(issubclass(cls, Process) for cls in listed)
+
+
+def _is_read(system: System, parameter: str) -> bool:
+    """Return whether the scenario function or a property uses a parameter.
+
+    It may then mean something other than the fault of its name, as the partitions of a topic do.
+    """
+    scenario = system.build.scenario
+    functions = [scenario.make, *(definition.function for definition in scenario.definitions)]
+    return any(
+        parameter in op.variables_loaded or op.loaded in {parameter, "locals"}
+        for function in functions
+        for body in Body.of(function, ())
+        for op in all_instructions(body.code)
+    )
 
 
 def is_idle_parameter(system: System, name: str) -> bool:
@@ -92,6 +115,6 @@ def _unmet_need(system: System, fault: str) -> str | None:
     processes = sum(issubclass(cls, Process) for cls in system.classes.values())
     if fault in {"crashes", "stops"}:
         return None if processes else "a Process"
-    if fault in {"cuts", "partitions"} and processes < 2:
+    if fault in LINK_FAULTS and processes < 2:
         return "a second Process"
     return None if any(system.handlers.values()) else "a message handler"

@@ -5,7 +5,6 @@ from itertools import takewhile
 from types import CodeType
 from typing import Any
 
-from seatrial.core.errors import IgnoredDeclaration
 from seatrial.objects.declarations.fields import class_attribute, definition_of, user_bases
 from seatrial.objects.declarations.marks import (
     MAY,
@@ -32,8 +31,8 @@ PROPERTY_DECORATORS = frozenset(
 )
 
 
-def ignored_marks(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield a warning for each decorator such as `may`, in or near a model's classes, that creates no action.
+def ignored_marks(system: System) -> Iterator[str]:
+    """Yield an error for each decorator such as `may`, in or near a model's classes, that creates no action.
 
     For example, its function is not a method of a process class, or another definition hides it.
     """
@@ -58,17 +57,17 @@ def ignored_marks(system: System) -> Iterator[IgnoredDeclaration]:
         is_needed = not survey.mentions(mark.code.co_name)  # or else it serves as a plain function
         if modes:
             problem = f"it also has @{min(modes)}; keep one of the two"
-            is_needed = {mark.mode, *modes} != {MAY, WILL}
+            # `will` only adds fairness to `may`, but `may` takes it away.
+            is_needed = (mark.mode, *modes) != (MAY, WILL)
         elif owner in {base.__qualname__ for base in bases}:
             problem = "another definition hides it; rename it, or use functools.wraps in the decorators above"
         else:
             problem = "it is not a method of a Process or Shared class; move it into the body of one"
             # A function above a class has not slipped out of it, and an unused helper is harmless.
             is_needed &= mark in held or (mark in found and not owner)
-        yield IgnoredDeclaration(
-            f"@{mark.mode} has no effect on {mark.code.co_name}, because {problem} ({location(mark.code)})",
-            may_hide_violation=is_needed,
-        )
+        if is_needed:
+            place = location(mark.code)
+            yield f"@{mark.mode} has no effect on {mark.code.co_name}, because {problem} ({place})"
 
 
 def _leading_marks(definitions: Iterable[Any], code: CodeType) -> set[Mark]:
@@ -80,8 +79,8 @@ def _leading_marks(definitions: Iterable[Any], code: CodeType) -> set[Mark]:
     return {mark for mark in marks if mark.code in nested_code(code)}
 
 
-def nested_decorators(system: System) -> Iterator[IgnoredDeclaration]:
-    """Yield a warning for each action or property decorator that is ignored because it is in a function.
+def nested_decorators(system: System) -> Iterator[str]:
+    """Yield an error for each action or property decorator that is ignored because it is in a function.
 
     Such a definition may follow a ``return`` and never run, so only the outer function's code shows it.
     """
@@ -109,8 +108,5 @@ def _marks_used_by(function: Any) -> Iterator[str]:
                 yield mode
 
 
-def _nested(decorator: str, outer: Any) -> IgnoredDeclaration:
-    return IgnoredDeclaration(
-        f"@{decorator} has no effect inside {outer.__name__}; move it out of there{defined_at(outer)}",
-        may_hide_violation=True,
-    )
+def _nested(decorator: str, outer: Any) -> str:
+    return f"@{decorator} has no effect inside {outer.__name__}; move it out of there{defined_at(outer)}"

@@ -238,10 +238,10 @@ class Reactions:
             result = result.get(choices) if type(result) is dict else None
         elif type(result := results(states, event)) is dict:
             return self._branch(states, event, self._keep((states, event), result), owner)
+        if is_message:
+            self._record_delivery(local, event, is_handled=result is not None)
         if result is None:
             return None
-        if is_message:
-            system.received.add((system.classes[local.place_], event.message.payload.method))
         if type(result) is not StepEffect:
             return self._passing((result, *states[1:]), (), owner)
         if is_action and result.is_idle:
@@ -250,6 +250,12 @@ class Reactions:
         if sends and (system.anonymous_messages or system.records_messages):
             after, sends = self.sending(result)
         return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
+
+    def _record_delivery(self, local: State, event: Any, *, is_handled: bool) -> None:
+        """Record whether a message's handler was enabled, to find those that never are."""
+        system = self._system
+        handlers = system.received if is_handled else system.postponed
+        handlers.add((system.classes[local.place_], event.message.payload.method))
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
         """Cache a step's results for all sequences of `choose` results, which the engine will ask for next.
@@ -273,6 +279,8 @@ class Reactions:
         The result is None if no sequence is enabled. For an action method, those without effect are left out.
         """
         process, keeps_idle = states[0].place_, type(event) is not Do
+        if isinstance(event, Receive):
+            self._record_delivery(states[0], event, is_handled=bool(results))
         branches = [
             self.branch_of(process, event, choices)
             for choices, result in results.items()
