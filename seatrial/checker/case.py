@@ -11,7 +11,13 @@ from typing import Any, TypeVar
 
 from attrs import evolve, field, frozen
 
-from seatrial.checker.added import AddedProperty, allow_properties, prepare_scenario, with_properties
+from seatrial.checker.added import (
+    AddedProperty,
+    allow_properties,
+    prepare_scenario,
+    refuse_idle_checks,
+    with_properties,
+)
 from seatrial.checker.monitoring.coverage import RuleCoverage, build_with_coverage
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
@@ -21,7 +27,7 @@ from seatrial.checker.start import ReplayedStory, Start, inherited_properties, r
 from seatrial.checker.trace._choices import Choices
 from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
-from seatrial.core._note import STRICT_HINT, Note, NoteKind, Output, ReportContext, select, texts_of
+from seatrial.core._note import Note, NoteKind, Output, ReportContext, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
@@ -254,7 +260,7 @@ class Case:
             yield Note(NoteKind.REMARK, text)
         yield from self.notes
         for ignored in self.scenario.ignored_declarations(self.whole_system):
-            yield Note(NoteKind.IGNORED, Identifier(str(ignored)), outputs=Output.JSON)  # `review` has warned
+            yield Note(NoteKind.IGNORED, Identifier(ignored), outputs=Output.JSON)  # `review` has warned
         yield from self.scenario.report_notes(context or self.context)
         if self.is_outdated:
             yield Note(NoteKind.REMARK, OLDER_MODEL)
@@ -270,12 +276,16 @@ class Case:
         )
 
     def review(self, violation: Violation | None) -> None:
-        """Raise WrongUsage if a declaration that had no effect puts a result in doubt. Warn of any other."""
+        """Raise WrongUsage for a declaration that had no effect. After a safety violation, only warn."""
         is_unsafe = violation is not None and any(prop.name == violation.property for prop in self.checked)
         for ignored in self.scenario.ignored_declarations(self.whole_system):
-            if ignored.may_hide_violation and not is_unsafe:
-                raise WrongUsage(str(ignored))
-            warn_without_raising(type(ignored)(f"{ignored}. {STRICT_HINT}"), stacklevel=1)
+            if not is_unsafe:
+                raise WrongUsage(ignored)
+            warn_without_raising(ignored, stacklevel=1)
+        if violation is None and hasattr(self.scenario, "source"):  # a Python model
+            from seatrial.checker.undecorated import refuse_undecorated  # noqa: PLC0415  # slow to import
+
+            refuse_undecorated(self.scenario, self.parameters)
 
     def survival_note(self, runs: int) -> Note:
         """Return the note "It also survived in <this scenario>", for the main report of a mutant."""
@@ -495,6 +505,7 @@ def _assemble(
     _validate_properties(scenario, name, system)
     if (extended := with_properties(scenario, system, properties, inherited)) is not scenario:
         _validate_properties(scenario := extended, name, system)
+        refuse_idle_checks(scenario)
     checked, liveness, witness = (*scenario.properties, no_failure), scenario.liveness, None
     if selection is not None:
         selected = _select_properties(scenario, selection)

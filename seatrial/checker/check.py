@@ -243,6 +243,7 @@ def check_never(case: Case, never: Collection[str]) -> None:
     """Raise WrongUsage unless every name in `never` is a witness, a property, an action kind or a goal."""
     known = [*applicable_kinds(case), *(prop.name for prop in case.checked if prop is not no_failure)]
     known += [prop.name for prop in case.liveness]
+    known += sorted(case.scenario.handlers())
     if never and (recovery := case.recovery()):
         known += recovery.procedure.statements
     for name in never:
@@ -271,6 +272,9 @@ def find_unexercised(
         *untriggered,
         *(kind for kind in applicable_kinds(case) if not taken.get(kind)),
     ]
+    if taken.get("deliver"):  # or else that kind stands for all handlers
+        sent = case.scenario.sent_messages(case.whole_system)
+        absent += sorted(name for name, is_handled in sent.items() if not is_handled)
     exempt = {*never, *case.scenario.excused(case.parameters, taken), *_excused_by_size(case)}
     if case.start is not None and any(taken.values()):  # the scenario's expectations are for its own start
         exempt |= {*absent} - {*case.added}

@@ -66,17 +66,6 @@ class ModelWarning(UserWarning):
         return printable(super().__str__())
 
 
-class IgnoredDeclaration(ModelWarning):
-    """A declaration of a Python model has no effect. The text has the cause, the remedy and the line.
-
-    If it `may_hide_violation`, every verdict but the violation of a safety property is refused.
-    """
-
-    def __init__(self, text: str, *, may_hide_violation: bool = False) -> None:
-        super().__init__(text)
-        self.may_hide_violation = may_hide_violation
-
-
 class ModelError(BaseException):
     """Unsupported usage inside a model's code, with cause and remedy. Callers see it as `WrongUsage`.
 

@@ -11,7 +11,7 @@ from seatrial.core._exposure import Exposure
 from seatrial.core._note import Note, ReportContext
 from seatrial.core.console import Console
 from seatrial.core.encoding import Json
-from seatrial.core.errors import IgnoredDeclaration, WrongUsage, check_tuple, unknown_name
+from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.headline import Headline
 from seatrial.core.incidents import FailureModel
@@ -545,8 +545,16 @@ class Scenario:
         """Return the names of the message handlers that a search of `system` never ran, if known."""
         return ()
 
-    def ignored_declarations(self, system: System) -> Sequence[IgnoredDeclaration]:
-        """Return the declarations of the model that have no effect on `system`."""
+    def handlers(self) -> Collection[str]:
+        """Return the names of the message handlers, if known."""
+        return ()
+
+    def sent_messages(self, system: System) -> Mapping[str, bool]:
+        """Return whether each handler has ever run, of those for which `system` has had a message."""
+        return {}
+
+    def ignored_declarations(self, system: System) -> Sequence[str]:
+        """Return an error for each declaration of the model that has no effect on `system`."""
         return ()
 
     def ignores(self, system: System, parameter: str) -> bool:

@@ -165,10 +165,12 @@ def raised_bounds(case: Case, parameter: Parameter) -> set[str]:
 def same_size_system(case: Case, values: Mapping[str, object]) -> System | None:
     """Build a model with other values. Return None if it refuses them, or if they change its size."""
     try:
-        system = case.rebuilt(values).system
+        wider = case.rebuilt(values)
     except (Exception, ModelError):  # noqa: BLE001  # the user's code gets values that nobody has asked for
         return None
-    return system if _size(system) == _size(case.system) else None
+    if wider.scenario.ignored_declarations(wider.whole_system):  # such as a fault that cannot occur
+        return None
+    return wider.system if _size(wider.system) == _size(case.system) else None
 
 
 def _size(system: System) -> int:
