@@ -202,9 +202,14 @@ class Label(str):
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Enum):
             other = other.value
-        if isinstance(other, str) and str(other) not in self.values:
-            raise unknown_name(self.noun, str(other), self.values, owner="the model")
+        if isinstance(other, str):
+            self.check_spelling(str(other))
         return str.__eq__(self, other)
+
+    def check_spelling(self, text: str) -> None:
+        """Raise WrongUsage unless a string is one of the `values`."""
+        if text not in self.values:
+            raise unknown_name(self.noun, text, self.values, owner="the model")
 
     def __ne__(self, other: object) -> bool:
         return not self == other
@@ -275,9 +280,6 @@ class Part:
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that distinguish it from others of its class, in any state."""
 
-    _is_separate_key: ClassVar[bool] = False
-    """Whether it is `hashed_separately`."""
-
 
 def identity_of(part: Part) -> Hashable:
     """Return a key that is the same for all states of a part."""
@@ -296,8 +298,8 @@ _references: dict[str, str] = {}
 def reference_to(name: str) -> str:
     """Return the string object to use for `name` in a list of members, such as ``voters``.
 
-    A member equals this object, even in a set, although comparing it with any other string is an error.
-    ``{server, "n1"}`` must keep two items, and a name must stay a plain string, so only identity can mark it.
+    A member equals this object, although comparing it with any other string is an error. A name must stay a
+    plain string, so only identity can mark it.
     """
     return _references.setdefault(name, name.encode().decode())  # a copy, which nothing else has
 
@@ -311,10 +313,8 @@ def as_member(cls: type[T]) -> type[T]:
 
     def compare(self: Any, other: object) -> bool:
         if isinstance(other, str):
-            if other is _references.get(other):
+            if other is _references.get(other) or are_colliding_keys(self, other):
                 return str(self.name) == other
-            if are_colliding_keys(self, other):
-                return False
             raise WrongUsage(_not_a_string(self, other))
         if not isinstance(other, cls) and isinstance(other, Member):
             return str(self.name) == str(other.name)
@@ -344,51 +344,29 @@ def hash_as(part: Part, name: str) -> int:
 
 
 def are_colliding_keys(part: Part, other: object) -> bool:
-    """Return whether a set or a dict may be comparing a part with a key of another type, and warn if so.
+    """Return whether a set or a dict may be comparing a part with the name by which it is hashed.
 
-    ``{server, "n1"}`` is valid and has two items, while ``server in {"n1"}`` is a mistake. Python makes the
-    same calls for both, so neither can be refused, not even by an ``error`` filter for warnings.
+    The two must then be equal, or ``server in {"n1"}`` could never be true. It cannot be refused like
+    ``server == "n1"``, because Python makes the same calls to build ``{server, "n1"}``.
     """
-    if isinstance(other, Part):
-        are_members = isinstance(part, Member) and isinstance(other, Member)
-        may_collide = type(other) is not type(part) and not are_members
-    else:
-        may_collide = isinstance(other, str) and not (
-            isinstance(part, Member) and other is _references.get(other)
-        )
-    were_hashed = all(isinstance(key, str) or hasattr(key, "_may_be_key") for key in (part, other))
-    if not may_collide or not were_hashed or hash(part) != hash(other):
-        return False
-    described = repr(other) if isinstance(other, str) else f"the {type(other).__name__} of that name"
-    _warn_of_key(part, described)
-    return True
+    return hasattr(part, "_may_be_key") and isinstance(other, str | Member) and hash(part) == hash(other)
 
 
-def _warn_of_key(part: Part, unmatched: str) -> None:
-    """Warn at the line that has called a special method of the part."""
-    warn_without_raising(
-        f"a {type(part).__name__} that is used with a set or a dict does not equal {unmatched}; "
-        "to match them, use names on both sides",
-        stacklevel=4,
-    )
-
-
-def warn_without_raising(message: str | ModelWarning, stacklevel: int) -> None:
+def warn_without_raising(message: str, stacklevel: int) -> None:
     """Warn of something that a valid program may do, so that an ``error`` filter only shows the warning."""
     try:
         warnings.warn(message, ModelWarning, stacklevel=stacklevel + 1)
     except ModelWarning as warning:
-        category: type = type(warning)
-        _show_once(str(warning), category)
+        _show_once(str(warning))
 
 
 @cache
-def _show_once(message: str, category: type[ModelWarning]) -> None:
-    warnings.showwarning(category(message), category, __file__, 0)
+def _show_once(message: str) -> None:
+    warnings.showwarning(ModelWarning(message), ModelWarning, __file__, 0)
 
 
 def hashed_by_name(cls: type[T]) -> type[T]:
-    """Hash a member like its name, so that ``server in {"n1"}`` reaches the comparison, which warns.
+    """Hash a member like its name, so that ``server in {"n1"}`` finds it.
 
     All states of the member then collide, so a record that contains it should use `hash_states`.
     """
@@ -398,29 +376,8 @@ def hashed_by_name(cls: type[T]) -> type[T]:
     return cls
 
 
-def hashed_separately(cls: type[T]) -> type[T]:
-    """Hash a member unlike the host that it equals, because ``{host, host.node}`` must keep two items.
-
-    A set then never compares the two, so ``==`` need not guess who calls it. Nor does a set compare the
-    member with its name. No comparison could warn of those lookups, so hashing does.
-    """
-    member: Any = cls
-    member._is_separate_key = True  # noqa: SLF001  # hidden from users
-    member._hash_state = cls.__hash__  # noqa: SLF001
-    member.__hash__ = lambda self: hash_key(self)  # noqa: PLW0108  # the warning expects this frame
-    return cls
-
-
-def hash_key(part: Part) -> int:
-    """Return the hash of a part, with a warning if it is `hashed_separately`."""
-    if not part._is_separate_key:  # noqa: SLF001
-        return hash(part)
-    _warn_of_key(part, "its host or its name")
-    return hash_states([part])
-
-
 def hash_states(members: Iterable[Any]) -> int:
-    """Return a hash of all fields of some members that are `hashed_by_name` or `hashed_separately`."""
+    """Return a hash of all fields of some members that are `hashed_by_name`."""
     return hash(tuple([member._hash_state() for member in members]))  # noqa: SLF001
 
 

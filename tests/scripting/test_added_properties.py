@@ -114,7 +114,7 @@ def is_lazy(cluster):
     ("properties", "message"),
     [
         ([keeps_a_history], "it changes SEEN, .* cannot keep a history"),
-        ([forgets_to_assert], "it returned None"),
+        ([forgets_to_assert], "put assert before it"),
         ([is_lazy], "a generator"),
         ([lambda cluster: (server.is_up for server in cluster.servers)], "always true"),
         ([lambda cluster: cluster.servers], "return True, False or a failure message"),

@@ -1,4 +1,4 @@
-"""A comparison with a view is right or refused, and a stale view warns."""
+"""A comparison with a view is right or refused, and so is an assertion on a stale view."""
 
 import copy
 import pickle
@@ -109,19 +109,21 @@ def test_a_misspelt_result_is_refused():
         assert Cluster("kubernetes-writes").request() != "rejected"
 
 
-def test_a_stale_field_warns_at_the_line_that_reads_it(raft):
+def test_an_assertion_on_a_stale_field_is_refused(raft):
     leader = raft.leader
     commit(raft)
-    with pytest.warns(ModelWarning, match="its commit_index is now 1") as caught:
+    with pytest.raises(WrongUsage, match="its commit_index is now 1"):
         assert leader.commit_index == 0
+    with pytest.warns(ModelWarning, match="its commit_index is now 1") as caught:
+        str(leader.commit_index)
     assert [__file__] == [warning.filename for warning in caught]
-    with pytest.warns(ModelWarning, match="although its .name does"):
+    with pytest.raises(WrongUsage, match=r"although its .name does"):
         assert leader not in raft.leaders
-    with pytest.warns(ModelWarning, match="although its .name does"):
+    with pytest.raises(WrongUsage, match=r"although its .name does"):
         assert leader != raft.leader
 
 
-def test_stale_kubernetes_views_warn(kubernetes):
+def test_stale_kubernetes_views_are_refused(kubernetes):
     cluster = kubernetes.copy()
     worker = cluster.workers[0]
     etcd = cluster.etcd
@@ -131,11 +133,11 @@ def test_stale_kubernetes_views_warn(kubernetes):
     with pytest.raises(WrongUsage, match="no taint 'NotReady'"):
         assert "NotReady" not in cluster["w1"].node.taints
     cluster.crash("cp1")
-    with pytest.warns(ModelWarning, match="stale view: <w1"):
+    with pytest.raises(WrongUsage, match="stale view: <w1"):
         assert worker.runs("kubelet")
-    with pytest.warns(ModelWarning, match="has_quorum is now False"):
+    with pytest.raises(WrongUsage, match="has_quorum is now False"):
         assert etcd.has_quorum
-    with pytest.warns(ModelWarning, match="stale view: <pod p1"):
+    with pytest.raises(WrongUsage, match="stale view: <pod p1"):
         assert pod.phase == "Running"
 
 
@@ -158,13 +160,13 @@ def test_deliberate_comparisons_are_silent(raft, recwarn):
     assert [] == recwarn.list
 
 
-def test_an_error_filter_fails_only_assertions(raft):
+def test_an_error_filter_does_not_fail_other_statements(raft):
     before = raft.leader
     commit(raft)
     with warnings.catch_warnings(record=True) as shown:
         warnings.simplefilter("error")
         index = before.commit_index
-        with pytest.raises(ModelWarning, match="stale view"):
+        with pytest.raises(WrongUsage, match="stale view"):
             assert before.commit_index == 0
     assert (0, 1) == (index, len(shown))
 
@@ -201,6 +203,8 @@ def run_after_commit(cluster, directory, source):
         "assert a.commit_index == 0 and c['n3'].commit_index <= 1",
         "assert a.commit_index == 0\nassert c['n1'].term == 1",
         "assert a.commit_index < c.quorum",
+        "index = a.commit_index\nassert index == 0",
+        "import unittest\nunittest.TestCase().assertEqual(a.commit_index, 0)",
         "assert 'v1' not in a.committed and c.leader is not None",
         "s = c.leader\nassert all(s.commit_index <= 1 for s in c.servers)\nassert a.commit_index == 0",
         "assert all(s.log == a.log for s in kept)",
@@ -210,9 +214,8 @@ def run_after_commit(cluster, directory, source):
     ],
 )
 def test_unrelated_reads_do_not_excuse_a_stale_one(raft, tmp_path, source):
-    with pytest.warns(ModelWarning, match="stale view") as caught:
+    with pytest.raises(WrongUsage, match="stale view: <n1"):
         run_after_commit(raft, tmp_path, source)
-    assert any("stale view: <n1" in str(warning.message) for warning in caught)
 
 
 @pytest.mark.parametrize(
@@ -240,12 +243,11 @@ def test_yaml_writes_plain_values(raft, kubernetes):
         assert dump([(("n1", "n2"),), ("cp1",), "kubelet"]) == dump(values)
 
 
-def test_a_set_holds_a_server_and_its_name(raft):
-    """Not even an ``error`` filter refuses it. Comparisons that no set makes are still refused."""
+def test_a_server_and_its_name_are_one_key(raft):
+    """Comparisons that no set makes are still refused."""
     for view in (raft, raft.view):
         server = view["n1"]
-        with warnings.catch_warnings(record=True, action="error"):
-            assert 2 == len({server, server.name}) == len({"n1": 1, server: 2})
+        assert 1 == len({server, server.name}) == len({"n1": 1, server: 2})
         with pytest.raises(WrongUsage, match="not a string"):
             assert server != "n1"
         with pytest.raises(WrongUsage, match="not a string"):
@@ -262,18 +264,38 @@ def test_a_set_holds_a_server_and_its_name(raft):
         lambda view: {"n1", "n2", "n3"} - {view.leader} == {"n2", "n3"},
     ],
 )
-def test_a_server_among_a_set_of_names_warns(raft, compare):
+def test_a_server_is_found_in_a_set_of_names(raft, compare):
     for view in (raft, raft.view):
-        with pytest.warns(ModelWarning, match="does not equal 'n1'; to match them, use names"):
-            assert not compare(view)
+        assert compare(view)
 
 
-def test_a_property_may_put_servers_and_names_in_a_set():
-    def are_distinct(cluster):
-        return len({*cluster.servers, "n1", "n2", "n3"}) == 6
+def test_a_property_may_look_a_server_up_in_a_set_of_names():
+    def n1_never_leads(cluster):
+        return cluster.leader not in {"n1", "n9"}
 
-    with pytest.warns(ModelWarning, match="does not equal"):
-        check("raft-election", properties=[are_distinct], deepen=False)
+    assert check("raft-election", properties=[n1_never_leads], violates=n1_never_leads).trace
+
+
+ROLES = {"follower", "Leader"}
+
+
+def test_a_misspelt_role_in_a_set_is_refused(raft):
+    def follows(cluster):
+        return cluster["n1"].role not in ROLES
+
+    assert raft["n1"].role in {"leader", "follower"} and raft["n1"].name in {"n1", "n2"}  # noqa: PT018  # one statement
+    with pytest.raises(WrongUsage, match="no role 'Leader'"):
+        assert raft["n1"].role not in {"Leader", "candidate"}
+    with pytest.raises(WrongUsage, match="role is never 'Leader'"):
+        check("raft-election", properties=[follows])
+
+
+def test_a_method_of_a_view_must_be_called():
+    def all_run(cluster):
+        return all(host.runs for host in cluster.hosts)
+
+    with pytest.raises(WrongUsage, match="runs is tested, but not called"):
+        Cluster("kubernetes-stacked", properties=[all_run])
 
 
 def test_the_leader_is_in_a_set_of_the_voters():
@@ -286,11 +308,11 @@ def test_the_leader_is_in_a_set_of_the_voters():
         assert {str} == {*map(type, view.voters)}
 
 
-def test_a_set_holds_a_pod_its_sandbox_and_its_name(kubernetes):
+def test_a_sandbox_is_found_by_its_pod(kubernetes):
     view = copy.deepcopy(kubernetes.view)
     sandbox = view.sandboxes[0]
-    with pytest.warns(ModelWarning, match="does not equal"):
-        assert 3 == len({sandbox, view[sandbox.pod], sandbox.pod})
+    assert sandbox.pod in set(view.sandboxes)
+    assert view[sandbox.pod] in set(view.sandboxes)
 
 
 def test_a_host_equals_its_member_and_its_node():
@@ -308,13 +330,11 @@ def test_hashing_does_not_change_equality_between_kinds(kubernetes):
     for view in (kubernetes, kubernetes.view):
         host = view["cp1"]
         worker = view["w1"]
-        with pytest.warns(ModelWarning, match="does not equal its host or its name") as caught:
-            assert 4 == len({host, host.member, worker, worker.node})
-        assert {__file__} == {warning.filename for warning in caught}
+        assert 2 == len({host, host.member, worker, worker.node})
         assert host == host.member == view.etcd.leader
         assert worker.node == worker
         with pytest.raises(WrongUsage, match="not a string"):
-            assert host.member == "cp1"
+            assert host.member == "cp2"
 
 
 @pytest.mark.parametrize(
@@ -326,10 +346,9 @@ def test_hashing_does_not_change_equality_between_kinds(kubernetes):
         lambda view: set(view.hosts) & set(view.etcd.members),
     ],
 )
-def test_a_lookup_among_another_kind_warns(kubernetes, matches):
+def test_a_lookup_among_another_kind_goes_by_name(kubernetes, matches):
     for view in (kubernetes, kubernetes.view):
-        with pytest.warns(ModelWarning, match="use names on both sides"):
-            assert not matches(view)
+        assert matches(view)
 
 
 def test_a_search_does_not_change_comparisons(recwarn):
@@ -345,11 +364,10 @@ def test_a_search_does_not_change_comparisons(recwarn):
     assert [] == [warning for warning in recwarn if warning.category is ModelWarning]
 
 
-@pytest.mark.filterwarnings("ignore:.*used with a set")
 def test_kinds_share_a_container_but_are_not_compared(kubernetes):
     for view in (kubernetes, kubernetes.view):
         both = view.hosts + view.nodes
-        assert len(both) == len({*view.hosts, *view.nodes})
+        assert len(view.hosts) == len({*view.hosts, *view.nodes})
         for container in (both, set(both), list(both)):
             assert view["w1"].node in container
         with pytest.raises(WrongUsage, match="another kind"):
@@ -374,5 +392,5 @@ def test_a_stale_follower_is_not_an_earlier_state_of_the_leader():
     follower = cluster["n3"]
     cluster.request()
     cluster.settle()
-    with pytest.warns(ModelWarning, match="stale view"):
+    with pytest.raises(WrongUsage, match="stale view"):
         assert follower.commit_index < cluster.leader.commit_index

@@ -1,21 +1,21 @@
-"""Warn when a script reads an outdated field of a view that it has kept in a variable.
+"""Refuse an assertion on an outdated field of a view that a script has kept in a variable.
 
 A view is a snapshot, which never changes. That is easy to forget::
 
     server = cluster["n1"]
     cluster.crash("n1")
-    assert server.is_up  # passes, although n1 is down by now
+    assert server.is_up  # would pass, although n1 is down by now
 
 Views cannot simply follow the cluster, because a comparison such as ``cluster["n1"].term > server.term``
 relies on the old value. So `Cluster` returns proxies. A proxy always gives the value in its snapshot. If the
-current value differs, it also warns, unless the script's source shows a comparison with another state.
+current value differs, and the script's source shows no comparison with another state, an assertion is
+refused. Any other statement may want the earlier value, and gets a warning.
 
 A *part* is a `seatrial.core.view.Part`: the view of one thing that changes over time, such as a server.
 """
 
 import ast
 import inspect
-import warnings
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextlib import suppress
 from functools import cache
@@ -26,20 +26,13 @@ import attrs
 
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
-from seatrial.core.errors import ModelWarning, WrongUsage
-from seatrial.core.view import (
-    LATE_FIELDS,
-    ClusterView,
-    Items,
-    Part,
-    are_colliding_keys,
-    hash_key,
-    identity_of,
-)
+from seatrial.core.errors import WrongUsage
+from seatrial.core.view import LATE_FIELDS, ClusterView, Items, Label, Part, identity_of, warn_without_raising
+from seatrial.objects.predicates.idle_checks import texts_looked_up
 
 
 class Watcher:
-    """Wraps the views that one `Cluster` returns in proxies, and warns when an outdated field is read."""
+    """Wraps the views that one `Cluster` returns in proxies, and reports each read of an outdated field."""
 
     def __init__(self, run: Run) -> None:
         self._run = run
@@ -83,16 +76,20 @@ class Watcher:
     def read(self, part: Part, name: str, getter: Callable[[Part], Any]) -> Any:
         """Return ``getter(part)``, which reads the field or calls the method `name` of a snapshot.
 
-        Warn if the cluster's current state gives another value, unless the script is comparing two states.
+        Report it if the cluster now gives another value, unless the script is comparing two states.
         """
         __tracebackhide__ = True
         value = getter(part)
+        if isinstance(value, Label) and (site := find_call_site()):
+            for field, text in texts_looked_up(site.own_nodes(), site.variables):
+                if field == name:
+                    value.check_spelling(text)
         current = self._current(part)
         if current is None:
             if name not in part._identified_by:  # noqa: SLF001  # hidden from users
-                self._warn_unless_compared(part, name, "it no longer exists")
+                self._report_unless_compared(part, name, "it no longer exists")
         elif (now := getter(current)) != value:
-            self._warn_unless_compared(part, name, f"its {name} is now {now!r}")
+            self._report_unless_compared(part, name, f"its {name} is now {now!r}")
         return self.watch_field(value)
 
     def _current(self, part: Part) -> Part | None:
@@ -102,11 +99,11 @@ class Watcher:
             self._parts_length = self._run.length
         return self._parts.get(identity_of(part))
 
-    def _warn_unless_compared(self, part: Part, name: str, change: str) -> None:
+    def _report_unless_compared(self, part: Part, name: str, change: str) -> None:
         __tracebackhide__ = True
         site = find_call_site()
         if site is not None and not self._compares_states(site, part, name):
-            _warn(site, part, change)
+            _report(site, part, change)
 
     def _compares_states(self, site: CallSite, part: Part, name: str) -> bool:
         """Return whether the script evidently reads the outdated field `name` of `part` on purpose.
@@ -181,22 +178,20 @@ class _Proxy:
     def __eq__(self, other: object) -> bool:
         __tracebackhide__ = True
         other = _unwrap(other)
-        if are_colliding_keys(self._part, other):  # from here, its warning names the user's line
-            return False
         if self._part == other:
             return True
         if isinstance(other, Part) and identity_of(other) == identity_of(self._part):
             site = find_call_site()
             if site is not None and site.tests_identity(self._watcher.selectors()):
-                _warn(site, self._part, f"it does not equal {other!r}, although its .name does")
+                _report(site, self._part, f"it does not equal {other!r}, although its .name does")
         return False
 
     def __ne__(self, other: object) -> bool:
         __tracebackhide__ = True
-        return self._part != _unwrap(other) and not self.__eq__(other)  # the one may refuse, the other warn
+        return self._part != _unwrap(other) and not self.__eq__(other)  # each may refuse
 
     def __hash__(self) -> int:
-        return hash_key(self._part)
+        return hash(self._part)
 
     def __repr__(self) -> str:
         return repr(self._part)
@@ -285,20 +280,13 @@ def _parts_in(record: Any) -> Iterator[Part]:
                 yield from _parts_in(item)
 
 
-def _warn(site: CallSite, part: Part, change: str) -> None:
-    """Issue a "stale view" warning at the script's line. `change` says how `part` is out of date.
-
-    An ``error`` filter turns it into an exception only in an assertion. Elsewhere the script's intent is
-    unclear, so the warning is just shown.
-    """
+def _report(site: CallSite, part: Part, change: str) -> None:
+    """Refuse an assertion on a stale view, and warn of any other use. `change` says how it is out of date."""
     __tracebackhide__ = True
-    warning = ModelWarning(
+    problem = (
         f"stale view: {part!r} is a snapshot, and {change}. Read it from the cluster again; "
         "to keep an earlier state on purpose, take it from cluster.view"
     )
-    try:
-        warnings.warn(warning, stacklevel=site.depth)
-    except ModelWarning:
-        if site.is_assertion:
-            raise
-        warnings.showwarning(warning, ModelWarning, site.file, site.line)
+    if site.is_assertion:
+        raise WrongUsage(problem)
+    warn_without_raising(problem, site.depth)
