@@ -41,7 +41,20 @@ class CallSite:
 
     @property
     def is_assertion(self) -> bool:
+        """Whether `statement` asserts, or assigns the only variables of an assertion that follows it."""
+        match self.statement:
+            case ast.Assign(targets):
+                assigned = _names(ast.walk(targets[0]), ast.Store)
+                tests = (other.test for other in self.following if isinstance(other, ast.Assert))
+                read = (_names(ast.walk(test), ast.Load).difference(dir(builtins)) for test in tests)
+                return any(names and names <= assigned for names in read)
+            case ast.Expr(ast.Call(ast.Attribute(attr=method))):
+                return method.startswith("assert")  # as in unittest
         return isinstance(self.statement, ast.Assert)
+
+    def own_nodes(self) -> Iterator[ast.AST]:
+        """Yield the expression nodes of `statement`."""
+        return _expression_nodes(self.statement)
 
     def nearby_nodes(self) -> Iterator[ast.AST]:
         """Yield the expression nodes of `statement`, `preceding` and `following`.

@@ -14,7 +14,6 @@ from seatrial.core.view import (
     as_member,
     hash_as,
     hashed_by_name,
-    hashed_separately,
 )
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.raft.quorum import majority
@@ -124,7 +123,7 @@ class ComponentView(Part):
 
 
 @as_member
-@hashed_separately
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
 class MemberView(Part):
     """An etcd member.
@@ -162,7 +161,7 @@ class EtcdView(Part):
         members: Every member, up or down, with or without a vote.
     """
 
-    members: tuple[MemberView, ...] = field(hash=False)  # hashing them warns; see `hashed_separately`
+    members: tuple[MemberView, ...] = field(hash=False)  # hashing would mark them as keys; see `hash_as`
     _connected: frozenset[str] | None = None
 
     _identified_by = ()
@@ -230,7 +229,7 @@ class EtcdView(Part):
 
 
 @as_member
-@hashed_separately
+@hashed_by_name
 @frozen(repr=False, cache_hash=True)
 class NodeView(Part):
     """A Node object.
@@ -300,7 +299,7 @@ class SandboxView(Part):
         if isinstance(other, SandboxView):
             return astuple(self) == astuple(other)
         if are_colliding_keys(self, other):
-            return False
+            return True
         if isinstance(other, str | Member):
             raise WrongUsage(f"{self!r} is compared with {other!r}; compare its .pod with a pod's name")
         return NotImplemented
