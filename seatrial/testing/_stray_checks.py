@@ -1,32 +1,36 @@
-"""Warn of checks that no test runs, because of their indentation or a repeated name."""
+"""Refuse checks that no test runs, because of their indentation or a repeated name."""
 
 import ast
 import sys
 from collections.abc import Iterator
 from functools import lru_cache
 from pathlib import Path
-from warnings import warn
 
-from seatrial.core.errors import ModelWarning
+from seatrial.core.errors import WrongUsage
 from seatrial.support._syntax import syntax_of
+from seatrial.testing.attributes import own_classes
 
 DECORATORS = frozenset({"invariant", "after_recovery", "operation", "client_operation"})
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef
 
 
-def warn_of_stray_checks(test: object) -> None:
-    """Warn of each check in the test's source file that is outside a class, or replaced by a later method."""
-    file = getattr(sys.modules.get(type(test).__module__), "__file__", None) or ""
-    for line, problem in _problems(syntax_of(file)):
-        warn(f"{Path(file).name}:{line}: {problem}", ModelWarning, stacklevel=1)
+def refuse_stray_checks(test: object) -> None:
+    """Raise WrongUsage for a check outside the classes of the test's file, or one that a method replaces."""
+    __tracebackhide__ = True
+    for cls in own_classes(type(test)):
+        file = getattr(sys.modules.get(cls.__module__), "__file__", None) or ""
+        for owner, line, problem in _problems(syntax_of(file)):
+            # Other modules may import a function from the file of a base class.
+            if owner == cls.__name__ or (owner is None and cls is type(test)):
+                raise WrongUsage(f"{problem} ({Path(file).name}, line {line})")
 
 
 @lru_cache(16)
-def _problems(tree: ast.Module) -> list[tuple[int, str]]:
-    """Return the line number and a warning for each decorated check in a module that no test can run."""
+def _problems(tree: ast.Module) -> list[tuple[str | None, int, str]]:
+    """Return the class if any, the line and an error for each check in a module that no test can run."""
     used = _free_names(tree)
-    problems = []
+    problems: list[tuple[str | None, int, str]] = []
     for parent in ast.walk(tree):
         if not isinstance(parent, ast.Module | ast.ClassDef | Function):
             continue
@@ -39,10 +43,16 @@ def _problems(tree: ast.Module) -> list[tuple[int, str]]:
             name = function.name
             if not is_class and name not in used:
                 problems.append(
-                    (function.lineno, f"{name} is in no class, so no test runs it; indent it as a method")
+                    (
+                        None,
+                        function.lineno,
+                        f"{name} is in no class, so no test runs it; indent it as a method",
+                    )
                 )
-            elif is_class and last[name] is not function:
-                problems.append((function.lineno, f"a later method replaces {name}; rename one of them"))
+            elif isinstance(parent, ast.ClassDef) and last[name] is not function:
+                problems.append(
+                    (parent.name, function.lineno, f"a later method replaces {name}; rename one of them")
+                )
     return problems
 
 

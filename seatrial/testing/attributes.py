@@ -32,25 +32,22 @@ def own_attributes(test: object) -> dict[str, Any]:
     }
 
 
-def is_read(cls: type, name: str, *, by_siblings: bool = True) -> bool:
+def is_read(cls: type, name: str) -> bool:
     """Return whether the source of a test class, or other code in its module, reads the attribute `name`.
 
-    With `by_siblings`, a read in another class that inherits the attribute counts too.
+    A read in another class that inherits the attribute counts too.
     """
     classes = own_classes(cls)
     owner = next((base for base in classes if name in vars(base)), cls)
     class_names = {base.__name__ for base in classes}
     siblings: list[type] = type.__subclasses__(owner)
-    skipped = set() if by_siblings else {sibling.__name__ for sibling in siblings}
-    for related in (*classes, *siblings) if by_siblings else classes:
+    for related in (*classes, *siblings):
         methods = filter(isfunction, vars(related).values())  # a class from `type()` has no source
         trees = _parse(related) or [tree for method in methods for tree in _parse(method)]
         if any(name in _reads(tree, class_names | _TEST_NAMES) for tree in trees):
             return True
     for module in {base.__module__ for base in classes}:
         for tree in _parse(sys.modules.get(module)):
-            if any(isinstance(node, ast.ClassDef) and node.name in skipped for node in ast.walk(tree)):
-                continue
             # In an unrelated class, `self` is another object.
             names = class_names if isinstance(tree, ast.ClassDef) else class_names | _TEST_NAMES
             if name in _reads(tree, names):
@@ -66,17 +63,17 @@ def is_requested(cls: type, fixture: str) -> bool:
     return any(fixture in signature(member).parameters for member in members if isfunction(member))
 
 
-def annotated_values(cls: type) -> dict[str, object]:
-    """Return a class's annotations that assign no value, by name.
+def annotated_values(test: object) -> dict[str, object]:
+    """Return the annotations of a test's classes that assign no value and get none later, by name.
 
     In ``mutant: "vote-twice"``, for example, the colon is probably a typo for an equals sign.
     """
-    return {
-        name: _resolve(annotation, base) if isinstance(annotation, str) else annotation
-        for base in reversed(own_classes(cls))
-        for name, annotation in class_annotations(base).items()
-        if name not in vars(base)
-    }
+    values: dict[str, object] = {}
+    for base in reversed(own_classes(type(test))):
+        for name, annotation in class_annotations(base).items():
+            values[name] = _resolve(annotation, base) if isinstance(annotation, str) else annotation
+        values = {name: value for name, value in values.items() if name not in vars(base)}
+    return {name: value for name, value in values.items() if name not in vars(test)}
 
 
 def _resolve(annotation: str, cls: type) -> object:

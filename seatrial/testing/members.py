@@ -1,7 +1,7 @@
 """Read a `Fuzz` class's own properties and its starting run.
 
-Subclasses from before these settings existed may use the names ``properties`` and ``start_from`` for other
-things. So a value counts as the setting only if it looks like one.
+A test may use the names ``properties`` and ``start_from`` for helpers of its own. So a value counts as the
+setting only if it looks like one.
 """
 
 from collections.abc import Callable, Collection, Mapping
@@ -10,12 +10,11 @@ from inspect import getattr_static, isdatadescriptor, isfunction, signature
 from os import PathLike, fspath
 from pathlib import Path
 from typing import Any
-from warnings import warn
 
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.trace.file import Trace, load
 from seatrial.checker.trace.library import is_trace_id, is_trace_name
-from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
 
@@ -56,8 +55,8 @@ def own_properties(test: object) -> list[AddedProperty]:
 def starting_run(test: object) -> Any:
     """Return the trace or `Cluster` that a test's ``start_from`` gives, or None if it has none.
 
-    A function is called, and a file or id is loaded. Any other value causes a warning, or WrongUsage if it is
-    clearly meant as the setting.
+    A function is called, and a file or id is loaded. Any other value raises WrongUsage, unless the test's
+    own code uses it.
     """
     __tracebackhide__ = True
     given = getattr_static(test, "start_from", None)
@@ -73,14 +72,12 @@ def starting_run(test: object) -> Any:
             return load(Path(path))
     elif isinstance(getattr(value, "trace", value), Trace):
         return value
-    problem = (
+    if "start_from" in used_names(test):
+        return None
+    raise WrongUsage(
         f"{type(test).__name__}.start_from {'returned' if is_function else 'is'} {value!r}; "
         "use a Cluster, a trace, its file or id, or a function without arguments that returns one"
     )
-    if (is_function or isinstance(value, str)) and "start_from" not in used_names(test):
-        raise WrongUsage(problem)
-    warn(f"{problem}. The runs begin in the initial state", ModelWarning, stacklevel=1)
-    return None
 
 
 def _takes_nothing(function: Callable[..., Any]) -> bool:

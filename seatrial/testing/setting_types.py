@@ -5,6 +5,7 @@ from os import PathLike
 from types import UnionType
 
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
+from hypothesis.database import ExampleDatabase
 from hypothesis.strategies import SearchStrategy
 
 from seatrial.core.parameter import Parameter
@@ -17,6 +18,9 @@ _TYPES: dict[str, type | UnionType] = {
     "traces": str | PathLike,
     "recovery_steps": int | None,
     "strict": bool,
+    **dict.fromkeys(("max_examples", "stateful_step_count", "derandomize", "deadlock", "seed"), int),
+    "database": ExampleDatabase | None,
+    "phases": Collection,
     "settings": Settings | None,
     "specification": type | None,
     "log_level": int | str,
@@ -26,7 +30,7 @@ _TYPES: dict[str, type | UnionType] = {
 
 
 def fits_setting(name: str, value: object) -> bool:
-    """Return whether a value has a type that a setting of `Fuzz` or `FuzzAsyncio` accepts."""
+    """Return whether a value has a type that a setting of `Fuzz`, `FuzzAsyncio` or Hypothesis accepts."""
     if isinstance(value, property):  # its type is unknown until it is evaluated
         return True
     match name:

@@ -21,7 +21,7 @@ from seatrial.registry.catalogue import property_name
 from seatrial.testing.attributes import annotated_values, is_read, own_attributes
 from seatrial.testing.setting_types import fits_parameter, fits_setting
 from seatrial.testing.settings import FuzzSettings
-from seatrial.testing.unchecked import is_fixture, is_invariant, used_names
+from seatrial.testing.unchecked import is_fixture
 
 SYNONYMS = {"params": "parameters", "bounds": "parameters", "mutation": "mutant", "protocol": "mutant"}
 """Names that users may guess for a setting, and the setting that each stands for."""
@@ -35,45 +35,23 @@ _REMEDIES = {
 }
 """For each name that is a setting elsewhere but not in a fuzz class, what to write instead."""
 
-NEWER_SETTINGS = ("reaches", "weights", "recovery_steps", "start_from", "strict")
-"""Names that resemble these only get a warning, because subclasses for earlier releases may use them."""
-
 
 def check_spelling(test: object, settings: Collection[str]) -> None:
-    """Raise WrongUsage or warn if a test's attribute seems meant as one of the `settings`, but has no effect.
-
-    It only warns if the attribute may have another purpose.
-    """
+    """Raise WrongUsage if a test's attribute seems meant as one of the `settings`, and nothing reads it."""
     __tracebackhide__ = True
     fuzz = type(test)
     known = [name for name in settings if name != "properties"]  # `unchecked` finds misspellings of that
     for name, value in own_attributes(test).items():
-        if name in _REMEDIES and _is_unread(test, name, value):
-            warn(f"{fuzz.__name__}.{name} has no effect; {_REMEDIES[name]}", ModelWarning, stacklevel=1)
-        if name in settings or is_invariant(test, name):
+        if name in settings:
             continue
-        suggestions = get_close_matches(name, known, n=1, cutoff=0.75)
-        may_be_helper = not (suggestions and name in vars(fuzz))
-        if may_be_helper:
-            suggestions = get_close_matches(SYNONYMS.get(name, name.lower()), known, n=1, cutoff=0.75)
-            if not suggestions or not _is_unread(test, name, value, by_siblings=False):
-                continue
-            if not _is_meant_as(suggestions[0], test, name, value):
-                continue
-        message = f"{fuzz.__name__} has no setting {name!r} (did you mean {suggestions[0]}?)"
-        # Any path fits `traces`, which has no effect on the result.
-        if may_be_helper and (suggestions == ["traces"] or is_read(fuzz, name)):
-            warn(message, ModelWarning, stacklevel=1)
-            continue
-        if suggestions[0] not in NEWER_SETTINGS or (suggestions == ["start_from"] and _is_script(value)):
-            raise WrongUsage(message)
-        is_helper = (
-            name in used_names(test)
-            if suggestions == ["start_from"]
-            else callable(getattr(fuzz, name, value))
-        )
-        if not is_helper:
-            warn(message, ModelWarning, stacklevel=1)
+        if name in _REMEDIES and fits_setting(name, value) and _is_unread(test, name, value):
+            raise WrongUsage(f"{fuzz.__name__}.{name} has no effect; {_REMEDIES[name]}")
+        for setting in get_close_matches(SYNONYMS.get(name, name.lower()), known, n=1, cutoff=0.75):
+            # A mixin or a fixture has other purposes too, so there the value must suit the setting.
+            is_typo = name in vars(fuzz) and name.islower() and name not in SYNONYMS
+            is_meant = is_typo or (setting != "traces" and _is_meant_as(setting, test, name, value))
+            if is_meant and _is_unread(test, name, value):
+                raise WrongUsage(f"{fuzz.__name__} has no setting {name!r} (did you mean {setting}?)")
 
 
 def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
@@ -82,6 +60,8 @@ def _is_meant_as(setting: str, test: object, name: str, value: object) -> bool:
         return _is_mutant(test, value)
     if setting in {"mutant", "scenario"} and isinstance(value, list | tuple):
         return any(fits_setting(setting, item) for item in value)
+    if setting == "start_from":
+        return _is_script(value)
     return value is not None and fits_setting(setting, value)
 
 
@@ -100,22 +80,21 @@ def check_stray_parameters(
 ) -> None:
     """Report a parameter of the scenario that is written as an attribute, instead of in ``parameters``.
 
-    An example is ``servers = 5`` in the class, which has no effect. It raises WrongUsage if the name is exact
-    and no class reads it, and otherwise warns.
+    An example is ``servers = 5`` in the class, which has no effect. It raises WrongUsage if nothing reads it.
+    A name that only suggests the parameter, such as ``MAX_TERMS``, may be a constant, and gets a warning.
     """
     __tracebackhide__ = True
     known = {name.replace("-", "_"): p for p in scenario.parameters for name in (p.name, p.label) if name}
     items = parameters.items() if isinstance(parameters, Mapping) else ()
     given = [(name.replace("-", "_"), value) for name, value in items]
-    attributes = own_attributes(test)
-    for name, value in (annotated_values(type(test)) | attributes).items():
+    for name, value in (annotated_values(test) | own_attributes(test)).items():
         meant = _similar_parameter(name, known)
         if name in settings or meant is None or not fits_parameter(known[meant], value):
             continue
-        if (meant, value) in given or not _is_unread(test, name, value, by_siblings=False):
+        if (meant, value) in given or not _is_unread(test, name, value):
             continue
         message = f'{type(test).__name__}.{name} has no effect; write parameters = {{"{meant}": {value!r}}}'
-        if name == meant and name in attributes and not is_read(type(test), name):
+        if get_close_matches(name, [meant], cutoff=0.8):
             raise WrongUsage(message)
         warn(message, ModelWarning, stacklevel=1)
 
@@ -126,17 +105,14 @@ def _similar_parameter(name: str, known: Collection[str]) -> str | None:
     return next(iter(get_close_matches(stem, known, n=1, cutoff=0.8)), None)
 
 
-def _is_unread(test: object, name: str, value: object, *, by_siblings: bool = True) -> bool:
+def _is_unread(test: object, name: str, value: object) -> bool:
     """Return whether an attribute is neither a method nor a fixture, and the test's source never reads it."""
     is_method = (isroutine(value) and not _is_script(value)) or is_fixture(value)
-    return not is_method and not is_read(type(test), name, by_siblings=by_siblings)
+    return not is_method and not is_read(type(test), name)
 
 
 def _is_script(value: object) -> bool:
-    """Return whether a value is a `Cluster`, or a function without arguments that mentions that class.
-
-    Such a value is newer than ``start_from``, so it cannot be the helper of a test that predates the setting.
-    """
+    """Return whether a value is a `Cluster`, or a function without arguments that mentions that class."""
     code = getattr(getattr(value, "__func__", value), "__code__", None)
     return isinstance(value, Cluster) or (
         code is not None and not code.co_argcount and "Cluster" in code.co_names

@@ -13,7 +13,7 @@ import pytest
 from hypothesis import event, settings
 from hypothesis.stateful import invariant, precondition
 
-from seatrial import CheckFailed, Cluster, Fuzz, ModelWarning, WrongUsage, check, replay
+from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
 from seatrial.model.raft.rules import Raft
 
 QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
@@ -268,17 +268,11 @@ def test_a_violation_before_the_starting_run_has_no_steps():
     assert not failure.trace.actions
 
 
-@pytest.mark.parametrize(
-    "members",
-    [
-        {"start_from": 3},
-        {"start_from": lambda self, index: index},
-        {"start_from": "n1", "test_more": lambda self: self.start_from},
-    ],
-)
-def test_another_use_of_the_name_start_from_only_warns(members):
-    with pytest.warns(ModelWarning, match="start_from"):
-        assert run(**members)["runs"]
+@pytest.mark.parametrize("value", [3, lambda self, index: index, "n1"])
+def test_start_from_is_a_run_unless_the_test_uses_it(value):
+    with pytest.raises(WrongUsage, match="start_from"):
+        run(start_from=value)
+    assert run(start_from=value, test_more=lambda self: self.start_from)["runs"]
 
 
 # Under pytest

@@ -160,24 +160,45 @@ class TestIt(seatrial.Fuzz):
         ("traces", [], "traces has no effect, because"),
         ("settings", {"debug": True}, "settings has no effect, because"),
         ("weights", [1, 2], "weights has no effect, because"),
-        ("trace", "output", "did you mean traces"),
-        ("SERVERS", 5, '{"servers": 5}'),
         ("server", 5, '{"servers": 5}'),
-        ("num_servers", 5, '{"servers": 5}'),
         ("crash", 2, '{"crashes": 2}'),
         ("crashs", 2, '{"crashes": 2}'),
     ],
 )
-def test_an_attribute_that_may_have_another_purpose_gets_a_warning(name, value, message):
-    test = on_instance(Quick, {name: value})
-    with pytest.warns(ModelWarning, match=message):
+def test_an_unread_attribute_of_the_instance_is_refused(name, value, message):
+    with pytest.raises(WrongUsage, match=message):
+        on_instance(Quick, {name: value}).test_keeps_its_properties()
+
+
+@each_way
+@pytest.mark.parametrize(
+    ("name", "value"),
+    [
+        ("reach", ["leader-elected"]),
+        ("weight", {"crash": 2}),
+        ("recovery_step", 50),
+        ("stict", True),
+        ("deadlock", True),
+        ("max_examples", 5),
+        ("seed", 1),
+    ],
+)
+def test_a_setting_that_does_not_exist_is_refused(configure, name, value):
+    with pytest.raises(WrongUsage, match=name):
+        configure(Quick, {name: value}).test_keeps_its_properties()
+
+
+@pytest.mark.parametrize("name", ["SERVERS", "num_servers"])
+def test_an_attribute_that_may_be_a_constant_gets_a_warning(name):
+    test = on_instance(Quick, {name: 5})
+    with pytest.warns(ModelWarning, match='{"servers": 5}'):
         test.test_keeps_its_properties()
     assert test.fuzzed["runs"] == 2
 
 
 @pytest.mark.filterwarnings("error")
 def test_a_similar_name_with_another_type_is_allowed():
-    members = {"protocol": "raft", "servers": [], "server": "n1", "bounds": (1, 2)}
+    members = {"protocol": "raft", "servers": [], "server": "n1", "bounds": (1, 2), "database": "sqlite"}
     in_base_class(Quick, members).test_keeps_its_properties()
     assert len(define(on_instance(Program, {"nodes": {}, "trace": []})).hosts) == 3
 
@@ -191,7 +212,7 @@ def test_a_wrong_class_attribute_is_refused(members, message):
         in_base_class(Quick, members).test_keeps_its_properties()
 
 
-def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
+def test_an_attribute_that_only_a_sibling_reads_is_allowed():
     class Base(Quick):
         losses = 5
 
@@ -202,8 +223,7 @@ def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
     class Ignores(Base):
         pass
 
-    with pytest.warns(ModelWarning, match="Ignores.losses has no effect"):
-        Ignores().test_keeps_its_properties()
+    Ignores().test_keeps_its_properties()
 
 
 @pytest.mark.parametrize(
@@ -215,8 +235,8 @@ def test_an_attribute_that_only_a_sibling_reads_gets_a_warning():
         ("servers", 5),
     ],
 )
-def test_a_colon_for_an_equals_sign_gets_a_warning(name, value):
-    with pytest.warns(ModelWarning, match=f"{name} .*has no effect"):
+def test_a_colon_for_an_equals_sign_is_refused(name, value):
+    with pytest.raises(WrongUsage, match=f"{name} .*has no effect"):
         in_base_class(Quick, {"__annotations__": {name: value}}).test_keeps_its_properties()
 
 
@@ -224,6 +244,13 @@ def test_a_colon_for_an_equals_sign_gets_a_warning(name, value):
 def test_type_annotations_are_allowed():
     annotations = {"parameters": dict[str, int], "mutant": type, "scenario": "str", "start_from": "Cluster"}
     in_base_class(Quick, {"__annotations__": annotations}).test_keeps_its_properties()
+
+
+def test_a_subclass_may_give_an_annotated_setting_its_value():
+    class Base(Quick):
+        mutant: Program
+
+    type("TestMine", (Base,), {"mutant": None})().test_keeps_its_properties()
 
 
 @pytest.mark.parametrize(("base", "name"), [(Fuzz, "parameters"), (Fuzz, "weights"), (Program, "weights")])

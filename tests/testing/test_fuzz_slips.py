@@ -5,11 +5,13 @@ import re
 import subprocess
 import sys
 from importlib import import_module
+from pathlib import Path
+from tempfile import mkdtemp
 
 import pytest
 from hypothesis import reproduce_failure, settings
 
-from seatrial import CheckFailed, Fuzz, ModelWarning, WrongUsage
+from seatrial import CheckFailed, Fuzz, WrongUsage
 from seatrial.testing import progress
 
 QUICK = settings(max_examples=1, stateful_step_count=5, derandomize=True, database=None)
@@ -36,8 +38,9 @@ def run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
 
     def run(line):
-        (tmp_path / "slips.py").write_text(SOURCE.format(line))
-        monkeypatch.syspath_prepend(tmp_path)
+        directory = Path(mkdtemp(dir=tmp_path))  # a file's source is cached by its path
+        (directory / "slips.py").write_text(SOURCE.format(line))
+        monkeypatch.syspath_prepend(directory)
         fuzz(import_module("slips").Mine, __module__="slips", parameters={"servers": 1})
 
     yield run
@@ -55,8 +58,8 @@ def run(tmp_path, monkeypatch):
         "map(lambda s: s.term < 0, servers)",
     ],
 )
-def test_an_assertion_without_all_warns(run, test):
-    with pytest.warns(ModelWarning, match=r"slips.py:8: .* put all"):
+def test_an_assertion_without_all_is_refused(run, test):
+    with pytest.raises(WrongUsage, match=r"put all.*slips.py, line 8"):
         run(f"assert {test}")
 
 
@@ -68,10 +71,11 @@ def test_a_list_may_be_tested_for_items(run, test):
 
 @pytest.mark.quick
 @pytest.mark.parametrize(
-    ("indent", "problem"), [(0, "10: mine is in no"), (4, "6: a later"), (8, "10: mine is in no")]
+    ("indent", "problem"),
+    [(0, "mine is in no.*line 10"), (4, "a later.*line 6"), (8, "mine is in no.*line 10")],
 )
-def test_an_invariant_that_no_test_runs_warns(run, indent, problem):
-    with pytest.warns(ModelWarning, match=f"slips.py:{problem}"):
+def test_an_invariant_that_no_test_runs_is_refused(run, indent, problem):
+    with pytest.raises(WrongUsage, match=problem):
         run(f"assert servers\n{'':{indent}}@invariant()\n{'':{indent}}def mine(self): assert self")
 
 
@@ -88,6 +92,29 @@ def test_a_misspelt_field_is_no_counterexample(run, tmp_path, value, hint):
     with pytest.raises(WrongUsage, match=hint):
         run(f"assert {value}")
     assert not (tmp_path / "seatrial-traces").exists()
+
+
+@pytest.mark.parametrize(
+    ("wrong", "right", "problem"),
+    [
+        ("servers[0].term >= 0; assert servers", "assert servers[0].term >= 0", "put assert"),
+        (
+            "assert servers[0].role not in {'Leader'}",
+            "assert servers[0].role not in {'candidate'} or servers",
+            "never 'Leader'",
+        ),
+        (
+            "assert self.is_fine\n    def is_fine(self): return True",
+            "assert self.is_fine()\n    def is_fine(self): return True",
+            "not called",
+        ),
+    ],
+)
+def test_an_invariant_must_be_able_to_fail(run, wrong, right, problem):
+    with pytest.raises(WrongUsage, match=problem):
+        run(wrong)
+    del sys.modules["slips"]
+    run(right)
 
 
 def test_one_rule_takes_steps():
