@@ -34,8 +34,6 @@ from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, Values
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
-from seatrial.objects.predicates._idle_assertions import warn_of_idle_assertions, with_helpers
-from seatrial.testing._stray_checks import warn_of_stray_checks
 from seatrial.testing.attributes import is_read, own_attributes
 from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import ignored_methods
@@ -134,8 +132,6 @@ class Definition:
         self.codes: set[object] = set()
         self.has_raft_view = hasattr(test, "raft_view")
         self._read_methods()
-        warn_of_stray_checks(test)
-        warn_of_idle_assertions(with_helpers(self.codes, type(test)), must_assert=True)
         codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
         modules = [sys.modules.get(cls.__module__) for cls in type(test).__mro__]
         self.files = {code.co_filename for code in codes if isinstance(code, CodeType)}

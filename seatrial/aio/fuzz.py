@@ -36,14 +36,16 @@ from seatrial.checker.hypothesis_internals import (
 )
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
+from seatrial.objects.predicates.idle_checks import idle_checks, with_helpers
 from seatrial.support.clock import clock
 from seatrial.support.shrinking import keeping_failure, skip_shrinking
+from seatrial.testing._stray_checks import refuse_stray_checks
 from seatrial.testing._summary import ASYNCIO_ROWS
 from seatrial.testing.attributes import assigned_in, is_read
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.progress import show_progress
-from seatrial.testing.settings import gather_settings
+from seatrial.testing.settings import gather_settings, refuse_ignored_settings
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8
@@ -164,7 +166,7 @@ class FuzzAsyncio(FuzzTest):
         __tracebackhide__ = True
         try:
             with keeping_failure():
-                _fuzz(define(self), TIME_BUDGET.get())
+                _fuzz(_reviewed(define(self)), TIME_BUDGET.get())
         except (CheckFailed, WrongUsage) as error:
             error.__notes__ = []  # Hypothesis's notes show only a seed
             raise error.with_traceback(None) from None
@@ -187,6 +189,16 @@ def define(test: FuzzAsyncio) -> Definition:
                 "a fixture or setup_method"
             )
     return Definition(test, SETTINGS)
+
+
+def _reviewed(definition: Definition) -> Definition:
+    """Raise WrongUsage if a member of a test has no effect. A stored failure replays without this check."""
+    test = definition.test
+    refuse_ignored_settings(test, SETTINGS)
+    refuse_stray_checks(test)
+    for problem in idle_checks(with_helpers(definition.codes, type(test)), ()):
+        raise WrongUsage(problem)
+    return definition
 
 
 def _is_overridden(cls: type, name: str) -> bool:

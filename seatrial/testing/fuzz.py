@@ -77,7 +77,7 @@ from seatrial.testing._default_runs import is_chosen, mark_default
 from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
-from seatrial.testing._stray_checks import warn_of_stray_checks
+from seatrial.testing._stray_checks import refuse_stray_checks
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
@@ -85,7 +85,7 @@ from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.progress import show_progress
-from seatrial.testing.settings import FuzzSettings, gather_settings, strictness
+from seatrial.testing.settings import FuzzSettings, gather_settings, refuse_ignored_settings, strictness
 from seatrial.testing.sizes import Size, Sizes
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
@@ -183,8 +183,8 @@ class Fuzz(FuzzTest):
             recovery may, unless it is a fault.
         recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
-            it is on for a whole cluster and for combined Raft features, and other Raft scenarios check the
-            recovery in sampled runs.
+            it is on for your own liveness properties, a whole cluster and combined Raft features, and other
+            Raft scenarios check the recovery in sampled runs.
         strict: Whether to fail, rather than warn, for remarks that may be true of a correct model.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.
@@ -253,6 +253,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
     check_internals()
     check_spelling(test, SETTINGS)
     gather_settings(test, SETTINGS)
+    refuse_ignored_settings(test, SETTINGS)
     add_marked_parameters(test, SETTINGS)
     fuzz = FuzzSettings.of(test)
     if fuzz.scenario is None:
@@ -267,7 +268,7 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
         refuse_unchecked(
             test, read, listed, lambda: sizes.case().scenario if sizes.strategy is None else sizes.scenario
         )
-        warn_of_stray_checks(test)
+        refuse_stray_checks(test)
         check_types(fuzz)
         check_stray_parameters(test, sizes.scenario, fuzz.parameters, SETTINGS)
         warn_of_unused_arguments(test, SETTINGS, sizes.scenario)

@@ -2,15 +2,15 @@
 
 from collections.abc import Collection, Mapping
 from functools import cached_property
+from inspect import getattr_static
 from pathlib import Path
 from typing import Any, get_origin
 from unittest import TestCase
-from warnings import warn
 
 from attrs import fields, frozen
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
-from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.testing.attributes import annotated_values, assigned_in, is_read, is_requested, own_classes
 from seatrial.testing.setting_types import fits_setting
@@ -46,10 +46,10 @@ class FuzzSettings:
 
 
 def strictness(test: object) -> bool:
-    """Return whether a test is strict. Tests had attributes of this name before it was a setting."""
+    """Return whether a test is strict."""
     value = getattr(test, "strict", False)
     if not isinstance(value, bool) and not is_fixture(value):
-        _warn_if_unread(type(test), "strict", value)
+        _refuse_if_unread(type(test), "strict", value)
     return value is True
 
 
@@ -62,46 +62,49 @@ def _read(test: object, name: str) -> Any:
     if name in vars(test) and not fits_setting(name, vars(test)[name]):
         if name in {"mutant", "recovery_steps"}:  # these names have no other use, so let validation refuse it
             return vars(test)[name]
-        _warn_if_unread(type(test), name, vars(test)[name])
+        _refuse_if_unread(type(test), name, vars(test)[name])
         return getattr(type(test), name)
     return getattr(test, name)
 
 
-def _warn_if_unread(cls: type, name: str, value: object) -> None:
-    """Warn that an attribute has the wrong type for its setting, unless the test's own code reads it."""
+def _refuse_if_unread(cls: type, name: str, value: object) -> None:
+    """Raise WrongUsage for an attribute with the wrong type for its setting, unless the test reads it."""
     if not is_read(cls, name):
-        message = (
+        raise WrongUsage(
             f"{cls.__name__}.{name} has no effect, because that setting cannot be {value!r}; "
             "correct the value, or rename the attribute"
         )
-        warn(message, ModelWarning, stacklevel=1)
 
 
-def _check_annotations(cls: type, settings: Collection[str]) -> None:
-    """Warn of each setting that is written with a colon instead of an equals sign, as in ``mutant: "x"``."""
-    for name, value in annotated_values(cls).items():
+def refuse_ignored_settings(test: object, settings: Collection[str]) -> None:
+    """Raise WrongUsage for a setting that `gather_settings` could not use, or that has a colon for ``=``.
+
+    A replay does not call this, because a stored failure is real whatever was ignored.
+    """
+    __tracebackhide__ = True
+    cls = type(test)
+    for name in settings:
+        values = [vars(base)[name] for base in own_classes(cls) if name in vars(base)]
+        if values and name not in vars(test) and values[0] is not getattr_static(cls, name):
+            _refuse_if_unread(cls, name, values[0])
+    for name, value in annotated_values(test).items():
         if isinstance(value, type):
             is_value = name in {"mutant", "specification"} and value.__module__ not in {"builtins", "typing"}
         else:
-            is_value = value is not None and get_origin(value) is None
+            is_value = value is not None and get_origin(value) is None and type(value).__module__ != "typing"
         if name in settings and is_value and fits_setting(name, value):
-            message = f"{cls.__name__}.{name} is only an annotation, and has no effect; replace : with ="
-            warn(message, ModelWarning, stacklevel=1)
+            raise WrongUsage(
+                f"{cls.__name__}.{name} is only an annotation, and has no effect; replace : with ="
+            )
 
 
 def _check_fixture(cls: type, owner: type, name: str) -> None:
-    """Raise WrongUsage for a fixture with a setting's name; only warn for the newer settings.
-
-    Those are ``properties``, ``start_from`` and ``strict``.
-    """
-    problem = (
-        f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
-        f"give it autouse=True, and set self.{name} in it"
-    )
-    if name not in {"properties", "start_from", "strict"}:
-        raise WrongUsage(problem)
-    if not is_requested(cls, name):  # tests had fixtures with these names before they were settings
-        warn(problem, ModelWarning, stacklevel=1)
+    """Raise WrongUsage for a fixture with a setting's name, unless it hides no default and is requested."""
+    if name not in {"properties", "start_from", "strict"} or not is_requested(cls, name):
+        raise WrongUsage(
+            f"{owner.__name__}.{name} is a fixture, whose result the test does not get; rename it, "
+            f"give it autouse=True, and set self.{name} in it"
+        )
 
 
 def gather_settings(test: object, settings: Collection[str]) -> None:
@@ -112,7 +115,6 @@ def gather_settings(test: object, settings: Collection[str]) -> None:
     """
     __tracebackhide__ = True
     cls = type(test)
-    _check_annotations(cls, settings)
     for name in settings:
         owner = next((base for base in own_classes(cls) if name in vars(base)), None)
         if owner is None or name in vars(test):
@@ -125,8 +127,6 @@ def gather_settings(test: object, settings: Collection[str]) -> None:
         # The default hides a mixin that is listed after the base class.
         if isinstance(value, cached_property) or fits_setting(name, value):
             setattr(cls, name, value)
-        else:
-            _warn_if_unread(cls, name, value)
     if isinstance(test, TestCase):  # its setup methods do run
         return
     for method in NOT_RUN_BY_PYTEST:
