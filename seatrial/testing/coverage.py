@@ -130,6 +130,8 @@ class Coverage:
         else:  # the steps of a sequence are among those of the scripted run
             self._steps += run.taken.total()
         self._reached |= run.witnesses
+        sent = case.scenario.sent_messages(case.whole_system)
+        self._optional.update(name for name, is_handled in sent.items() if is_handled)  # at any size
         self._taken.update(run.taken)
         self._recoveries.update(run.recoveries)
         if model.recovery:
@@ -281,7 +283,7 @@ class Coverage:
             "descriptions": {kind.name: str(kind.description) for kind in case.system.kinds},
             "all steps": self._steps + sampled_steps,
             "not checked": []
-            if models.fuzz.recovery_steps
+            if models.fuzz.recovery_steps or (models.current.target.liveness and self._recoveries)
             else [*dict.fromkeys(prop.name for prop in case.liveness)],
             "recoveries": self._recoveries.total(),
             "inconclusive": self._recoveries[False],

@@ -18,6 +18,7 @@ from seatrial.checker.fuzzing.state_machine import Target, combined_weights
 from seatrial.checker.fuzzing.table import MAX_SIZE, Table
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
 from seatrial.core.errors import WrongUsage
+from seatrial.registry.catalogue import find_listed
 from seatrial.testing.settings import FuzzSettings
 from seatrial.testing.sizes import InvalidCombination, Size, Sizes, describe
 from seatrial.testing.validation import check_fits
@@ -27,6 +28,9 @@ MAX_MODELS = 8
 
 MAX_REJECTIONS = 200
 """The number of draws after which a test gives up, if none was valid."""
+
+RECOVERY_STEPS = 1_000
+"""The default length of a recovery check for the user's liveness properties. A repeated state ends it."""
 
 
 class NoValidSize(BaseException):
@@ -136,7 +140,10 @@ class Models:
         weights = combined_weights(case.system, fuzz.rests or {}, fuzz.bursts or {}, fuzz.weights)
         table = Table(case.system, case.checked)
         steps = case.scenario.recovery_steps if fuzz.recovery_steps is None else fuzz.recovery_steps
+        is_implied = fuzz.recovery_steps is None and not steps and _has_own_liveness(case)
         recovery = recovery_check(case, steps, fuzz.never, disabled_kinds(fuzz.weights))
+        if is_implied:
+            steps = RECOVERY_STEPS
         # The length of a fair schedule suits only the default bounds.
         liveness = () if self.is_wide else case.liveness
         return Model(
@@ -150,6 +157,7 @@ class Models:
                 case.start.violation if case.start else None,
                 recovery,
                 self._sequences_of(case, recovery),
+                shares_random=not is_implied,
             ),
         )
 
@@ -204,3 +212,9 @@ class Models:
             if case.rule_monitor is not None:
                 case.rule_monitor.check_determinism()
                 self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())
+
+
+def _has_own_liveness(case: Case) -> bool:
+    """Return whether a case has a liveness property that the user wrote."""
+    is_built_in = case.name in find_listed(case.name)
+    return any(prop.source or not is_built_in for prop in case.liveness)

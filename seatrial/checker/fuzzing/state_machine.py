@@ -7,6 +7,7 @@ example database.
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from copy import copy
 from functools import partial
 from random import Random
 from typing import Any, ClassVar
@@ -94,11 +95,15 @@ class Target:
     known: Violation | None = None
     recovery: RecoveryCheck | None = None
     sequences: Sequences | None = None
+    shares_random: bool = True
+    """Whether a recovery advances the runs' generator. One that the user has not asked for must not, or the
+    examples in Hypothesis's database would mean other runs."""
 
     def check_recovery(self, execution: Execution, random: Random, run: int = 0) -> Outcome | None:
         """Check the recovery from the run with this index, or return None if no check is due."""
         if not self.recovery_steps or not is_due(run, self.liveness, self.recovery):
             return None
+        random = random if self.shares_random else copy(random)
         return check_recovery(execution, self.liveness, random, self.recovery_steps, self.recovery)
 
 
