@@ -13,7 +13,7 @@ from seatrial.checker.proof.lemmas import prove as run_proof
 from seatrial.checker.proof.mutant import analyze_mutant, analyze_run
 from seatrial.checker.proof.protocol import prove_protocol
 from seatrial.checker.proof.smtlib import smt2_query
-from seatrial.checker.search.verdict import INTERRUPTED, exit_code
+from seatrial.checker.search.verdict import INTERRUPTED, Verdict, exit_code
 from seatrial.checker.table import confirm
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.errors import describe_user_error
@@ -98,8 +98,8 @@ def prove(
     Proofs cover every cluster size, and protocol proofs also cover runs of any length. A mutant is never
     proved: it is only compared with the proof, within bounds.
 
-    Exit codes: 0 every result is as expected; 12 a proof failed; 20 Z3 gave no answer, a lemma is only
-    tested, or the mutant matches the proof within the bounds; 2 invalid usage.
+    Exit codes: 0 every result is as expected; 12 a proof failed; 14 a lemma is vacuous; 20 Z3 gave no
+    answer, a lemma is only tested, or the mutant matches the proof within the bounds; 2 invalid usage.
     """
     language = language or ENGLISH
     if mutant is not None and trace is not None:
@@ -158,9 +158,13 @@ def prove(
 
 def _exit_code(proofs: list[Proof], results: list[InductionResult]) -> int:
     unexpected = {proof.outcome for proof in proofs if not proof.as_expected}
+    has_violation = not unexpected.isdisjoint({ProofOutcome.PROVED, ProofOutcome.REFUTED}) or any(
+        ObligationResult.REFUTED in result.unproved_results for result in results
+    )
+    if ProofOutcome.VACUOUS in unexpected and not has_violation:
+        return Verdict.VACUOUS.exit_code
     return exit_code(
-        has_violation=bool(unexpected - {ProofOutcome.UNKNOWN, ProofOutcome.TESTED})
-        or any(ObligationResult.REFUTED in result.unproved_results for result in results),
+        has_violation=has_violation,
         has_undecided=ProofOutcome.TESTED in unexpected
         or any(proof.outcome is ProofOutcome.UNKNOWN for proof in proofs)
         or any(ObligationResult.UNKNOWN in result.unproved_results for result in results),

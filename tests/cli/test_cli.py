@@ -1136,7 +1136,7 @@ def test_prove_usage_errors(run: Run, arguments: tuple[str, ...], message: str) 
     [
         ((ProofOutcome.PROVED, ProofOutcome.PROVED), 0),
         ((ProofOutcome.PROVED, ProofOutcome.REFUTED), 12),
-        ((ProofOutcome.PROVED, ProofOutcome.VACUOUS), 12),
+        ((ProofOutcome.PROVED, ProofOutcome.VACUOUS), 14),
         ((ProofOutcome.PROVED, ProofOutcome.UNKNOWN), 20),
         ((ProofOutcome.UNKNOWN, ProofOutcome.REFUTED), 12),
     ],
@@ -1144,7 +1144,7 @@ def test_prove_usage_errors(run: Run, arguments: tuple[str, ...], message: str) 
 def test_exit_codes_of_prove(
     run: Run, monkeypatch: pytest.MonkeyPatch, outcomes: tuple[ProofOutcome, ...], code: int
 ) -> None:
-    """An unexpected outcome counts as a violation, and an unknown one as incomplete."""
+    """An unexpected verdict is a violation, unless it is vacuous or unknown."""
     lemmas = [Lemma(f"lemma-{number}", "A test lemma.", "", bool, str) for number in range(len(outcomes))]
     by_name = dict(zip([lemma.name for lemma in lemmas], outcomes, strict=True))
     monkeypatch.setattr(prove_command, "lemmas", lambda: lemmas)

@@ -6,7 +6,7 @@ from random import Random
 
 import pytest
 
-from seatrial import ModelWarning, lemma
+from seatrial import lemma
 from seatrial.checker.proof import _function, _paths
 from seatrial.checker.proof.lemmas import prove
 
@@ -71,8 +71,8 @@ def test_a_false_claim_has_its_smallest_counterexample(expression):
 @pytest.mark.parametrize(
     "expression",
     [
-        "math.ceil((n + 1) / 2) == n // 2 + 1",
-        "n < 1 or (votes / n > 0.5) == (votes > n // 2)",
+        "abs(n) > 10**15 or math.ceil((n + 1) / 2) == n // 2 + 1",
+        "not 1 <= n <= 10**9 or (votes / n > 0.5) == (votes > n // 2)",
         "n > 1e40 or n - 1 < 1e40",
         "not 98 <= n <= 102 or votes < math.ceil(0.67 * n) or 2 * votes > n",
         "not 1 <= n <= 5 or votes / 2 <= int(n / 2) or votes >= n",
@@ -80,15 +80,28 @@ def test_a_false_claim_has_its_smallest_counterexample(expression):
 )
 @pytest.mark.filterwarnings("error")
 def test_exact_division_or_a_bounded_operand_is_proved_without_a_warning(expression):
-    """Release 0.7 proved such claims, so their verdict must stay."""
     assert "proved" == prove(claim_of(expression, "n, votes"), 600).verdict.value
 
 
-def test_a_claim_that_only_huge_numbers_refute_passes_but_is_not_called_proved():
-    with pytest.warns(ModelWarning, match=r"add up to at most 10\*\*9"):
-        proof = decide("n < 0 or int(n / 2) == n // 2")
-    assert not proof.lemma.claim(2**54 + 2)
-    assert ("tested", True) == (proof.verdict.value, proof.as_expected)
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "n < 0 or int(n / 2) == n // 2",
+        "n < 0 or int(n / 10**9) == n // 10**9",
+        "not 0 <= n < 2**63 or math.floor(n / 1000) == n // 1000",
+        "n > 0 or math.floor(n / 3) == n // 3",
+        "math.ceil((n + 1) / 2) == n // 2 + 1",
+    ],
+)
+def test_a_claim_that_only_huge_numbers_falsify_is_refuted(expression):
+    proof = decide(expression)
+    assert "refuted" == proof.outcome.value
+    assert not proof.lemma.claim(**proof.counterexample)
+
+
+def test_a_claim_that_is_proved_only_for_small_numbers_does_not_pass():
+    proof = decide("not 0 <= n < 10**14 or int(n / 2) == n // 2")
+    assert ("tested", False) == (proof.outcome.value, proof.as_expected)
 
 
 def test_a_rounded_constant_with_endless_ties_does_not_pass():

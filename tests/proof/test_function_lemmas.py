@@ -13,9 +13,10 @@ import warnings
 
 import pytest
 import z3
+from console import run_in_process
 from tiers import quick_cases
 
-from seatrial import CheckFailed, ModelWarning, WrongUsage, check_lemma, lemma
+from seatrial import CheckFailed, WrongUsage, check_lemma, lemma
 from seatrial.checker.proof import _function, _paths
 from seatrial.checker.proof.lemmas import prove
 from seatrial.checker.proof.smtlib import smt2_query
@@ -87,13 +88,13 @@ PROVED = {
     "all": "a, b, c: min(a, b, c) < 1 or all(a + b + c > lost for lost in (a, b, c))",
     "divmod": "n, k: k == 0 or divmod(n, k)[0] * k + divmod(n, k)[1] == n",
     "negative-divisor": "n: n % -3 <= 0 and n // -2 == -n // 2",
-    "ceil": "n: math.ceil((n + 1) / 2) == majority(n)",
-    "floor": "n: math.floor(n / 2 + 0.5) == (n + 1) // 2",
-    "trunc": "n: math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
+    "ceil": "n: abs(n) > 10**15 or math.ceil((n + 1) / 2) == majority(n)",
+    "floor": "n: abs(n) > 10**15 or math.floor(n / 2 + 0.5) == (n + 1) // 2",
+    "trunc": "n: abs(n) > 10**15 or math.trunc(n / 2) == (n // 2 if n > 0 else -(-n // 2))",
     "round-to-even": "n: round((2 * n + 1) / 2) % 2 == 0",
     "ratio": "votes, n: n < 1 or (votes / n > 0.5) == (votes >= majority(n))",
-    "fraction-remainder": "n: (n / 2 % 1 == 0) == (n % 2 == 0)",
-    "is-integer": "n: (n / 2).is_integer() == (n % 2 == 0)",
+    "fraction-remainder": "n: abs(n) > 10**15 or (n / 2 % 1 == 0) == (n % 2 == 0)",
+    "is-integer": "n: abs(n) > 10**15 or (n / 2).is_integer() == (n % 2 == 0)",
     "bits": "n: (n >> 1) + 1 == majority(n) and (n >> 2 << 2) + (n & 3) == n",
     "copy": "a, b: dataclasses.astuple(Log(a, b)) == (copy.copy(a), b)",
     "square": "n: n**2 >= n and n * (n - 1) % 2 == 0",
@@ -290,9 +291,13 @@ def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
         "n: all(n == 7 for k in (1, 2) if k > 2)",
     ],
 )
-def test_a_claim_that_no_path_reaches_gets_a_warning(load, case):
-    with pytest.warns(ModelWarning, match="reaches its claim on no path that ran: n == 7;"):
+def test_a_claim_that_no_path_reaches_is_vacuous(load, case):
+    with pytest.raises(CheckFailed, match=r"(?s)VACUOUS.*no path reaches `n == 7`"):
         check_lemma(load(case))
+
+
+def test_a_claim_may_precede_an_exception_that_it_does_not_need(load):
+    check_lemma(load("n: majority(n) * 2 > n or n < 1"))
 
 
 def test_a_function_that_never_returns_is_stopped(load, monkeypatch):
@@ -348,7 +353,7 @@ def test_formula():
     return Or(len({a, b}) == 2, a == b)
 @lemma()
 def test_halves(n):
-    assert n / 2 + n / 2 == n
+    assert n / 2 + n / 2 == 2 * (n / 2)
 """
 
 
@@ -371,22 +376,27 @@ def test_a_refused_lemma_does_not_stop_its_file(run):
     assert "test-forgetful returned None" in errors
     assert "test-halves: PROVED" in text
     assert "exact division" in text
-    assert "    def test_halves(n):\n        assert n / 2 + n / 2 == n\n" in text
+    assert "    def test_halves(n):\n        assert n / 2 + n / 2 == 2 * (n / 2)\n" in text
     assert "4 lemmas: 1 proved, 0 refuted by a counterexample, 2 only tested, 1 refused; NOT" in text
 
 
-@pytest.mark.parametrize(("name", "code", "outcome"), [("loop", 20, "tested"), ("formula", 0, "proved")])
-def test_tested_in_each_format(run, name, code, outcome):
-    """A formula keeps the exit code and the outcome that it has always had."""
+@pytest.mark.parametrize("name", ["loop", "formula"])
+def test_tested_in_each_format(run, name):
     assert run(f":test_{name}")[1].startswith(f"test-{name}: TESTED")
     assert "僅經測試" in run(f":test_{name}", "--lang", "zh-TW")[1].splitlines()[0]
     actual, text, _ = run(f":test_{name}", "--format", "json")
     (report,) = json.loads(text)["lemmas"]
-    assert (code, outcome, "tested") == (actual, report["outcome"], report["verdict"])
+    assert (20, "tested", "tested") == (actual, report["outcome"], report["verdict"])
+
+
+def test_a_vacuous_lemma_has_its_own_exit_code(tmp_path, capsys):
+    path = tmp_path / "contradiction.py"
+    path.write_text("from seatrial import lemma\n@lemma()\ndef claim(n): return n < 5 or n > 3 or n == 9")
+    assert 14 == run_in_process(capsys, "prove", path).code
 
 
 def test_pytest_checks_functions_with_rewritten_assertions(tmp_path):
     (tmp_path / "test_claims.py").write_text(FILE.replace("len(range(n)) >= n", "n < 7"))
     result = subprocess.run([sys.executable, "-m", "pytest"], cwd=tmp_path, capture_output=True, check=False)
     assert b"Counterexample: n = 7" in result.stdout
-    assert b"2 failed, 2 passed" in result.stdout
+    assert b"3 failed, 1 passed" in result.stdout

@@ -133,11 +133,12 @@ def test_verdicts_agree_with_brute_force(seeds, width, variable):
     outcomes = set()
     for source, proof, is_valid in verdicts(seeds, variable, width):
         outcomes.add(proof.outcome)
-        if proof.outcome is ProofOutcome.PROVED:
+        if proof.outcome in {ProofOutcome.PROVED, ProofOutcome.TESTED}:
             assert is_valid, source
         elif proof.outcome is ProofOutcome.REFUTED and proof.reason:  # refuted by running the function
             assert not is_true(source, proof.counterexample), source
-    assert {ProofOutcome.PROVED, ProofOutcome.REFUTED} <= outcomes
+    assert ProofOutcome.REFUTED in outcomes
+    assert outcomes & {ProofOutcome.PROVED, ProofOutcome.TESTED}
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from types import ModuleType
 
 import pytest
 import z3
+from attrs import evolve
 from prerequisites import required_module
 from tiers import quick_cases
 
@@ -151,10 +152,16 @@ def test_a_false_claim_is_refuted_or_refused(name):
 
 
 @pytest.mark.parametrize("name", TRUE)
-def test_a_true_claim_passes_with_at_most_a_warning(name):
-    case, warning = TRUE[name]
+def test_a_true_claim_passes_unless_it_was_only_sampled(name):
+    case, remark = TRUE[name]
+    claim = lemma_of(case)
+    warning = remark if remark in {"iterator", "rounds down"} else None
+    if remark and not warning:
+        with pytest.raises(CheckFailed, match="(?s)TESTED.*" + remark.replace(" ", r"\s+")):
+            check_lemma(claim)
+        claim = evolve(claim, expected="tested")
     with warnings.catch_warnings(record=True, action="always") as caught:
-        check_lemma(lemma_of(case))
+        check_lemma(claim)
     assert [ModelWarning] * bool(warning) == [item.category for item in caught]
     assert warning is None or warning in str(caught[0].message)
 
@@ -165,14 +172,13 @@ def test_samples_leave_no_trace(capsys):
         @functools.cache
         def majority(size):
             return size // 2 + 1
-        @lemma()
+        @lemma(expected="tested")
         def claim():
             print("building")
             seen.append(n)
             return 2 * majority(n) > n
     """)
-    with pytest.warns(ModelWarning, match="hashes"):
-        check_lemma(module.claim)
+    check_lemma(module.claim)
     assert "building\n" == capsys.readouterr().out
     assert all(z3.is_expr(item) for item in (*module.seen, module.n))
     assert 3 == module.majority(4)
@@ -248,7 +254,9 @@ LATE = {
 @pytest.mark.parametrize("name", LATE)
 def test_a_later_change_cannot_make_a_lemma_pass(name):
     before, extra, after = LATE[name]
-    module = load(f"{before}\n@lemma()\ndef claim(): return {QUORUMS_MEET.format(extra)}\n{after}")
+    module = load(
+        f"{before}\n@lemma(expected='tested')\ndef claim(): return {QUORUMS_MEET.format(extra)}\n{after}"
+    )
     with warnings.catch_warnings(action="ignore"), pytest.raises(WrongUsage, match="changes later"):
         check_lemma(module.claim)
 

@@ -34,6 +34,9 @@ SAMPLES = 1000
 ROUNDING_SAMPLES = 5000
 """The number of neighbouring values on which a function that uses floats is tested as well."""
 
+MAGNITUDES = (*(2**power for power in range(50, 66)), *(10**power for power in range(15, 21)))
+"""Round numbers around 2**53, from which on a float cannot hold every integer."""
+
 MAX_SMALL = 200
 """The largest absolute value in the grid around zero, and the limit of a random offset."""
 MAX_CONSTANT = 10**7
@@ -175,6 +178,19 @@ class IntegerFunction:
         random = Random(0)  # noqa: S311  # samples must be reproducible
         for start in random.choices(starts, k=SAMPLES):
             points.add(_beyond(start, random.choices(range(MAX_SMALL), k=count)))
+        return sorted(points, key=size_of)
+
+    def large_samples(self, starts: Sequence[Point]) -> list[Point]:
+        """Return arguments like `starts` with values near large round numbers, smallest first.
+
+        Floats lose their last digits there, as they do for a timestamp in nanoseconds.
+        """
+        random = Random(0)  # noqa: S311  # samples must be reproducible
+        points = set()
+        for start in random.choices(starts, k=ROUNDING_SAMPLES):
+            magnitude = random.choice(MAGNITUDES)
+            large = (random.choice((1, -1, value)) * magnitude + random.randint(-6, 6) for value in start)
+            points.add(tuple(map(random.choice, zip(start, large, strict=True))))
         return sorted(points, key=size_of)
 
     def blind_spot(self) -> str | None:

@@ -10,7 +10,8 @@ For example, ``n < 1 or n // 2 < n`` first runs with n = 0, which covers all ``n
 
 Paths treat floats as exact fractions. A function with a rounded constant or with a call of `int` is therefore
 covered a second time, with paths on which rounding changes nothing. Any other arguments need a plain run of
-their own. A function that only divides is proved on the assumption that ``/`` is exact.
+their own. A function that only divides is proved on the assumption that ``/`` is exact. Either kind also runs
+on numbers that are too large for a float to hold exactly.
 """
 
 from contextlib import suppress
@@ -99,6 +100,8 @@ class PathSearch:
             self._test(self._function.rounding_samples(self.with_fractions))
         if self.is_approximate and not gap and self.counterexample is None:
             gap = self._cover_with_rounding()
+        if self.with_fractions and gap in {None, TOO_LARGE} and self.counterexample is None:
+            self._test(self._function.large_samples(self.with_fractions))
         self.gap = self.gap or gap
         return self
 

@@ -47,6 +47,9 @@ def unreached_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, A
     definition = _definition(function)
     if definition is None:
         return None
+    match definition.body[bool(ast.get_docstring(definition)) :]:
+        case [ast.Return(ast.BoolOp(ast.Or(), [ast.Compare(ops=[_]), _]))]:
+            return None  # one comparison that is always true is a claim, and not a contradiction
     marker = _ClaimMarker()
     for statement in _statements(definition):
         marker.mark(statement)

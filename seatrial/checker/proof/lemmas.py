@@ -31,7 +31,6 @@ from seatrial.checker.proof.terms import (
 from seatrial.core.errors import ModelWarning
 from seatrial.core.lemma import Lemma
 from seatrial.core.lemma_origin import Origin
-from seatrial.core.view import warn_without_raising
 from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
 from seatrial.support.symbolic import free_variables
@@ -49,11 +48,11 @@ class ProofOutcome(Enum):
     REFUTED = "refuted"
     """There is a counterexample."""
     VACUOUS = "vacuous"
-    """There is no counterexample, but a premise is unsatisfiable."""
+    """There is no counterexample, but a premise is unsatisfiable, or no path reaches the claim."""
     UNKNOWN = "unknown"
     """Z3 gave up or timed out."""
     TESTED = "tested"
-    """A lemma that has parameters is true for the values that were tried, but others remain."""
+    """The lemma is true for the values that were tried, but others remain."""
 
 
 @frozen
@@ -62,8 +61,7 @@ class Proof:
 
     A refuted lemma has a `counterexample` (variable values) and its `explanation`. A vacuous, unknown or
     tested outcome has a `reason`, and so has a counterexample that may not be the smallest. `notes` say what
-    the verdict covers. `is_sampled` marks a valid formula whose Python function was checked only on samples,
-    and a function with a rounded constant or `int` that is proved only up to ``10**9``.
+    the verdict covers.
     """
 
     lemma: Lemma
@@ -73,12 +71,11 @@ class Proof:
     explanation: str | None = None
     reason: str | None = None
     notes: tuple[str, ...] = ()
-    is_sampled: bool = False
 
     @property
     def verdict(self) -> ProofOutcome:
-        """The outcome as reports name it: TESTED instead of PROVED if the lemma `is_sampled`."""
-        return ProofOutcome.TESTED if self.is_sampled else self.outcome
+        """The `outcome`, under the name that the reports of checks use."""
+        return self.outcome
 
     @property
     def as_expected(self) -> bool:
@@ -88,7 +85,7 @@ class Proof:
 
     def __str__(self) -> str:
         detail = self.explanation or self.reason
-        return f"{self.lemma.name} is {self.verdict.value}" + (f": {detail}" if detail else "")
+        return f"{self.lemma.name} is {self.outcome.value}" + (f": {detail}" if detail else "")
 
 
 @interruptible()
@@ -149,34 +146,31 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
             reason = say("it fails here only for Python's rounded floats; a smaller counterexample may exist")
         explanation = lemma.format_counterexample(values)
         return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
-    is_sampled = search.gap is TOO_LARGE
-    if search.gap and not is_sampled:
-        outcome = ProofOutcome.TESTED
-        scope = say(
-            'This is no proof. Inputs tested: {}. To accept that, set expected="tested".', len(search.tested)
-        )
-    else:
-        outcome = ProofOutcome.PROVED
-        scope = _proved_scope(lemma, search)
-        if is_sampled:
-            warn_without_raising(f"lemma {lemma.name}: {scope}", stacklevel=1)
     if claim := search.unreached_claim():
-        problem = f"reaches its claim on no path that ran: {claim}; check whether its premises can be met"
-        warn(f"lemma {lemma.name} {problem}", ModelWarning, stacklevel=1)
-        notes.append(say("No path reaches `{}`, so the verdict says nothing about it.", Identifier(claim)))
-    elapsed = monotonic() - start
-    return Proof(lemma, outcome, elapsed, reason=search.gap, notes=(scope, *notes), is_sampled=is_sampled)
+        reason = say(
+            "no path reaches `{}`; correct the premises before it, or remove it if it is redundant",
+            Identifier(claim),
+        )
+        return Proof(lemma, ProofOutcome.VACUOUS, monotonic() - start, reason=reason)
+    outcome = ProofOutcome.TESTED if search.gap else ProofOutcome.PROVED
+    return Proof(
+        lemma, outcome, monotonic() - start, reason=search.gap, notes=(_scope(lemma, search), *notes)
+    )
 
 
-def _proved_scope(lemma: Lemma, search: PathSearch) -> Text:
-    """Return a sentence that says for which arguments a completed path search has proved a lemma."""
+def _scope(lemma: Lemma, search: PathSearch) -> Text:
+    """Return a sentence that says which arguments a path search without a counterexample has covered."""
     names = [Identifier(name) for name in lemma.variables]
     paths = len(search.paths)
-    if search.gap:
+    if search.gap is TOO_LARGE:
         return say(
             "It is proved while the absolute values of {} add up to at most 10**9, and beyond that only for "
             "exact fractions. For a full proof, bound them in a premise, or use // instead of floats.",
             names,
+        )
+    if search.gap:
+        return say(
+            'This is no proof. Inputs tested: {}. To accept that, set expected="tested".', len(search.tested)
         )
     if search.with_fractions and search.checks_rounding:
         return say(
@@ -220,7 +214,7 @@ def _reject_late_binding(lemma: Lemma, origin: Origin, current: ClaimCall, secon
         with catch_warnings(action="ignore"):
             variant = evolve(lemma, claim=claim, format_counterexample=str)
             earlier = _prove_call(variant, call if may_differ else _call(variant), seconds)
-        if earlier.outcome is ProofOutcome.VACUOUS:
+        if earlier.outcome is ProofOutcome.VACUOUS:  # the variable may have held a placeholder
             warn(f"lemma {lemma.name} was vacuous until a variable changed", ModelWarning, stacklevel=1)
         elif not earlier.as_expected:
             raise _late_binding_error(earlier)
@@ -280,9 +274,18 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
             counterexample=found.values,
             explanation=lemma.format_counterexample(found.values),
         )
-    sampled = plain_check.sampled
-    note = say("This is no proof. Only samples were checked where the function {}.", sampled)
-    return finish(ProofOutcome.PROVED, notes=(note,) if sampled else (), is_sampled=bool(sampled))
+    notes = _sampling_notes(plain_check.sampled)
+    return finish(ProofOutcome.TESTED if notes else ProofOutcome.PROVED, notes=notes)
+
+
+def _sampling_notes(constructs: Sequence[str]) -> tuple[str, ...]:
+    """Return the notes of a formula that was only tested because of these Python operations, if any."""
+    if not constructs:
+        return ()
+    return (
+        say("This is no proof. Only samples were checked where the function {}.", constructs),
+        say('For a proof, use only integers and operators of Z3. To accept samples, set expected="tested".'),
+    )
 
 
 def formula_of(lemma: Lemma) -> Any:

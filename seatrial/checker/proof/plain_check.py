@@ -114,8 +114,7 @@ class PlainCheck:
     def disagreement(self) -> Disagreement | None:
         """Return values for which the function is false although its formula is valid, or None.
 
-        If there are none, warn about each Python operation that the formula does not capture, and list it in
-        `sampled`.
+        If there are none, list each Python operation that the formula does not capture in `sampled`.
 
         Raises:
             InvalidLemmaError: If Python has decided something that no sample can check.
@@ -132,9 +131,7 @@ class PlainCheck:
             return found
         if not constructs and not self._call.operators and (found := self._check_each_variable()):
             return found
-        if constructs:
-            self.sampled = constructs
-            self._warn(f"{' and '.join(constructs)}, so that was checked only on sample values; {REMEDY}")
+        self.sampled = constructs
         return None
 
     def _check_outside_uses(self) -> Iterator[str]:

@@ -33,7 +33,7 @@ def render_proof(proof: Proof, exposition: Exposition | None = None, language: s
 def _proof_lines(proof: Proof, language: str) -> Iterator[str]:
     lemma = proof.lemma
     note = "" if proof.as_expected else localize(say(", but expected: {}", lemma.expected), language)
-    yield f"{lemma.name}: {localize(proof.verdict.value, language).upper()}{note}"
+    yield f"{lemma.name}: {localize(proof.outcome.value, language).upper()}{note}"
     description = localize(lemma.description, language) + cited(lemma.cites)
     yield from paragraph(description, "  ", "  ", language=language)
     if proof.explanation is not None:
@@ -66,7 +66,7 @@ def _exposition_lines(proof: Proof, exposition: Exposition, language: str) -> It
 
 def render_summary(proofs: Sequence[Proof], language: str = ENGLISH, refused: Sequence[str] = ()) -> str:
     """Return a one-line summary of the verdicts, and of the lemmas whose names are in `refused`."""
-    verdicts = Counter(proof.verdict for proof in proofs)
+    verdicts = Counter(proof.outcome for proof in proofs)
     proved = verdicts[ProofOutcome.PROVED]
     refuted = verdicts[ProofOutcome.REFUTED]
     unexpected = ", ".join([*(proof.lemma.name for proof in proofs if not proof.as_expected), *refused])
@@ -99,7 +99,7 @@ def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ())
                 "sentence": proof.lemma.description,
                 "cites": proof.lemma.cites,
                 "outcome": proof.outcome.value,
-                "verdict": proof.verdict.value,
+                "verdict": proof.outcome.value,
                 "expected": proof.lemma.expected,
                 "counterexample": {
                     name: str(value) if isinstance(value, Fraction) else value
