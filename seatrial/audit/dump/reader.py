@@ -15,7 +15,7 @@ from seatrial.audit.dump.objects import DUMP_AGAIN, DUMP_COMMAND
 from seatrial.audit.dump.platform import lacks_network, read_platform
 from seatrial.audit.dump.policies import read_policies, uncollected_policies
 from seatrial.audit.dump.quotas import read_quotas
-from seatrial.audit.dump.remarks import assumptions_of, remarks_on, unrefuted_manifests
+from seatrial.audit.dump.remarks import assumptions_of, remarks_on, signs_of_a_part, unrefuted_manifests
 from seatrial.audit.dump.resources import in_scheduler_units
 from seatrial.audit.dump.sources import read_dump
 from seatrial.audit.dump.unmodelled import read_unmodelled
@@ -87,6 +87,7 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
         cluster,
         remarks=tuple(remarks_on(dump, cluster, webhooks.local)),
         assumptions=tuple(assumptions_of(dump, cluster)),
+        looks_partial=any(signs_of_a_part(dump, cluster)),
     )
 
 

@@ -14,8 +14,11 @@ from seatrial.support.text import Identifier, joined, say
 
 
 def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) -> Iterator[str]:
-    for warning in dict.fromkeys((*dump.warnings, *_signs_of_a_part(dump, cluster))):
+    for warning in dict.fromkeys((*dump.warnings, *signs_of_a_part(dump, cluster))):
         yield say("The dump looks partial: {}.", warning)
+    occupied = {pod.node for pod in cluster.pods}
+    if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:
+        yield say("No pod runs on {}, according to the dump.", some_of(empty))
     if manifests := list(unrefuted_manifests(dump)):
         yield say(
             "Skipped for want of a uid, but possibly in the cluster: {}. "
@@ -42,7 +45,7 @@ def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) 
 
 def assumptions_of(dump: Dump, cluster: Cluster) -> Iterator[str]:
     """Yield the assumptions about a dump that are listed below the verdict."""
-    if not dump.is_damaged and any(_signs_of_a_part(dump, cluster)):
+    if not dump.is_damaged and any(signs_of_a_part(dump, cluster)):
         yield "the cluster has only the nodes and pods that were dumped"
     if dump.doubtful and not dump.is_damaged:
         files = sorted(file.name for file in dump.doubtful)
@@ -86,7 +89,7 @@ def _lacks_jobs(dump: Dump, cluster: Cluster) -> bool:
     return not dump.objects[Kind.JOB] and any(workload.kind == Kind.JOB for workload in cluster.workloads)
 
 
-def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
+def signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
     """Yield a phrase for each sign that the dump covers only a part of the cluster."""
     namespaces = sorted({pod.namespace for pod in cluster.pods})
     # One empty list is not enough: kubectl cluster-info dump lists the default namespace even without -A.
@@ -103,9 +106,6 @@ def _signs_of_a_part(dump: Dump, cluster: Cluster) -> Iterator[str]:
         yield "a must-gather has only selected namespaces"
     elif has_only_openshift(namespaces) and not dump.is_must_gather:
         yield "it has only OpenShift's own namespaces, like a must-gather"
-    occupied = {pod.node for pod in cluster.pods}
-    if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:
-        yield say("no pod runs on {}", some_of(empty))
     if cluster.strays:
         yield say(
             "it has pods of {} but not those nodes, so none is placed there", some_of(list(cluster.strays))
