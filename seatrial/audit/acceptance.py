@@ -5,7 +5,7 @@ from shlex import quote
 
 from attrs import evolve
 
-from seatrial.audit.cause import Cause, Doubt
+from seatrial.audit.cause import PARTIAL_DUMP, Cause, Doubt
 from seatrial.audit.cluster import Cluster
 from seatrial.core.errors import unknown_name
 from seatrial.support.text import Identifier, say
@@ -34,6 +34,7 @@ def with_option(cause: Cause) -> Cause:
 
 def _names(cluster: Cluster) -> Iterator[str]:
     """Yield every name that ``--accept`` could apply to in this cluster. Unnamed doubts yield ""."""
+    yield PARTIAL_DUMP
     unmodelled = cluster.unmodelled
     for doubts in (
         *unmodelled.pods.values(),

@@ -7,6 +7,9 @@ from attrs import frozen
 from seatrial.support.text import Identifier, say
 
 MARK_OUT_OF_SERVICE = "once the node is off, mark it out of service (--out-of-service shows the result)"
+PARTIAL_DUMP = "dump:partial"
+"""The name with which ``--accept`` declares that a dump is meant to be as it is."""
+
 ABSENT_KINDS = "kinds that were not dumped stop no pod"
 
 

@@ -397,6 +397,7 @@ class Cluster:
         accepted: The names of the doubts that the user takes to be harmless.
         remarks: What was skipped or assumed in reading the dump.
         assumptions: Short forms of the assumptions about the dump on which the verdict rests.
+        looks_partial: Whether the dump seems to cover only a part of the cluster.
     """
 
     nodes: tuple[Node, ...]
@@ -412,6 +413,7 @@ class Cluster:
     accepted: frozenset[str]
     remarks: tuple[str, ...] = ()
     assumptions: tuple[str, ...] = ()
+    looks_partial: bool = False
 
     @cached_property
     def zones(self) -> Mapping[str, tuple[str, ...]]:

@@ -7,6 +7,7 @@ from attrs import field, frozen
 
 from seatrial.audit.analysis.outcomes import Run
 from seatrial.audit.answers import BLOCKING_DRAINS, Case, Drain, Impact, Recovery
+from seatrial.audit.cause import PARTIAL_DUMP
 from seatrial.audit.cluster import Cluster
 from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.listing import all_of
@@ -57,7 +58,13 @@ class Findings:
 
     @property
     def verdict(self) -> Verdict:
-        return self.cases[0].verdict
+        return Verdict.UNDETERMINED if self.passes_only_in_part else self.cases[0].verdict
+
+    @property
+    def passes_only_in_part(self) -> bool:
+        """Whether no failure does harm, but the dump looks partial and the user has not accepted that."""
+        is_open = self.cluster.looks_partial and PARTIAL_DUMP not in self.cluster.accepted
+        return is_open and self.cases[0].verdict is Verdict.HOLDS
 
     @property
     def spares_only_node(self) -> bool:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from seatrial.audit.answers import Case, Impact, Recovery
-from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause
+from seatrial.audit.cause import MARK_OUT_OF_SERVICE, PARTIAL_DUMP, Cause
 from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.explanation import NO_NODE_FITS
@@ -48,8 +48,8 @@ def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequenc
     if not cluster.budgets and any(case.drain for case in cases):
         yield "there are no disruption budgets"
     yield from cluster.assumptions
-    if cluster.accepted:
-        yield say("the accepted unknowns do no harm ({})", all_of(sorted(cluster.accepted)))
+    if accepted := cluster.accepted - {PARTIAL_DUMP}:  # that one has an assumption of its own
+        yield say("the accepted unknowns do no harm ({})", all_of(sorted(accepted)))
 
 
 def _on_named_unknowns(cluster: Cluster, cases: Sequence[Case]) -> Iterator[str]:

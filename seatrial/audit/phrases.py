@@ -41,6 +41,8 @@ def headline(findings: Findings) -> str:
     Programs parse this line, so its form must not change.
     """
     line = say("{}: {}", Identifier(findings.verdict.name), _result(findings))
+    if findings.passes_only_in_part:
+        line = say("{} (but the dump looks partial)", line)
     if findings.spares_only_node and findings.verdict is Verdict.HOLDS:
         line = say("{} (but losing the only node stops everything)", line)
     return say("{}, with assumptions", line) if stated_assumptions(findings) else line

@@ -6,7 +6,7 @@ from pathlib import Path
 from shlex import quote
 
 from seatrial.audit.answers import BLOCKING_DRAINS, Case, Impact, Method
-from seatrial.audit.cause import ABSENT_KINDS, Doubt
+from seatrial.audit.cause import ABSENT_KINDS, PARTIAL_DUMP, Doubt
 from seatrial.audit.findings import Findings
 from seatrial.audit.listing import some_of
 from seatrial.audit.phrases import stated_assumptions
@@ -57,7 +57,9 @@ def answer(findings: Findings) -> Iterator[str]:
 def _qualifications(findings: Findings, impact: Impact) -> Iterator[str]:
     if ignored := _ignored(findings):
         yield say("These results leave out {} (--ignore), which may go down.", ignored)
-    if findings.verdict is Verdict.UNDETERMINED:
+    if findings.passes_only_in_part:
+        yield say("This is not a pass, because the dump looks partial.")
+    elif findings.verdict is Verdict.UNDETERMINED:
         yield say("This is not a pass.")
     elif findings.verdict is Verdict.HOLDS and impact is not Impact.NONE:
         yield say("The audit passes, because with --fail-on down only an outage fails it.")
@@ -128,7 +130,11 @@ def not_checked(findings: Findings) -> Iterator[str]:
 
 def next_steps(findings: Findings, *, is_complete: bool) -> Iterator[str]:
     worst = findings.cases[0]
-    if findings.verdict is not Verdict.HOLDS:
+    if findings.passes_only_in_part:
+        yield say(
+            "audit a whole dump, or pass --accept {} if this one is as intended", Identifier(PARTIAL_DUMP)
+        )
+    elif findings.verdict is not Verdict.HOLDS:
         yield say("deal with the causes above, then audit a new dump (--help shows how to make one)")
     if not findings.is_default:
         yield say("to try each single failure, leave out --lose, --drain and --rolling")

@@ -21,8 +21,14 @@ def recorded(directory, name):
     return path
 
 
+def audit_excerpt(*dumps, accept=(), **options):
+    """Audit a made-up dump, which has only the objects that its test needs and so looks partial."""
+    names = [accept] if isinstance(accept, str) else accept
+    return audit_cluster(*dumps, accept=[*names, "dump:partial"], **options)
+
+
 def audit(directory, objects, **options):
-    return audit_cluster(write_dump(directory, objects), **options)
+    return audit_excerpt(write_dump(directory, objects), **options)
 
 
 def case_of(directory, objects, **failure):

@@ -1,10 +1,10 @@
 """Quotas, Pod Security, webhooks, attachments and Jobs: what keeps a new pod from existing or starting."""
 
 import pytest
-from audit_helpers import audit, case_of, find, summary, two_nodes
+from audit_helpers import audit, audit_excerpt, case_of, find, summary, two_nodes
 from audit_objects import budget, container, mount, node, pod, volume, workload, write_dump
 
-from seatrial import audit_cluster, replay
+from seatrial import replay
 
 
 def recovery(directory, objects, name="web", **failure):
@@ -632,6 +632,6 @@ def test_object_without_a_uid_may_be_in_the_cluster(tmp_path, dumped, skipped, v
     objects[0]["metadata"]["uid"] = "1"
     write_dump(tmp_path, objects)
     file = write_dump(tmp_path, [skipped], "more.json")
-    assert verdict == audit_cluster(tmp_path, drain="a").verdict
+    assert verdict == audit_excerpt(tmp_path, drain="a").verdict
     if verdict == "undetermined":
-        assert "violated" == audit_cluster(tmp_path, file, drain="a").verdict
+        assert "violated" == audit_excerpt(tmp_path, file, drain="a").verdict

@@ -8,11 +8,11 @@ from itertools import product
 
 import pytest
 import yaml
-from audit_helpers import audit, two_nodes
+from audit_helpers import audit, audit_excerpt, two_nodes
 from audit_objects import as_list, budget, container, node, workload, write_dump
 from test_audit_uncollected import packed
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 from seatrial.audit.dump.sources import read_dump
 
 POD = two_nodes()[-1]
@@ -225,7 +225,7 @@ def test_damaged_archive_may_hold_objects(tmp_path, content):
 
 def test_page_of_another_kind_may_be_named_as_a_dump(tmp_path):
     (tmp_path / "secrets.json").write_text(json.dumps(page([SECRET])))
-    assert audit_cluster(write_dump(tmp_path, two_nodes()), tmp_path / "secrets.json", drain="a")
+    assert audit_excerpt(write_dump(tmp_path, two_nodes()), tmp_path / "secrets.json", drain="a")
 
 
 @pytest.mark.parametrize("spelling", ["{}.0", "{}e+00", "{}0E-1"])
@@ -236,7 +236,7 @@ def test_every_integer_may_be_written_as_a_float(tmp_path, suffix, spelling):
     expected = audit(tmp_path, objects).as_json()
     text = FORMATS[suffix](json.loads(json.dumps(objects)))
     (tmp_path / "floats").write_text(re.sub(r"(?<=: )\d+", lambda match: spelling.format(match[0]), text))
-    assert expected == audit_cluster(tmp_path / "floats").as_json()
+    assert expected == audit_excerpt(tmp_path / "floats").as_json()
 
 
 @pytest.mark.parametrize("number", ["1.5", "1e-1", "1e999", "NaN", "1/1"])

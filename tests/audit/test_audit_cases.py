@@ -1,8 +1,14 @@
 """Small clusters that stand for real outages, and for healthy clusters that must pass."""
 
+import json
+
 import pytest
-from audit_helpers import DATA
+from audit_helpers import DATA, write_dump
+from audit_objects import node
 from console import run_in_process
+
+from seatrial import CheckFailed, audit_cluster
+from seatrial.cli.audit import SAMPLE
 
 CASES = [
     ("stuck-terminating.json --drain elm", 20, "vault-0 is still terminating after its grace period"),
@@ -13,7 +19,7 @@ CASES = [
     ("microk8s.json --lose elm,oak", 12, "dqlite has 1 of 3 voters left"),
     ("own-webhook.json --lose elm", 12, "the webhook gate.example.test has no ready pod"),
     ("kube-system-only.json", 0, "only the pods of kube-system"),
-    ("kube-system-only.json", 0, "no pod runs on ash"),
+    ("kube-system-only.json", 0, "No pod runs on ash"),
     ("cnpg-three.json --drain elm", 20, "unless CloudNativePG steps in"),
     ("cnpg-one.json --drain elm", 12, "the drain blocks"),
     ("cloud-statefulset.json --lose elm", 12, "the cloud controller deletes the Node"),
@@ -74,9 +80,30 @@ CASES = [
 @pytest.mark.parametrize(("command", "code", "fragment"), CASES)
 def test_case(capsys, command, code, fragment):
     file, *options = command.split()
-    result = run_in_process(capsys, "audit", DATA / "cases" / file, *options)
+    result = run_in_process(capsys, "audit", DATA / "cases" / file, *options, "--accept", "dump:partial")
     assert fragment in " ".join(result.out.split())
     assert code == result.code
+
+
+@pytest.mark.parametrize("name", ["kube-system-only.json", "vpa.json", "cluster-info-dump.txt"])
+def test_a_dump_that_looks_partial_is_no_pass(capsys, name):
+    result = run_in_process(capsys, "audit", DATA / "cases" / name)
+    assert 20 == result.code
+    assert "(but the dump looks partial)" in result.out.splitlines()[0]
+    assert "--accept dump:partial" in " ".join(result.out.split())
+    with pytest.raises(CheckFailed, match="looks partial"):
+        audit_cluster(DATA / "cases" / name).assert_survives()
+
+
+def test_a_failure_in_a_partial_dump_still_counts():
+    assert "violated" == audit_cluster(DATA / "cases" / "textbook-ha.json").verdict
+
+
+def test_a_whole_dump_may_have_a_spare_node(tmp_path):
+    dump = json.loads(SAMPLE.read_text(encoding="utf-8"))
+    path = write_dump(tmp_path, [*dump["items"], node("spare")])
+    for accept in ((), "dump:partial"):
+        assert "holds" == audit_cluster(path, drain="spare", accept=accept).verdict
 
 
 def test_every_file_is_a_case():

@@ -75,7 +75,15 @@ def every_output(capsys, directory, objects, host="a"):
 )
 def test_exit_code_and_truth_value(capsys, tmp_path, objects, verdict, code):
     result = run_in_process(
-        capsys, "audit", write_dump(tmp_path, objects), "--drain", "a", "--format", "json"
+        capsys,
+        "audit",
+        write_dump(tmp_path, objects),
+        "--drain",
+        "a",
+        "--format",
+        "json",
+        "--accept",
+        "dump:partial",
     )
     assert (code, verdict, "") == (result.code, result.json["verdict"], result.err)
     report = audit(tmp_path, objects, drain="a")
@@ -281,7 +289,9 @@ def test_help_and_guide_give_the_dump_command(capsys):
 
 
 def test_page_states_assumptions_below_its_heading(tmp_path, capsys):
-    page = run_in_process(capsys, "audit", write_dump(tmp_path, two_nodes()), "--format", "html").out
+    page = run_in_process(
+        capsys, "audit", write_dump(tmp_path, two_nodes()), "--format", "html", "--accept", "dump:partial"
+    ).out
     assert "<h1>HOLDS: 4 failures tried: 4 survived, with assumptions</h1>" in page
     assert "<li>the control plane (not found) keeps working</li>" in page
 

@@ -5,10 +5,10 @@ from itertools import combinations
 from random import Random
 
 import pytest
-from audit_helpers import DATA, HARBOR, audit, case_of, find, summary
+from audit_helpers import DATA, HARBOR, audit, audit_excerpt, case_of, find, summary
 from audit_objects import control_plane, node, workload
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 
 WORKERS = [node("a", "x"), node("b", "y"), *workload("web", ["a"])]
 
@@ -163,7 +163,7 @@ def test_unmatched_members_may_be_on_the_nodes_with_etcd_pods(tmp_path):
 
 def test_endpoint_status_is_not_a_member_list():
     with pytest.raises(WrongUsage, match="is not a member list"):
-        audit_cluster(HARBOR, etcd_members=DATA / "etcd" / "three.status.json")
+        audit_excerpt(HARBOR, etcd_members=DATA / "etcd" / "three.status.json")
 
 
 @pytest.mark.parametrize("seed", range(40))
@@ -256,7 +256,7 @@ def test_assumptions_are_listed_below_the_verdict(tmp_path):
         "  - there are no disruption budgets",
         "  - the cluster has only the nodes and pods that were dumped",
     ] == str(audit(tmp_path, WORKERS, drain="a")).splitlines()[:4]
-    assumptions = " ".join(audit_cluster(HARBOR, drain="north-1").as_json()["assumptions"])
+    assumptions = " ".join(audit_excerpt(HARBOR, drain="north-1").as_json()["assumptions"])
     assert "control plane" not in assumptions
     assert "budgets" not in assumptions
 

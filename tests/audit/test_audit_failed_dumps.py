@@ -6,12 +6,12 @@ from itertools import product
 
 import pytest
 import yaml
-from audit_helpers import two_nodes
+from audit_helpers import audit_excerpt, two_nodes
 from audit_objects import as_list, budget, write_dump
 from test_audit_bundle_content import BUDGET, FORMATS, is_harmless, without_kind
 from test_audit_sources import passes_beside, write
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 
 STATUS = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "code": 401}
 FORBIDDEN = 'Error from server (Forbidden): User "x" cannot list resource "secrets"\n'
@@ -87,9 +87,9 @@ def test_dump_that_is_cut_anywhere_is_noticed(tmp_path, suffix, value):
 
 def test_failed_dump_makes_the_verdict_undetermined(tmp_path):
     write_dump(tmp_path, two_nodes())
-    assert audit_cluster(tmp_path, drain="a")
+    assert audit_excerpt(tmp_path, drain="a")
     write(tmp_path, {"all.json": "Unable to connect to the server: EOF\n"})
-    report = audit_cluster(tmp_path, drain="a")
+    report = audit_excerpt(tmp_path, drain="a")
     assert "undetermined" == report.verdict
     assert "all.json may be a failed dump" in " ".join(str(report).split())
 
@@ -188,10 +188,10 @@ def test_sonobuoy_keeps_other_kinds_below_ns(tmp_path):
 def test_archive_of_insights(tmp_path):
     write_dump(tmp_path, two_nodes())
     write(tmp_path, {"insights-operator/gathers.json": {"status_reports": []}})
-    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    assert "undetermined" == audit_excerpt(tmp_path, drain="a").verdict
     write(tmp_path, {"config/node/a.json": without_kind(two_nodes()[0])})
     with pytest.raises(WrongUsage, match=r"OpenShift Insights, which has only a sample .*; dump the cluster"):
-        audit_cluster(tmp_path)
+        audit_excerpt(tmp_path)
 
 
 TIMEOUT = "Error from server (Timeout): the server was unable to return a response in the time allotted\n"
@@ -228,7 +228,7 @@ def test_a_failed_dump_beside_other_dumps_is_noticed_under_any_name(tmp_path, te
     }
     for name, expected in passes.items():
         write(tmp_path, {name: text})
-        assert expected == bool(audit_cluster(tmp_path, drain="a")), name
+        assert expected == bool(audit_excerpt(tmp_path, drain="a")), name
         (tmp_path / name).unlink()
 
 
@@ -253,14 +253,14 @@ def test_other_kinds_may_fail_where_each_file_is_named_after_its_kind(tmp_path):
         items = [item for item in two_nodes() if item["kind"] == kind]
         write(tmp_path, {f"{kind.lower()}s.json": as_list(items)})
     write(tmp_path, {"widgets.json": "", "events.json": TIMEOUT, "gateways.json": KUBECTL_ERRORS[3]})
-    assert audit_cluster(tmp_path, drain="a")
+    assert audit_excerpt(tmp_path, drain="a")
 
 
 @pytest.mark.parametrize("name", ["report.json", "audit.json", "config.yaml"])
 def test_an_empty_report_or_other_format_may_be_beside_the_dump(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     write(tmp_path, {name: ""})
-    report = audit_cluster(tmp_path, drain="a")
+    report = audit_excerpt(tmp_path, drain="a")
     assert report
     assert f"are not failed dumps: {name}" in " ".join(str(report).split())
 
@@ -269,9 +269,9 @@ def test_an_empty_report_or_other_format_may_be_beside_the_dump(tmp_path, name):
 def test_the_name_of_a_report_may_be_that_of_a_namespace(tmp_path, name):
     pod = next(item for item in two_nodes() if item["kind"] == "Pod")
     write_dump(tmp_path, two_nodes(), f"{pod['metadata']['namespace']}.json")
-    assert audit_cluster(tmp_path, drain="a")
+    assert audit_excerpt(tmp_path, drain="a")
     write(tmp_path, {name: ""})
-    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    assert "undetermined" == audit_excerpt(tmp_path, drain="a").verdict
 
 
 @pytest.mark.parametrize("name", ["prod.json", "config.json", "monday.json"])
@@ -280,28 +280,28 @@ def test_the_rest_of_the_dump_decides_about_a_file_without_data(tmp_path, name, 
     other_budget = budget("other", {"app": "other"}, minAvailable=1)
     write(tmp_path, {name: text})
     write_dump(tmp_path, [*two_nodes(), other_budget])
-    assert audit_cluster(tmp_path, drain="a")
+    assert audit_excerpt(tmp_path, drain="a")
 
     namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name.removesuffix(".json")}}
     write_dump(tmp_path, [*two_nodes(), other_budget, namespace])
-    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    assert "undetermined" == audit_excerpt(tmp_path, drain="a").verdict
 
     write_dump(tmp_path, two_nodes())
     write_dump(tmp_path, [other_budget], "staging.json")
-    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    assert "undetermined" == audit_excerpt(tmp_path, drain="a").verdict
 
 
 def test_the_error_of_another_program_may_have_replaced_the_budgets(tmp_path):
     write_dump(tmp_path, two_nodes())
     write(tmp_path, {"out.txt": "ssh: connect to host bastion port 22: Connection refused\n"})
-    assert "undetermined" == audit_cluster(tmp_path, drain="a").verdict
+    assert "undetermined" == audit_excerpt(tmp_path, drain="a").verdict
 
 
 @pytest.mark.parametrize("name", ["audit.json", "out.json"])
 def test_the_report_may_be_redirected_into_the_dump(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     with (tmp_path / name).open("w") as stream, redirect_stdout(stream):
-        assert audit_cluster(tmp_path, drain="a")
+        assert audit_excerpt(tmp_path, drain="a")
 
 
 def test_a_failed_discovery_or_start_of_kubectl_is_noticed(tmp_path):
@@ -315,4 +315,4 @@ def test_a_failed_discovery_or_start_of_kubectl_is_noticed(tmp_path):
 def test_other_data_may_be_beside_a_dump(tmp_path, text):
     write_dump(tmp_path, two_nodes())
     write(tmp_path, {"prod.yaml": text})
-    assert audit_cluster(tmp_path, drain="a")
+    assert audit_excerpt(tmp_path, drain="a")

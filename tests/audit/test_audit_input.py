@@ -9,11 +9,11 @@ import sys
 
 import pytest
 import yaml
-from audit_helpers import audit, case_of, find, two_nodes
+from audit_helpers import audit, audit_excerpt, case_of, find, two_nodes
 from audit_objects import as_list, budget, container, node, pod, workload, write_dump
 from console import assert_usage_error, run_in_process
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 from seatrial.audit.dump import documents, reader
 from seatrial.audit.dump.quantity import thousandths
 
@@ -55,7 +55,7 @@ def expected(tmp_path_factory):
 @pytest.mark.parametrize("form", FORMS)
 def test_form(tmp_path, expected, form):
     (tmp_path / "dump").write_text(FORMS[form], encoding="utf-8")
-    assert expected == audit_cluster(tmp_path / "dump", drain="a").as_json()
+    assert expected == audit_excerpt(tmp_path / "dump", drain="a").as_json()
 
 
 @pytest.mark.parametrize("form", ["YAML list", "JSON array"])
@@ -65,7 +65,7 @@ def test_form(tmp_path, expected, form):
 )
 def test_encoding(tmp_path, expected, form, encoding, mark):
     (tmp_path / "dump").write_bytes((mark + FORMS[form]).replace("\n", "\r\n").encode(encoding))
-    assert expected == audit_cluster(tmp_path / "dump", drain="a").as_json()
+    assert expected == audit_excerpt(tmp_path / "dump", drain="a").as_json()
 
 
 OTHER_UNICODE = ["utf-16-le", "utf-16-be", "utf-32", "utf-32-be"]
@@ -76,7 +76,7 @@ OTHER_UNICODE = ["utf-16-le", "utf-16-be", "utf-32", "utf-32-be"]
 def test_other_unicode_is_refused(tmp_path, form, encoding):
     (tmp_path / "dump").write_bytes(FORMS[form].encode(encoding))
     with pytest.raises(WrongUsage, match="without a byte order mark; save it as UTF-8"):
-        audit_cluster(tmp_path / "dump", drain="a")
+        audit_excerpt(tmp_path / "dump", drain="a")
 
 
 @pytest.mark.parametrize("name", ["pdb.yaml", "extra.json", "notes.txt", "extra", "collect.log", "extra.gz"])
@@ -99,13 +99,15 @@ def test_other_unicode_in_a_bundle_is_not_skipped(tmp_path, capsys, name, encodi
 
 def test_several_files(tmp_path, expected):
     files = [write_dump(tmp_path, [item], f"{index}.json") for index, item in enumerate(OBJECTS)]
-    assert expected == audit_cluster(*files, drain="a").as_json()
+    assert expected == audit_excerpt(*files, drain="a").as_json()
 
 
 @pytest.mark.parametrize("arguments", [(), ("-",)])
 def test_standard_input(capsys, monkeypatch, expected, arguments):
     monkeypatch.setattr(sys, "stdin", io.TextIOWrapper(io.BytesIO(FORMS["YAML list"].encode("utf-16"))))
-    result = run_in_process(capsys, "audit", *arguments, "--drain", "a", "--format", "json")
+    result = run_in_process(
+        capsys, "audit", *arguments, "--drain", "a", "--format", "json", "--accept", "dump:partial"
+    )
     assert json.loads(json.dumps(expected)) == result.json
 
 
@@ -114,7 +116,7 @@ def test_yaml_label_that_looks_like_a_boolean_stays_text(tmp_path):
     find(objects, "Node", "b")["metadata"]["labels"]["spot"] = "off"
     text = yaml.safe_dump(objects).replace("'no'", "no").replace("'off'", "off")
     (tmp_path / "dump").write_text(text, encoding="utf-8")
-    assert "violated" == audit_cluster(tmp_path / "dump", drain="a").verdict
+    assert "violated" == audit_excerpt(tmp_path / "dump", drain="a").verdict
 
 
 QUANTITIES = {

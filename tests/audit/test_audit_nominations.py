@@ -3,10 +3,10 @@
 import pytest
 from attrs import evolve
 from audit_differential import as_if_large, disagreements
+from audit_helpers import audit_excerpt
 from audit_objects import HOST, REQUIRED, ZONE, budget, container, node, term, workload, write_dump
 from audit_oracle import Oracle
 
-from seatrial import audit_cluster
 from seatrial.audit.analysis.capacity import Capacity, Demand, Victims
 from seatrial.audit.analysis.counting import Counting
 from seatrial.audit.analysis.nominations import max_preemptions
@@ -50,7 +50,7 @@ def test_only_one_node_per_preemptor_loses_pods(tmp_path, preemptors, spares, op
         *workload("low", "bcde", containers=[container(4)], **options),
     ]
     with as_if_large():
-        (case,) = audit_cluster(write_dump(tmp_path, objects), drain=["a"], max_states=2).cases
+        (case,) = audit_excerpt(write_dump(tmp_path, objects), drain=["a"], max_states=2).cases
     assert (case.workloads["default/low"].ready_min == 4) == recovers
 
 
@@ -65,7 +65,7 @@ def test_the_ranking_spares_the_middle_priority(tmp_path, is_protected, recovers
     if is_protected:
         objects.append(budget("low", {"app": "low"}, maxUnavailable=0))
     with as_if_large():
-        (case,) = audit_cluster(write_dump(tmp_path, objects), drain=["a"], max_states=2).cases
+        (case,) = audit_excerpt(write_dump(tmp_path, objects), drain=["a"], max_states=2).cases
     assert (case.workloads["default/middle"].ready_min == 1) == recovers
 
 
@@ -120,7 +120,7 @@ def checked_outcomes(directory, objects, **failure):
     """Return the oracle's outcomes, after checking the methods for large clusters against them."""
     truth = Oracle(objects, **failure).outcomes(3000)
     with as_if_large():
-        (case,) = audit_cluster(write_dump(directory, objects), max_states=2, **failure).cases
+        (case,) = audit_excerpt(write_dump(directory, objects), max_states=2, **failure).cases
     assert list(disagreements(case, truth, is_exhaustive=False)) == []
     return truth
 

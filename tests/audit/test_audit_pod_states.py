@@ -2,10 +2,10 @@
 
 import pytest
 import yaml
-from audit_helpers import audit, case_of, find, summary, two_nodes
+from audit_helpers import audit, audit_excerpt, case_of, find, summary, two_nodes
 from audit_objects import as_list, budget, container, mount, node, pod, volume, workload
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 
 DELETED = {"deletionTimestamp": "2025-01-01T00:00:00Z"}
 HELD = {**DELETED, "finalizers": ["example.com/hold"]}
@@ -86,7 +86,7 @@ def test_yaml_that_lost_its_budgets_is_refused(tmp_path):
     path = tmp_path / "cut.yaml"
     path.write_text(text[: text.index("- apiVersion: policy/v1")], encoding="utf-8")
     with pytest.raises(WrongUsage, match="was cut short"):
-        audit_cluster(path, drain="a")
+        audit_excerpt(path, drain="a")
 
 
 @pytest.mark.parametrize(

@@ -10,11 +10,11 @@ from copy import deepcopy
 
 import pytest
 import yaml
-from audit_helpers import audit, summary, two_nodes
+from audit_helpers import audit, audit_excerpt, summary, two_nodes
 from audit_objects import as_list, budget, container, node, workload, write_dump
 from console import assert_usage_error, run_in_process
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 from seatrial.audit.dump import documents
 from seatrial.audit.dump.objects import GROUPS
 from seatrial.audit.dump.sources import read_dump
@@ -62,7 +62,7 @@ def write(directory, files):
 
 
 def assert_is_read(source):
-    report = audit_cluster(source, drain="a")
+    report = audit_excerpt(source, drain="a")
     assert (1, 1, "never") == summary(report.cases[0].workloads["default/web"])
     assert MARKER not in json.dumps(report.as_json())
     return str(report)
@@ -79,7 +79,7 @@ def test_stream_with_logs(tmp_path, serialize, encoding, newline):
 
 def test_stream_that_ends_inside_a_log_cannot_pass(tmp_path):
     write(tmp_path, {"dump": stream().partition("==== END")[0]})
-    report = audit_cluster(tmp_path / "dump", lose="b")
+    report = audit_excerpt(tmp_path / "dump", lose="b")
     assert "ends inside a log" in " ".join(str(report).split())
     assert not report
 
@@ -108,7 +108,7 @@ def test_a_file_that_prevents_a_pass_is_not_called_unrelated(tmp_path):
     table = (
         "NAMESPACE   NAME   MIN AVAILABLE   MAX UNAVAILABLE   ALLOWED DISRUPTIONS\nshop   web   1   N/A   0\n"
     )
-    report = str(audit_cluster(write(tmp_path, CLUSTER_INFO | {"extra.txt": table})))
+    report = str(audit_excerpt(write(tmp_path, CLUSTER_INFO | {"extra.txt": table})))
     assert "extra.txt lists" in " ".join(report.split())
     assert "Skipped 1 unrelated file" in report
 
@@ -137,7 +137,7 @@ def test_pipes_and_linked_directories_are_not_read(tmp_path):
     assert "Skipped 3 unrelated files" in assert_is_read(tmp_path)
     (tmp_path / "pdb.json").symlink_to(tmp_path / "absent")
     with pytest.raises(WrongUsage, match="is a link"):
-        audit_cluster(tmp_path)
+        audit_excerpt(tmp_path)
 
 
 @pytest.mark.parametrize(
@@ -152,9 +152,9 @@ def test_damaged_part_of_a_directory_is_an_error(capsys, tmp_path, name, content
 def test_errors_of_a_collector_are_noted(tmp_path):
     write(tmp_path, BUNDLE | {"cluster-resources/pods-errors.json": [MARKER]})
     assert "reported errors in pods-errors.json" in assert_is_read(tmp_path)
-    assert "undetermined" == audit_cluster(tmp_path, rolling=True).verdict
+    assert "undetermined" == audit_excerpt(tmp_path, rolling=True).verdict
     write(tmp_path, {"cluster-resources/pods-errors.json": "null"})
-    assert audit_cluster(tmp_path, rolling=True)
+    assert audit_excerpt(tmp_path, rolling=True)
 
 
 def test_size_limit_applies_to_a_whole_directory(capsys, monkeypatch, tmp_path):
@@ -219,7 +219,7 @@ def test_a_damaged_or_huge_archive_is_refused(tmp_path, monkeypatch, make, messa
     path = tmp_path / "bundle.tgz"
     path.write_bytes(make())
     with pytest.raises(WrongUsage, match=message):
-        audit_cluster(path)
+        audit_excerpt(path)
 
 
 def test_plain_list_in_a_file_that_is_named_after_its_kind(tmp_path):
@@ -246,7 +246,7 @@ def test_plain_list_in_a_file_that_is_named_after_its_kind(tmp_path):
 def test_budget_in_a_file_of_its_own_blocks_a_drain(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], name)
-    assert "blocks" == audit_cluster(tmp_path, drain="a").cases[0].drain
+    assert "blocks" == audit_excerpt(tmp_path, drain="a").cases[0].drain
 
 
 @pytest.mark.parametrize(
@@ -272,7 +272,7 @@ def test_kind_that_was_not_collected(tmp_path, name, content, message):
     (tmp_path / name).parent.mkdir(exist_ok=True)
     (tmp_path / name).write_bytes(content)
     with pytest.raises(WrongUsage, match=message):
-        audit_cluster(tmp_path)
+        audit_excerpt(tmp_path)
 
 
 BUDGETS = as_list([budget("web", {"app": "web"}, minAvailable=1)])
@@ -372,7 +372,7 @@ def test_uncompressed_archive(tmp_path, form):
     with tarfile.open(tmp_path / "bundle.tar", "w", format=form) as archive:
         archive.add(write_dump(tmp_path, two_nodes()), "cluster.json")
     with pytest.raises(WrongUsage, match="is a tar archive"):
-        audit_cluster(tmp_path / "bundle.tar")
+        audit_excerpt(tmp_path / "bundle.tar")
 
 
 def test_skipped_manifest_is_an_assumption(tmp_path):
@@ -380,7 +380,7 @@ def test_skipped_manifest_is_an_assumption(tmp_path):
     objects[0]["metadata"]["uid"] = "1"
     write_dump(tmp_path, objects)
     write_dump(tmp_path, [budget("web", {"app": "web"}, minAvailable=1)], "manifest.json")
-    assumptions = audit_cluster(tmp_path, drain="a").as_json()["assumptions"]
+    assumptions = audit_excerpt(tmp_path, drain="a").as_json()["assumptions"]
     assert "the skipped objects without a uid were not applied: PodDisruptionBudget web" in assumptions
 
 
@@ -401,7 +401,7 @@ def passes_beside(directory, name, content):
     (directory / name).parent.mkdir(parents=True, exist_ok=True)
     (directory / name).write_bytes(content.encode() if isinstance(content, str) else content)
     try:
-        return bool(audit_cluster(directory, drain="a"))
+        return bool(audit_excerpt(directory, drain="a"))
     except WrongUsage as error:
         if name not in str(error):
             raise

@@ -8,10 +8,10 @@ import tarfile
 import zipfile
 
 import pytest
-from audit_helpers import audit, two_nodes
+from audit_helpers import audit, audit_excerpt, two_nodes
 from audit_objects import as_list, budget, workload, write_dump
 
-from seatrial import WrongUsage, audit_cluster
+from seatrial import WrongUsage
 
 STRICT = budget("web", {"app": "web"}, minAvailable=1)
 BUDGETS = json.dumps(as_list([STRICT]))
@@ -42,7 +42,7 @@ def passes(directory, nesting, text, encoding="utf-8"):
     names = nesting.split()
     (directory / names[0]).parent.mkdir(parents=True, exist_ok=True)
     (directory / names[0]).write_bytes(packed(names, text.encode(encoding)))
-    return bool(audit_cluster(directory, drain="a"))
+    return bool(audit_excerpt(directory, drain="a"))
 
 
 @pytest.mark.parametrize("encoding", ["utf-8", "utf-16"])
@@ -183,7 +183,7 @@ def test_namespaces_without_pods(tmp_path, text):
     for namespace in ("default", "kube-public", "kube-node-lease"):
         (tmp_path / namespace).mkdir()
         (tmp_path / namespace / "pods.json").write_text(text)
-        warned.append("add -A" in " ".join(audit_cluster(tmp_path, drain="a").as_json()["notes"]))
+        warned.append("add -A" in " ".join(audit_excerpt(tmp_path, drain="a").as_json()["notes"]))
     assert [True, True, False] == warned
 
 
@@ -192,7 +192,7 @@ def test_object_that_is_named_like_another_kind(tmp_path, name):
     write_dump(tmp_path, two_nodes())
     (tmp_path / f"{name}.json").touch()
     with pytest.raises(WrongUsage, match=name):
-        audit_cluster(tmp_path, drain="a")
+        audit_excerpt(tmp_path, drain="a")
 
 
 @pytest.mark.parametrize(("name", "is_dumped"), [("lax", True), ("web-0", False)])
@@ -220,6 +220,6 @@ def test_must_gather_without_inventories(tmp_path, namespace, inventories, is_pa
     for node in inventories:
         (tmp_path / "nodes" / node).mkdir(parents=True)
         (tmp_path / "nodes" / node / "pods_info.json").write_text(json.dumps([{"namespace": namespace}]))
-    report = audit_cluster(tmp_path, drain="a")
+    report = audit_excerpt(tmp_path, drain="a")
     assert is_pass == bool(report)
     assert is_partial == ("looks partial" in " ".join(report.as_json()["notes"]))
