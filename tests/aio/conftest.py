@@ -7,6 +7,8 @@ from pathlib import Path
 
 import pytest
 
+from seatrial.testing import _stray_checks
+
 
 @pytest.fixture(autouse=True)
 def _frozen_heap():
@@ -19,9 +21,14 @@ def _frozen_heap():
 
 
 @pytest.fixture(autouse=True)
-def _methods_may_be_replaced():
+def _methods_may_be_replaced(monkeypatch):
     """These tests vary a class by appending methods to its source."""
-    warnings.filterwarnings("ignore", ".*a later method replaces")
+    problems = _stray_checks._problems  # no setting allows it
+
+    def outside_classes(tree):
+        return [(owner, *rest) for owner, *rest in problems(tree) if owner is None]
+
+    monkeypatch.setattr(_stray_checks, "_problems", outside_classes)
 
 
 @pytest.fixture(scope="module", autouse=True)

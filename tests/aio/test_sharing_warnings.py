@@ -141,7 +141,7 @@ def test_an_unreadable_command_is_refused():
         "def other():\n for _ in 'a':\n  @invariant()\n  def leaders(self): assert False",
     ],
 )
-def test_a_misplaced_check_warns(load, source):
+def test_a_misplaced_check_is_refused(load, source):
     test = load(f"from hypothesis.stateful import invariant\n{source}", f"{PRIVATE}.Node()", "True")
-    with pytest.warns(ModelWarning, match="leaders is in no class"):
+    with pytest.raises(WrongUsage, match="leaders is in no class"):
         fuzzed(test, runs=1)
