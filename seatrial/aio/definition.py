@@ -30,7 +30,7 @@ from hypothesis.strategies import SearchStrategy
 
 from seatrial.aio.api import AFTER_RECOVERY, OPERATION, OperationMark
 from seatrial.aio.kernel.machine import JOB_SECONDS
-from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, Values
+from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, LINK_FAULTS, Values
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
@@ -178,23 +178,36 @@ class Definition:
             raise self._invalid("settings", "write settings = hypothesis.settings(…)")
         if not isinstance(test.traces, str | PathLike) or isfile(test.traces):  # noqa: PTH113  # never raises
             raise self._invalid("traces", "use the path of a directory")
-        for setting, reason in self._settings_without_effect():
-            warn(f"{setting} has no effect in {self.name}, because {reason}", ModelWarning, stacklevel=1)
 
     def weight(self, name: str) -> float:
         """Return the relative frequency of an operation or a fault."""
         return self._weights.get(name, 1)
 
-    def _settings_without_effect(self) -> Iterator[tuple[str, str]]:
+    def asks_for(self, kind: str) -> bool:
+        """Return whether the test's own class has chosen a fault by name.
+
+        A long list is the default with a few changes, as in ``[*FuzzAsyncio.faults, "power"]``.
+        """
+        listed = vars(type(self.test)).get("faults", ())
+        is_chosen = kind not in FAULTS or len(listed) <= len(FAULTS) / 2
+        return kind in listed and is_chosen and bool(self.weight(kind))
+
+    def settings_without_effect(self) -> Iterator[tuple[str, str]]:
+        """Yield each setting that asks for a fault which cannot occur, with the reason and the remedy."""
         own = vars(type(self.test))  # a base class may have them for its other subclasses
-        for kind in ALL_FAULTS:
-            if kind not in self.faults and self.weight(kind):
-                if kind in own.get("faults", ()) and not {*FAULTS} <= {*own["faults"]}:
-                    yield f"the fault {kind}", "there is only one host"
-                elif kind in own.get("weights", ()):
-                    yield f"weights[{kind!r}]", f"{kind} is not among the faults"
+        if vars(self.test).keys() & {"faults", "hosts"}:  # and the class for other values of a fixture
+            return
+        for kind in filter(self.weight, ALL_FAULTS):
+            is_weighted = kind in own.get("weights", ())
+            needs_links = kind in LINK_FAULTS and len(self.linked) < 2
+            if kind not in self.test.faults:
+                remedy = f"{kind} is not among the faults; add it to faults, or remove this setting"
+                if is_weighted:
+                    yield f"weights[{kind!r}]", remedy
                 elif f"max_{kind}" in own:
-                    yield f"max_{kind}", f"{kind} is not among the faults"
+                    yield f"max_{kind}", remedy
+            elif (needs_links or kind not in self.faults) and (is_weighted or self.asks_for(kind)):
+                yield f"the fault {kind}", "there is only one host; add hosts, or remove the fault"
 
     def _invalid(self, name: str, remedy: str) -> WrongUsage:
         return WrongUsage(f"invalid {self.name}.{name}: {getattr(self.test, name)!r}; {remedy}")

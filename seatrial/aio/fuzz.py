@@ -82,11 +82,13 @@ class FuzzAsyncio(FuzzTest):
         specification: A class with a method for each operation, as for `check_history`. If it is set, the
             history of every run must be linearizable.
         history_key: The ``key`` function for `check_history`.
-        tolerates: The exception classes, besides network errors, that operations and hosts may raise.
+        tolerates: The exception classes, besides network errors, that operations and hosts may raise or
+            log. ``RuntimeWarning`` allows coroutines that are never awaited.
         never: The operations that need not succeed, the invariants that need not be evaluated, and
             ``"message"`` if the hosts need not communicate.
-        may_hang: The operations that may wait forever.
-        shared_globals: The modules, or variables as in ``"fakes.DB"``, that the hosts share on purpose.
+        may_hang: The operations that may wait forever, or time out in a deadlock.
+        shared_globals: The modules, or variables as in ``"fakes.DB"``, that the hosts share on purpose, and
+            ``"tempfile"`` if they share files.
         raft_unchecked: The properties of Raft that ``raft_view`` does not turn on.
         log_level: The lowest level of the log lines in a timeline.
         stall_seconds: The CPU time after which a callback is taken to be an endless loop.
@@ -199,6 +201,8 @@ class _RunFailed(Exception):  # noqa: N818  # a failed test, not an error
 
 def _fuzz(definition: Definition, seconds: float | None) -> None:
     __tracebackhide__ = True
+    for setting, reason in definition.settings_without_effect():  # a saved failure replays without this check
+        raise WrongUsage(f"{setting} has no effect in {definition.name}, because {reason}")
     coverage = Coverage(definition)
     message = None
     try:
@@ -218,6 +222,10 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
         causes = [f"The cause may be {coverage.shared}."] if coverage.shared else []
         blob = [NO_BLOB] if Settings(definition.test.settings).print_blob else []
         raise CheckFailed("\n".join([message, *blob, *coverage.advice, *causes]))
+    # With more runs, only chance leaves a fault out. Failing for that would make the test flaky.
+    options = Settings(definition.test.settings)
+    if seconds is None and options.max_examples == 1 and Phase.generate in options.phases:
+        coverage.require_faults()
     coverage.warn()
     coverage.assert_not_vacuous()
 

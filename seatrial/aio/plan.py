@@ -33,6 +33,9 @@ ALL_FAULTS = (*FAULTS, *OPTIONAL_FAULTS)
 CRASHES = frozenset({"crash", "reboot", "power"})
 """The faults that kill a program."""
 
+LINK_FAULTS = frozenset({"loss", "duplicate", "delay", "split"})
+"""The faults that degrade the links between a host and the other machines."""
+
 TRIGGERS = ("leader", "election", "vote", "append", "commit")
 """The triggers that a fault can wait for: Raft's present leader, or the next server to take such a step."""
 

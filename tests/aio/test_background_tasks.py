@@ -1,4 +1,4 @@
-"""A background task that dies for good fails a run, and a logged exception is a warning."""
+"""A background task that dies for good fails a run, and so does a logged programming error."""
 
 import asyncio
 import logging
@@ -443,9 +443,12 @@ def test_the_next_operation_may_restart_a_task():
     assert 0 < passing(program(heartbeat, restart=restart), CRASH).counts["", "tolerated"]
 
 
-def test_a_later_task_whose_loop_has_a_condition_gets_a_warning():
+@pytest.mark.parametrize("steps_down", [False, True])
+def test_a_later_task_fails_if_the_condition_of_its_loop_still_holds(steps_down):
     async def lead(host):
-        while host.peers:
+        state = {"is_leader": True}
+        asyncio.get_running_loop().call_later(2, state.update, {"is_leader": not steps_down})
+        while state["is_leader"]:
             await beat(host)
             await asyncio.sleep(0.1)
 
@@ -453,8 +456,33 @@ def test_a_later_task_whose_loop_has_a_condition_gets_a_warning():
     async def elect(self, host):
         host.app = host.app or asyncio.create_task(lead(host))
 
-    result = passing(program(lambda host: None, elect=elect), Call(0.1, "elect", "n1", {}), CRASH)
-    assert ["the background task lead dies"] == [*result.warnings]
+    result = run(program(lambda host: None, elect=elect), Call(0.1, "elect", "n1", {}), CRASH)
+    titles = [*result.warnings] if steps_down else [result.failure.title]
+    assert ["the background task lead dies"] == titles
+
+
+class CorruptError(Exception):
+    pass
+
+
+@pytest.mark.parametrize("error", [ConnectionResetError, TimeoutError, CorruptError, RuntimeError])
+def test_a_task_that_logs_its_death_fails_unless_it_has_stopped_or_the_error_is_tolerated(error):
+    async def sweep(*, stops):
+        stopped = asyncio.Event()
+        try:
+            while not stopped.is_set():
+                await asyncio.sleep(1)
+                raise error  # noqa: TRY301
+        except Exception:
+            LOG.exception("the sweeper failed")
+            if stops:
+                stopped.set()
+
+    failure = run(program(lambda host: sweep(stops=False))).failure
+    assert "the background task sweep dies" == failure.title
+    assert f"add {error.__name__} to tolerates" in failure.message
+    passing(program(lambda host: sweep(stops=True)))
+    passing(program(lambda host: sweep(stops=False), tolerates=[error]))
 
 
 def logging_with(report, error=AttributeError, **settings):
@@ -473,12 +501,17 @@ def logging_with(report, error=AttributeError, **settings):
     "report",
     [LOG.exception, LOG.debug, print, traceback.print_exception, lambda error: LOG.warning("failed")],
 )
-def test_a_logged_exception_is_a_warning(report):
-    with pytest.warns(
-        ModelWarning, match=r"logs AttributeError: typo, raised at .*test_background_tasks.py:"
+def test_a_logged_programming_error_fails(report, tmp_path):
+    with pytest.raises(
+        CheckFailed, match=r"(?s)The program logs AttributeError.*AttributeError to tolerates"
     ):
-        summary = fuzzed(logging_with(report), 2)
-    assert "1 warning, such as a logged AttributeError" in summary
+        fuzzed(logging_with(report), 2, traces=tmp_path)
+
+
+def test_another_logged_exception_is_a_warning():
+    with pytest.warns(ModelWarning, match=r"logs CorruptError: typo, raised at .*test_background_tasks.py:"):
+        summary = fuzzed(logging_with(LOG.exception, CorruptError), 2)
+    assert "1 warning, such as a logged CorruptError" in summary
 
 
 def test_expected_exceptions_may_be_logged():

@@ -248,17 +248,6 @@ def test_workers_may_take_turns_at_a_lock_but_not_take_it_twice():
     assert "a task waits forever for a lock" == run(pool(lambda lock: work(lock, None))).failure.title
 
 
-def test_a_deadlock_that_a_timeout_ends_is_a_warning():
-    class Impatient(Transfers):
-        @operation(source=[0, 1])
-        async def transfer(self, host, source):
-            await asyncio.wait_for(Transfers.transfer(self, host, source), 1)
-
-    (warning,) = passing(Impatient, *CROSSING).warnings.values()
-    assert "transfer times out while it waits for a lock at" in warning
-    assert {} == passing(Impatient, CROSSING[0]).warnings
-
-
 def test_background_tasks_must_not_acquire_locks_in_opposite_orders():
     async def work(first, second):
         await first.acquire()
@@ -435,7 +424,7 @@ def test_a_standby_in_the_program_gets_a_warning(function, never):
 
 
 @pytest.mark.parametrize("leaks", [False, True])
-def test_a_leak_behind_a_timeout_is_a_warning(leaks):
+def test_a_leak_behind_a_timeout_fails(leaks):
     async def request(semaphore):
         await asyncio.wait_for(semaphore.acquire(), 0.15)
         await asyncio.sleep(0.1)
@@ -443,8 +432,8 @@ def test_a_leak_behind_a_timeout_is_a_warning(leaks):
             semaphore.release()
         semaphore.was_used = True
 
-    result = passing(writing(request, asyncio.Semaphore), *[WRITES[0]] * 3, LOSS)
-    assert leaks == ("test_hangs.py:" in result.warnings.get("a lock that may have leaked", ""))
+    failure = run(writing(request, asyncio.Semaphore), *[WRITES[0]] * 3, LOSS).failure
+    assert ("a timeout hides a leaked lock" if leaks else None) == (failure and failure.title)
 
 
 def test_a_consumer_that_times_out_is_no_leak():
@@ -454,7 +443,7 @@ def test_a_consumer_that_times_out_is_no_leak():
         await asyncio.wait_for(items.acquire(), 0.1)
 
     test = writing(produce_and_consume, lambda: asyncio.Semaphore(0), never=["write"])
-    assert "a lock that may have leaked" not in passing(test, WRITES[0], LOSS).warnings
+    assert {} == passing(test, WRITES[0], LOSS).warnings
 
 
 def test_a_standby_may_record_its_name():

@@ -21,7 +21,6 @@ from simulated import booting, fuzzed, passing, run
 from seatrial import (
     CheckFailed,
     FuzzAsyncio,
-    ModelWarning,
     WrongUsage,
     after_recovery,
     client_operation,
@@ -162,9 +161,9 @@ def test_a_thread_local_store_is_refused():
         fuzzed(store(source, is_private=False), 2)
 
 
-def test_a_shared_module_that_stores_the_path_of_one_disk_gives_a_warning():
+def test_a_shared_module_that_stores_the_path_of_one_disk_is_refused():
     source = "PATH = Path(os.environ['A'], 'value')\ndef path(): return PATH"
-    with pytest.warns(ModelWarning, match="writes to the disk of n.*import_private"):
+    with pytest.raises(WrongUsage, match=r"as real machines cannot.*import_private"):
         fuzzed(store(source, is_private=False), 1)
 
 
@@ -279,9 +278,9 @@ def test_a_replaced_environment_is_refused(method):
     assert os.environ is environ
 
 
-def test_a_store_in_a_temporary_file_gives_a_warning():
+def test_a_store_in_a_temporary_file_is_refused():
     test = store("def path(): return Path(tempfile.gettempdir(), 'value')")
-    with pytest.warns(ModelWarning, match="several hosts write to the temporary file value"):
+    with pytest.raises(WrongUsage, match=r"reads the file value that n\d has written"):
         fuzzed(test, 1)
     assert "1 run" in fuzzed(test, 1, shared_globals=["tempfile"])
 

@@ -217,8 +217,8 @@ def test_a_cached_singleton_is_no_replicated_store(load, name):
 @pytest.mark.parametrize(
     ("reset", "store"), [("DATABASE.clear()", "DATABASE"), ("program.db = Fake()", "program.db")]
 )
-def test_a_fake_that_the_test_defines_and_resets_gives_a_warning(load, reset, store):
-    with pytest.warns(ModelWarning, match=f"{store}, which the test resets"):
+def test_a_fake_that_the_test_defines_and_resets_must_be_listed(load, reset, store):
+    with pytest.raises(WrongUsage, match=f"{store}, .*set shared_globals"):
         fuzzed(load("", STORING.format(reset=reset, store=store)).Test)
 
 
@@ -323,10 +323,10 @@ def test_an_installed_singleton_is_no_replicated_store(load_installed):
         fuzzed(test)
 
 
-def test_a_private_store_of_an_installed_package_may_be_a_fake(load_installed):
+def test_a_private_store_of_an_installed_package_is_refused(load_installed):
     program = "_DATA = {}\ndef connect(): return _DATA"
     test = load_installed(program, STORING.format(reset="pass", store="program.connect()")).Test
-    with pytest.warns(ModelWarning, match=r"share state_installed\._DATA, which an installed package"):
+    with pytest.raises(WrongUsage, match=r"share state_installed\._DATA, "):
         fuzzed(test)
 
 
@@ -395,8 +395,7 @@ SEEN = set()
 
 def test_ids_need_not_be_unique_across_runs(load):
     module = load(COUNTERS["global"], UNIQUE)
-    with pytest.warns(ModelWarning, match="remembers earlier runs"):
-        assert "3 runs" in fuzzed(module.Test, 3)
+    assert "3 runs" in fuzzed(module.Test, 3)
     assert {1, 2, 3, 4, 5, 6} == module.SEEN
     assert 6 == module.program.N
 
@@ -461,7 +460,7 @@ CALLING = "    @after_recovery\n    def calls(self): program.call()\n"
 
 def test_an_installed_singleton_behind_an_adapter_is_named(load_installed):
     test = STORING.format(reset="pass", store="program.store()")
-    with pytest.warns(ModelWarning, match=r"share state_installed\.store"):
+    with pytest.raises(WrongUsage, match=r"share state_installed\.store"):
         fuzzed(load_installed(SINGLETONS, test, has_adapter=True).Test)
 
 
@@ -483,11 +482,11 @@ def test_an_installed_store_that_an_adapter_imports_by_name_is_refused(load_inst
 
 
 @pytest.mark.parametrize("client", ["program.FAR", "program.OWN"])
-def test_a_store_deep_inside_an_installed_client_may_be_a_fake(load_installed, client):
+def test_a_store_deep_inside_an_installed_client_is_refused(load_installed, client):
     store = f"{client}._data[0][0][0]._data"
     module = load_installed(CLIENTS, STORING.format(reset=f"{store}.clear()", store=store), has_adapter=True)
     module.program.OWN = module.program.connect()
-    with pytest.warns(ModelWarning, match="which an installed package holds"):
+    with pytest.raises(WrongUsage, match=r"set shared_globals = .*\._data"):
         fuzzed(module.Test)
 
 
@@ -497,7 +496,7 @@ def test_a_store_behind_a_bound_method_keeps_its_depth_in_an_installed_client(lo
     test = STORING.format(reset=f"{store}.clear()", store=store)
     module = load_installed(CLIENTS + hiding, test, has_adapter=True)
     module.program.OWN = module.program.hide()
-    with pytest.warns(ModelWarning, match="which an installed package holds"):
+    with pytest.raises(WrongUsage, match=r"set shared_globals = .*\._data"):
         fuzzed(module.Test)
 
 

@@ -11,7 +11,7 @@ from itertools import permutations
 import pytest
 from simulated import fuzzed
 
-from seatrial import CheckFailed, ModelWarning, WrongUsage
+from seatrial import CheckFailed, WrongUsage
 
 PROGRAM = """
 import array, collections, configparser, functools, io, queue, sqlite3, weakref
@@ -159,9 +159,9 @@ def load(tmp_path, monkeypatch):
 
 
 @pytest.mark.parametrize("store", STORES)
-def test_a_pass_that_needs_a_shared_store_warns(load, store):
-    with pytest.warns(ModelWarning, match=r"share opaque_program\.S, .* replicates fails"):
-        assert "NOT checked" not in fuzzed(load(STORES[store], REPLICATES))
+def test_a_pass_that_needs_a_shared_store_is_refused(load, store):
+    with pytest.raises(WrongUsage, match=r"share opaque_program\.S, .* replicates fails"):
+        fuzzed(load(STORES[store], REPLICATES))
 
 
 @pytest.mark.parametrize("store", ["sqlite", "array", "weak set"])
@@ -175,20 +175,28 @@ def test_a_store_that_need_not_be_shared_passes_silently(load, store):
     assert "NOT checked" not in fuzzed(load(STORES[store], REMEMBERS))
 
 
+@pytest.mark.parametrize("name", [":memory:", "data.db"])
+def test_a_database_with_uncommitted_changes_is_judged(load, name):
+    setup = f"S = sqlite3.connect({name!r}); S.execute('create table t(v)')\n"
+    setup += "S.execute('delete from t')"
+    with pytest.raises(WrongUsage, match="replicates fails"):
+        fuzzed(load((setup, *STORES["sqlite"][1:]), REPLICATES))
+
+
 def test_a_store_is_found_in_a_tuple(load):
     store = ("S = connect(); ALL = (S,)", f"ALL[0].{INSERT}", f"ALL[0].{SELECT}")
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(store, REPLICATES))
 
 
 def test_a_store_is_found_if_boot_imports_it(load):
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(STORES["sqlite"], REPLICATES, "boot"))
 
 
 def test_a_store_is_found_if_before_run_creates_it(load):
     methods = REPLICATES + "    def before_run(self): program.S = program.connect()"
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(("S = None", *STORES["sqlite"][1:]), methods))
 
 
@@ -202,7 +210,7 @@ def test_an_operation_must_not_wait_for_a_shared_store(load):
             while not host.peers[0].app.has(value):
                 await asyncio.sleep(0.1)
 """
-    with pytest.warns(ModelWarning, match="replicate succeeds less often"):
+    with pytest.raises(WrongUsage, match="replicate succeeds less often"):
         fuzzed(load(STORES["array"], methods))
 
 
@@ -244,7 +252,7 @@ def test_a_shared_config_parser_is_refused_like_a_dict(load):
 @pytest.mark.parametrize("store", ["sqlite", "numpy"])
 def test_the_data_of_an_earlier_test_does_not_give_a_silent_pass(load, store):
     test = load(STORES[store], REPLICATES)
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(test)
     assert "NOT checked" in fuzzed(test)
 
@@ -256,7 +264,7 @@ def test_the_data_of_an_earlier_process_does_not_give_a_silent_pass(load, mode):
         "S.execute('create table if not exists t(v)')"
     )
     test = load((setup, *STORES["sqlite"][1:]), REPLICATES)
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(test)
     program = sys.modules["opaque_program"]
     assert (5,) == program.S.execute("select count(*) from t").fetchone()
@@ -300,15 +308,15 @@ def test_no_run_is_repeated_for_a_constant(load):
         ("S = io.BytesIO()", "S.write(b'x')", "[S.seek(0), S.read(), S.seek(0), S.truncate()][1]"),
     ],
 )
-def test_a_store_that_is_emptied_after_use_warns(load, store):
-    with pytest.warns(ModelWarning, match="replicates fails"):
+def test_a_store_that_is_emptied_after_use_is_refused(load, store):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(store, REPLICATES))
 
 
-def test_a_database_with_only_a_new_table_warns(load):
+def test_a_database_with_only_a_new_table_is_refused(load):
     put = "S.execute('create table if not exists new(v)')"
     has = "len(S.execute('select name from sqlite_master').fetchall()) == 2"
-    with pytest.warns(ModelWarning, match="replicates fails"):
+    with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(load(("S = connect()", put, has), REPLICATES))
 
 

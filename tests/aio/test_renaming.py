@@ -152,11 +152,11 @@ def test_a_value_from_boot_identifies_a_host_if_it_numbers_or_names_them(verdict
     "statement",
     ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)", "$node.$warning()", "$node.$set()"],
 )
-def test_an_unclear_program_passes_only_with_a_spelling_that_a_release_accepted(verdict, statement):
+def test_no_spelling_makes_an_unclear_program_a_standby(verdict, statement):
     source = FRAME.format(f"{ACQUIRE}; {statement}")
-    for spell, expected in ((str, "warning"), (scrambled, "failure")):
+    for spell in (str, scrambled):
         call = Call(1, spell("campaign"), "n1", {})
-        assert expected == verdict(source, spell, call, call)
+        assert "failure" == verdict(source, spell, call, call)
 
 
 TASKS = """

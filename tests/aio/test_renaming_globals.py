@@ -141,8 +141,8 @@ def test_a_store_is_no_fake_because_its_namesake_is_reset(load, name, reset):
 
 
 @pytest.mark.parametrize("reset", ["Node.data.clear()", "Replica.data.clear()", "n = Node; n.data.clear()"])
-def test_a_fake_may_be_reset_under_any_name(load, reset):
-    with pytest.warns(ModelWarning, match="which the test resets"):
+def test_resetting_a_store_does_not_excuse_it(load, reset):
+    with pytest.raises(WrongUsage, match=r"share renamed_test\.Node\.data"):
         fuzzed(load("", STORING.format(reset=reset), "other").Test)
 
 
@@ -869,7 +869,7 @@ def test_a_store_that_cannot_be_copied_warns(load):
 def test_a_store_is_found_through_its_bound_methods(load, kind, view):
     program = BINDING.format(kind, "store.__setitem__") + f"store = {view}"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
-    with pytest.warns(ModelWarning, match=r"may be a fake.*shared_globals = \['renamed_program.get'\]"):
+    with pytest.raises(WrongUsage, match=r"shared_globals = \['renamed_program.get'\]"):
         fuzzed(module.Test)
     assert "5 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
 
@@ -903,12 +903,12 @@ def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
     fake = {}
     module.program.get = fake.get
     module.program.put = fake.__setitem__
-    with pytest.warns(ModelWarning, match="may be a fake"):
+    with pytest.raises(WrongUsage, match=r"share renamed_program\.get"):
         fuzzed(module.Test)
     module.program.Node.has = lambda self: module.program.get(0) and self.data.get(0)
     module.program.Node.put = lambda self: module.program.put(0, self.data.setdefault(0, 1))
     with pytest.raises(WrongUsage, match=r"share renamed_program\.store"):
-        fuzzed(module.Test)
+        fuzzed(module.Test, shared_globals=["renamed_program.get"])
 
 
 def test_a_bound_method_that_hosts_assign_is_no_fake(load):

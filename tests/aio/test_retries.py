@@ -9,7 +9,7 @@ from importlib import import_module
 import pytest
 from simulated import fuzzed
 
-from seatrial import CheckFailed, ModelWarning, WrongUsage
+from seatrial import CheckFailed, WrongUsage
 
 PROGRAM = """
 import sqlite3
@@ -108,8 +108,8 @@ def test_different_values_are_refused(load, kind):
         fuzzed(load(kind).Test, runs=1)
 
 
-def test_different_values_in_a_database_give_a_warning(load):
-    with pytest.warns(ModelWarning, match="agree fails"):
+def test_different_values_in_a_database_are_refused(load):
+    with pytest.raises(WrongUsage, match="agree fails"):
         fuzzed(load("database").Test, runs=2)
 
 

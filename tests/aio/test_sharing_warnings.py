@@ -1,4 +1,4 @@
-"""Sharing that may be a bug or a fake gets a warning, which the setting that it names turns off."""
+"""Sharing that may be a bug or a fake is refused or gets a warning, and either names a setting for it."""
 
 import ctypes
 import io
@@ -68,9 +68,7 @@ def load(tmp_path, monkeypatch):
     [
         (("import warned_node", f"{PRIVATE}.Node()", "True"), "also imported outside"),
         (("import warned_node", "warned_node.Node()", "warned_node.ITEMS"), "A check reads"),
-        (("", f"{PRIVATE}.Node(self.founders)", "True"), "several hosts hold self.founders"),
-        (("", f"{PRIVATE}.Node(**self.config)", "True"), "several hosts hold self.config"),
-        (("", f"await serve(host, {PRIVATE}.Node(self.founders))", "True"), "several hosts hold"),
+        (("", f"{PRIVATE}.Node(self.founders)", "self.founders"), "several hosts hold self.founders"),
         (("import pytest; pytest.importorskip('warned_node')", f"{PRIVATE}.Node()", "True"), "also imported"),
     ],
 )
@@ -79,6 +77,22 @@ def test_the_named_setting_states_the_intent(load, parts, warning):
     with pytest.warns(ModelWarning, match=warning) as caught:
         fuzzed(test, runs=2)
     setting = literal_eval(str(caught.pop().message).rpartition("shared_globals = ")[2])
+    assert "warning" not in fuzzed(test, runs=2, shared_globals=setting)
+
+
+@pytest.mark.parametrize(
+    "app",
+    [
+        f"{PRIVATE}.Node(self.founders)",
+        f"{PRIVATE}.Node(**self.config)",
+        f"await serve(host, {PRIVATE}.Node(self.founders))",
+    ],
+)
+def test_hosts_without_messages_must_not_hold_one_collection_of_the_test(load, app):
+    test = load("", app, "True")
+    with pytest.raises(WrongUsage, match=r"several hosts hold self\.") as caught:
+        fuzzed(test, runs=2)
+    setting = literal_eval(str(caught.value).rpartition("shared_globals = ")[2])
     assert "warning" not in fuzzed(test, runs=2, shared_globals=setting)
 
 

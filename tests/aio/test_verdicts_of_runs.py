@@ -13,7 +13,7 @@ from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition, rule
 from simulated import booting, passing, run, texts
 
-from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, Rejected, WrongUsage, after_recovery, operation
+from seatrial import CheckFailed, FuzzAsyncio, Rejected, WrongUsage, after_recovery, operation
 from seatrial.aio.execution.planner import draw_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.liveness.watchdog import STALLED
@@ -337,14 +337,6 @@ INVALID = {
 def test_an_invalid_test_is_refused(message):
     with pytest.raises(WrongUsage, match=message):
         fuzz(variant(**INVALID[message]))
-
-
-@pytest.mark.parametrize(
-    "members", [{"weights": {"pause": 2}}, {"max_skew": 9}, {"faults": ["crash", "partition"]}], ids=str
-)
-def test_a_setting_without_effect_gets_a_warning(members):
-    with pytest.warns(ModelWarning, match="has no effect in Variant"):
-        define(variant(**members)())
 
 
 def test_plans_use_every_fault_in_small_subsets():

@@ -3,7 +3,6 @@
 import asyncio
 import re
 from collections import Counter
-from contextvars import ContextVar
 from inspect import signature
 from typing import Any, NamedTuple
 from weakref import ref
@@ -16,6 +15,7 @@ from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
+from seatrial.aio.kernel.waits import REQUEST, Request
 from seatrial.aio.plan import CLIENT
 from seatrial.checker.recorded.check import check_history
 from seatrial.checker.recorded.history import RecordedHistory
@@ -29,8 +29,6 @@ MAX_TIMEOUTS = 10
 """The number of consecutive timeouts after which a host is suspected of being stuck."""
 
 _ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
-
-_IS_NESTED = ContextVar("in an operation", default=False)
 
 _CLIENT = re.compile(r"\(client '(#\d+)', events? \d+(?: to \d+)?")
 """Matches a reference to an operation in a message of `check_history`.
@@ -102,7 +100,7 @@ class Operations:
         A call from a check is recorded like a planned call. A call from another operation is only part of
         that operation, and is not recorded.
         """
-        if _IS_NESTED.get():
+        if REQUEST.get() is not None:
             return await operation.function(self._test, host, *args, **kwargs)
         if not isinstance(host, Host):
             raise TypeError(f"{operation.name} takes a host first, such as self.cluster[0]")
@@ -137,7 +135,7 @@ class Operations:
                 target = f" on {host.name}" if operation.is_remote else ""
                 text = brief(f"{name}({', '.join(map(repr, values))})")
                 world.note("call", machine, f"{client} {text}{target}")
-        _IS_NESTED.set(True)
+        REQUEST.set(request := Request(name))
         try:
             result = await operation.function(self._test, host, **arguments)
         except (GeneratorExit, KeyboardInterrupt, SystemExit):
@@ -146,6 +144,7 @@ class Operations:
             loop.require_alive()
             self._on_exception(machine, client, name, error)
             if isinstance(error, TimeoutError):
+                request.has_timed_out = True
                 self._on_timeout(name, host.name, error)
             return None, error
         loop.require_alive()  # it may have caught the exception that ends a crashed program

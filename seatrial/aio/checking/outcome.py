@@ -27,7 +27,8 @@ class Result:
         counts: Counters by subject and outcome, such as ``("put", "succeeded")`` or ``("", "messages")``.
         errors: The last expected exception of each operation. The key ``""`` has that of the hosts' own
             tasks.
-        warnings: Messages about signs of a bug that do not fail the run, each under a short description.
+        warnings: Remarks that may be true of a correct program, each under a short description.
+        shared_store: The message that refuses the test if all runs pass, because hosts have shared a store.
     """
 
     failure: Failure | None = None
@@ -37,6 +38,7 @@ class Result:
     counts: Counter[tuple[str, str]] = Factory(Counter)
     errors: dict[str, str] = Factory(dict)
     warnings: dict[str, str] = Factory(dict)
+    shared_store: str = ""
 
 
 class Outcome:
@@ -53,6 +55,7 @@ class Outcome:
         self._tolerance = tolerance
         self.result = Result()
         self.is_overtime = False
+        self._deferred: list[Failure] = []
 
     def fail_with(self, subject: str, error: BaseException, host: str | None = None) -> None:
         """Fail with the title "`subject` raises <type>". `host` defaults to the running host."""
@@ -82,6 +85,19 @@ class Outcome:
         lines = [f"{'when it was noticed,' if is_late else 'where'} {value}" for value in values]
         lines += [failure.message, self._tolerance.remark(error, is_caught=title == CAUGHT), remark]
         self.result.failure = evolve(failure, message="\n".join(filter(None, lines)))
+
+    def defer(self, failure: Failure) -> None:
+        """Record a bug that the program survives. The run goes on, since the bug may do more visible harm."""
+        self._deferred.append(failure)
+
+    def fail_if_deferred(self) -> None:
+        """Fail with the first deferred bug, and cut the timeline there, unless the run has stopped."""
+        world = self._world
+        if self._deferred and not world.is_stopped:
+            failure = self._deferred[0]
+            world.now = failure.time
+            world.timeline = world.timeline and [event for event in world.timeline if event.time <= world.now]
+            self.fail(failure)
 
     def fail(self, failure: Failure) -> None:
         """Stop the run with a failure, unless it has ended."""

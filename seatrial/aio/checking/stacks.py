@@ -59,6 +59,12 @@ def awaited_future(task: Task) -> asyncio.Future[Any] | None:
     return next(filter(asyncio.isfuture, gc.get_referents(iterator)), None)
 
 
+def timed_future(task: Task) -> object:
+    """Return the future that a task has passed to ``wait_for``, which Python 3.11 awaits only indirectly."""
+    frames = (frame for _, frame in awaited_coroutines(task) if frame.f_code is asyncio.wait_for.__code__)
+    return next(filter(asyncio.isfuture, (frame.f_locals["fut"] for frame in frames)), None)
+
+
 def waiting_frames(task: Task) -> Frames:
     """Return the frames of a suspended task, innermost first, without those of the simulator."""
     frames = [frame for _, frame in awaited_coroutines(task)]

@@ -46,6 +46,10 @@ class Tolerance:
                 return part
         return None
 
+    def is_declared(self, error: BaseException) -> bool:
+        """Return whether ``tolerates`` has the class of an exception."""
+        return isinstance(error, self._tolerated)
+
     def _is_excused(self, error: BaseException) -> bool:
         if isinstance(error, self._assertions):
             return isinstance(error, self._named) and not self._is_from_test(error)

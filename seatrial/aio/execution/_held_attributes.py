@@ -1,4 +1,4 @@
-"""Warn if several hosts' apps refer to the same mutable attribute of the test, and a run changes it.
+"""Notice if several hosts' apps refer to the same mutable attribute of the test, and a run changes it.
 
 For example, ``boot`` may pass the list ``self.members`` to every node. When one node appends to it, the
 others see the change without a message, which can hide bugs.
@@ -9,8 +9,9 @@ from collections.abc import Iterator
 from types import SimpleNamespace
 from typing import Any
 
-from seatrial.aio.definition import Definition, class_members
-from seatrial.aio.restoring.cells import attributes, is_same
+from seatrial.aio.checking.outcome import Result
+from seatrial.aio.definition import MESSAGE, Definition, class_members
+from seatrial.aio.restoring.cells import attributes, is_same, methods_of, names_in
 from seatrial.objects.inspection.origin import is_user_class
 
 PREFIX = "self."
@@ -31,6 +32,7 @@ class HeldAttributes:
     """
 
     def __init__(self, definition: Definition, test: Any) -> None:
+        self._definition = definition
         inherited = class_members(type(test))
         earlier = inherited | vars(definition.test)
         values = {
@@ -56,8 +58,12 @@ class HeldAttributes:
             if identity in held:
                 self._holders[name, identity].add(host)
 
-    def warnings(self) -> Iterator[tuple[str, str]]:
-        """Yield the short description and the message of each warning."""
+    def report(self, result: Result) -> None:
+        """Add the attributes that several hosts hold, and that have changed, to the result of the run.
+
+        Such an attribute may be a harmless record. It is the hosts' store if they need no messages, and the
+        test does nothing with it but pass it to them.
+        """
         for (name, identity), hosts in self._holders.items():
             initial = self._initial[name, identity]
             has_changed = not is_same(list(_parts(initial[0], DEPTH)), initial)
@@ -67,7 +73,15 @@ class HeldAttributes:
                     f"several hosts hold {path}, which changes, so they agree without a message. Give each a "
                     f"deep copy. If it is a record or fakes a service, set shared_globals = {[path]!r}"
                 )
-                yield f"{path}, which hosts share", message
+                if MESSAGE in self._definition.never and not self._may_be_record(name):
+                    result.shared_store = message
+                else:
+                    result.warnings[f"{path}, which hosts share"] = message
+
+    def _may_be_record(self, name: str) -> bool:
+        methods = methods_of(type(self._definition.test))
+        others = (method for method in methods if method.__name__ not in {"boot", "before_run"})
+        return any(name in names_in(method.__code__) for method in others)
 
 
 def _parts(value: Any, depth: int) -> Iterator[object]:

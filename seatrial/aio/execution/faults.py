@@ -13,7 +13,7 @@ from seatrial.aio.kernel.machine import JOB_SECONDS, Machine
 from seatrial.aio.kernel.network import Link, Network
 from seatrial.aio.kernel.storage import Storage
 from seatrial.aio.kernel.tcp import TcpSocket
-from seatrial.aio.plan import CLIENT, CRASHES, Fault, Plan
+from seatrial.aio.plan import CLIENT, CRASHES, LINK_FAULTS, Fault, Plan
 
 SLOW_DISK_TAIL = 0.25
 """The seconds for which disks stay slow after the end of a plan. The rest of the recovery has fast ones."""
@@ -191,5 +191,5 @@ def _degrade(link: Link[HostLoop], fault: Fault) -> None:
         link.is_cut |= ends == fault.hosts
     elif fault.kind == "partition":
         link.is_cut |= inside == 1 and CLIENT not in ends
-    elif inside and fault.kind in {"loss", "duplicate", "delay", "split"}:
+    elif inside and fault.kind in LINK_FAULTS:
         setattr(link, fault.kind, max(getattr(link, fault.kind), fault.amount))

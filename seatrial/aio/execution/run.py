@@ -7,12 +7,13 @@ A run has these phases, and stops at its first failure or refusal:
 3. After the end of the plan, the programs get ``recovery_seconds`` without faults.
 4. The ``after_recovery`` checks run, and the history is checked for linearizability.
 5. If an operation or a task looks stuck, the run goes on to confirm that. See `liveness.overtime`.
+6. If nothing else has failed, a bug that the program has survived does, such as a logged ``TypeError``.
 """
 
 import re
 from ast import literal_eval, parse
 from asyncio import Task
-from collections import Counter, deque
+from collections import deque
 from contextlib import ExitStack
 from contextvars import copy_context
 from copy import copy, deepcopy
@@ -32,8 +33,10 @@ from seatrial.aio.checking.outcome import Outcome, Result
 from seatrial.aio.checking.raft_monitor import RaftMonitor
 from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
+from seatrial.aio.checking.unawaited import judge_unawaited
 from seatrial.aio.definition import Definition
 from seatrial.aio.execution._held_attributes import HeldAttributes
+from seatrial.aio.execution._shared_files import SharedFiles
 from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
 from seatrial.aio.execution.messages import decoded_text
@@ -44,7 +47,6 @@ from seatrial.aio.isolation.origins import with_user_line
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.isolation.private import PrivateImports
 from seatrial.aio.isolation.sandbox import dispose, isolated_run
-from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
@@ -52,6 +54,7 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.background import BackgroundTasks
 from seatrial.aio.liveness.hangs import Hangs
 from seatrial.aio.liveness.overtime import Overtime, Suspect
+from seatrial.aio.liveness.timeouts import Timeouts
 from seatrial.aio.liveness.watchdog import Watchdog
 from seatrial.aio.plan import CLIENT, Call, Fault, Plan
 from seatrial.aio.restoring.cells import attributes
@@ -144,8 +147,9 @@ class _Simulation:
         for name, operation in definition.operations.items():
             setattr(self._test, name, partial(self._operations.call, operation))
         self._assertions = Assertions(world, self._tolerance, self._outcome)
-        self._background = BackgroundTasks()
-        self._logged = LoggedExceptions(plan, self._tolerance)
+        self._background = BackgroundTasks(self._tolerance)
+        self._timeouts = Timeouts(definition, world)
+        self._logged = LoggedExceptions(plan, self._tolerance, self._outcome)
         self._checks = Checks(definition, self._test, self._observer, self._outcome)
         network.describe = partial(decoded_text, self._test.describe_message)
         world.on_error = self._on_error
@@ -154,6 +158,14 @@ class _Simulation:
         world.on_task = self._background.on_start
         world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
+        world.on_unawaited = partial(
+            judge_unawaited, definition, plan, self._outcome, self._background.wrapped.values()
+        )
+        world.on_contention = self._timeouts.on_contention
+        if "tempfile" not in definition.shared_globals:
+            files = SharedFiles(definition, self._result)
+            world.on_read = files.on_read
+            world.on_change = files.on_change
         self._context = copy_context()  # of before_run and the invariants
         self._aimed = AimedFaults(world, self._faults.inject)
         self._raft: RaftMonitor | None = None
@@ -184,6 +196,7 @@ class _Simulation:
                 self._summarize()
                 if not self._world.is_stopped:
                     self._check_progress()
+                self._outcome.fail_if_deferred()
             self._record_events()
         finally:
             self._world.is_stopped = True
@@ -233,7 +246,7 @@ class _Simulation:
         for check in self._definition.recovery_checks:
             for subject in self._hosts.values() if check.takes_host else (None,):
                 self._checks.check_recovery(check, subject)
-        self._result.warnings.update(self._held.warnings())
+        self._held.report(self._result)
         self._report_hidden_exceptions()
 
     # Steps
@@ -297,14 +310,12 @@ class _Simulation:
         """
         world = self._world
         operations = self._operations.unfinished()
-        for loop in filter(world.waits.has_leak, () if self._definition.may_hang else world.loops):
-            symptom = next(iter(self._operations.stalls.values()), "a wait for a lock is cancelled")
-            self._result.warnings["a lock that may have leaked"] = (
-                f"{symptom}. After recovery, only finished tasks hold a lock or semaphore on "
-                f"{loop.machine.name}. If that is a leak, release it in a finally block"
-            )
+        world.on_contention = lambda: None
+        for failure in self._timeouts.deadlocks():
+            self._outcome.defer(failure)
         suspects = [*self._background.suspects()]
         suspects += Hangs(self._definition, world, self._background.is_from_boot).suspects(operations)
+        suspects += self._timeouts.leaks()
         if not suspects:
             return
         # Overtime is not part of the reported run, so the clock and the timeline are put back afterwards.
@@ -325,6 +336,8 @@ class _Simulation:
                 self._result.warnings[f"{failure.title} or hands over"] = warning
             elif suspect.is_certain:
                 self._outcome.fail(failure)
+            elif suspect.is_proven and suspect.is_proven():
+                self._outcome.defer(failure)
             else:
                 self._result.warnings[failure.title] = (
                     f"{failure.title} at {failure.place}: {failure.message}"
@@ -346,10 +359,7 @@ class _Simulation:
             or (isinstance(error, SystemExit) and not loop.is_alive)
         ):
             return
-        if "dropped by" in context:
-            if context["dropped by"] in self._definition.codes:
-                refuse("calls a coroutine function without awaiting it", "add await")
-        elif not isinstance(error, BaseException):
+        if not isinstance(error, BaseException):
             self._world.note("log", loop.machine.name, f"ERROR {context.get('message')}")
         elif (unexpected := self._tolerance.unexpected(error)) is None:
             self._result.counts["", "tolerated"] += 1
@@ -397,22 +407,8 @@ class _Simulation:
         result.counts.update((kind, "aimed") for kind in self._aimed.released)
         result.counts["", "messages"] += self._network.messages
         result.errors |= self._operations.errors
-        result.warnings |= self._logged.warnings
         machines = self._network.machines.values()
         result.counts["", "native files"] += any(machine.has_spared_native_files for machine in machines)
-        for machine in machines:
-            if machine.foreign_disk is not None:
-                result.warnings["a disk that hosts share"] = (
-                    f"{machine.name} writes to the disk of {machine.foreign_disk}, as real machines cannot. "
-                    "If a module has stored the path, load it in boot with host.import_private"
-                )
-        writers = Counter(file for machine in machines for file in machine.temporary_files)
-        shared = sorted(file for file, hosts in writers.items() if hosts > 1)
-        if shared and "tempfile" not in self._definition.shared_globals:
-            result.warnings["a file that hosts share"] = (
-                f"several hosts write to the temporary file {shared[0]}, as real machines cannot. Put it "
-                'under host.disk. If it stands for an external service, set shared_globals = ["tempfile"]'
-            )
         if not self._plan.faults:
             for name, text in self._operations.stalls.items():
                 result.warnings[f"timeouts of {name} without faults"] = (

@@ -26,7 +26,6 @@ from seatrial.aio.kernel.current import refuse
 from seatrial.aio.kernel.durability import Change, Edit, Inode, Write
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.kernel.storage import read_content
-from seatrial.aio.plan import CLIENT
 from seatrial.support.platform import is_device
 
 _WRITING = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC | os.O_APPEND
@@ -62,8 +61,7 @@ def _is_bytecode(path: str, *, is_directory: bool) -> bool:
 def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) -> bool:
     """Return whether a path that a host is about to change is in the run's directory.
 
-    Any other path is refused, unless it is a bytecode cache or a device. Writes to another host's disk or to
-    a temporary file are recorded for a warning.
+    Any other path is refused, unless it is a bytecode cache or a device.
     """
     if not isinstance(file, str | bytes | os.PathLike):
         return False
@@ -72,11 +70,7 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
     if not path.startswith(loop.network.root) or os.pardir in path:
         path = os.path.abspath(path)  # noqa: PTH100  # much faster
     if (path + os.sep).startswith(loop.network.root):
-        owner = path.removeprefix(loop.network.root).partition(os.sep)[0]
-        if loop.machine.name not in {owner, CLIENT} and owner in loop.network.machines:
-            loop.machine.foreign_disk = owner
-        elif loop.machine.name not in {owner, CLIENT} and not is_directory:
-            loop.machine.temporary_files.add(path.removeprefix(loop.network.root))
+        loop.world.on_change(loop, path.removeprefix(loop.network.root))
         return True
     if not _is_bytecode(path, is_directory=is_directory) and not is_device(Path(path)):
         current.loop = loop
@@ -85,6 +79,13 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
             "configure a path under host.disk, or for a relative path call os.chdir(host.disk) in boot",
         )
     return False
+
+
+def _note_read(loop: HostLoop, file: object) -> None:
+    if isinstance(file, str | bytes | os.PathLike):
+        path = os.path.abspath(os.fsdecode(file))  # noqa: PTH100  # much faster
+        if path.startswith(loop.network.root):
+            loop.world.on_read(loop, path.removeprefix(loop.network.root))
 
 
 def _adopt(loop: HostLoop, status: os.stat_result) -> Inode:
@@ -211,6 +212,8 @@ def _open_to_write(
 
 def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
     call = partial(original, file, mode, *args, **options)
+    if "w" not in mode and set(mode) & set("rx+"):  # "x" learns whether the file exists, as for a lock
+        _note_read(loop, file)
     if set(mode) - set("rbt") and options.get("opener") is None:  # an opener calls os.open
         return _open_to_write(loop, file, None, call, truncates="w" in mode)
     return call()
@@ -218,6 +221,8 @@ def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: A
 
 def _os_open(loop: HostLoop, original: Any, path: object, flags: int, *args: Any, **options: Any) -> Any:
     call = partial(original, path, flags, *args, **options)
+    if flags & os.O_EXCL or not flags & (os.O_WRONLY | os.O_TRUNC):
+        _note_read(loop, path)
     if flags & _WRITING:
         return _open_to_write(loop, path, options.get("dir_fd"), call, truncates=bool(flags & os.O_TRUNC))
     return call()
@@ -236,8 +241,13 @@ def _rmtree(loop: HostLoop, original: Any, path: Any, *args: Any, **options: Any
 
 def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options: Any) -> Any:
     name = os.fsdecode(database)
+    path = urlsplit(name).path if name.startswith("file:") else name
+    _note_read(loop, path)
+    if "cache=shared" in name and "memory" in name:  # all connections of the process see this database
+        loop.world.on_read(loop, name)
+        loop.world.on_change(loop, name)
     if name and ":memory:" not in name and "mode=memory" not in name and "mode=ro" not in name:
-        entry = as_kernel(_look_up)(loop, urlsplit(name).path if name.startswith("file:") else name, None)
+        entry = as_kernel(_look_up)(loop, path, None)
         if entry is not None and entry.inode is not None:
             entry.inode.is_native = S_ISREG(entry.inode.mode)
     return original(database, *args, **options)

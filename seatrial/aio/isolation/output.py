@@ -12,12 +12,15 @@ from typing import Any
 
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.isolation.patches import Patches, dispatcher
-from seatrial.aio.kernel.current import as_no_host, program_stack
+from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import CLIENT
 
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
 """The exceptions that are reported at any log level, because they suggest a bug or may end a task."""
+
+ORIGIN_DEPTH = 3
+"""The number of frames that Python records when a coroutine is created, in case it is never awaited."""
 
 
 def describe_exception(error: BaseException) -> str:
@@ -101,13 +104,8 @@ def _write(loop: HostLoop, original: Callable[[object], int], text: object) -> i
 
 
 def _on_unawaited(loop: HostLoop, original: Callable[..., None], coroutine: Any) -> None:
-    """Report which function has dropped a coroutine without awaiting it.
-
-    A check that forgets an ``await`` could otherwise never fail.
-    """
-    for frame, _ in program_stack()[:1]:
-        loop.world.on_error(loop, {"dropped by": frame.f_code})
-    original(coroutine)
+    if not loop.world.on_unawaited(loop, coroutine):
+        original(coroutine)
 
 
 def undo_log_additions(patches: Patches) -> None:
@@ -144,6 +142,8 @@ def capture_output(patches: Patches) -> None:
         if stream is not None and hasattr(stream, "__dict__"):  # loggers such as loguru keep the object
             patches.set(stream, "write", dispatcher(stream.write, _write))
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
+    patches.callback(sys.set_coroutine_origin_tracking_depth, sys.get_coroutine_origin_tracking_depth())
+    sys.set_coroutine_origin_tracking_depth(ORIGIN_DEPTH)
     shown: set[object] = set()
 
     def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:

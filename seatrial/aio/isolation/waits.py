@@ -29,21 +29,24 @@ def _joining(join: Join) -> Iterator[None]:
         loop.world.waits.pending.pop(task, None)
 
 
-async def _acquire(loop: HostLoop, original: Any, lock: object) -> Any:
+async def _acquire(loop: HostLoop, original: Any, lock: asyncio.Lock) -> Any:
     task = _running_task(loop)
     if task is None:
         return await original(lock)
     waits = loop.world.waits
     record = waits.record_of(lock)
-    waits.pending[task] = Acquisition(record)
+    waits.pending[task] = call = Acquisition(record)
+    if lock.locked():
+        loop.world.on_contention()
     try:
         result = await original(lock)
     except asyncio.CancelledError:
         record.abandoned_by = loop
+        call.is_cancelled = True
         raise
     finally:
         waits.pending.pop(task, None)
-    record.holds.append(Hold(task, loop.world.now))
+    record.holds.append(Hold(waits.callers.get(task, task), loop.world.now))
     return result
 
 

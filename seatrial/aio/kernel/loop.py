@@ -24,6 +24,7 @@ from socket import AF_INET, AF_UNSPEC, IPPROTO_TCP, IPPROTO_UDP, SOCK_STREAM
 from threading import get_ident
 from types import SimpleNamespace
 from typing import Any, Literal, NoReturn, TypeVar, cast
+from weakref import ref
 
 from seatrial.aio.kernel.current import ThreadState, refuse, this_thread
 from seatrial.aio.kernel.executor import submit
@@ -365,6 +366,9 @@ class HostLoop(BaseSelectorEventLoop):
             task = self._new_task(coro, options)
         else:
             task = super().create_task(coro, **options)
+        is_helper = getattr(coro, "cr_code", None) is asyncio.Lock.acquire.__code__
+        if is_helper and (caller := asyncio.current_task(self)):
+            self.world.waits.callers[ref(task)] = ref(caller)
         self.world.on_task(self, task)
         return task
 

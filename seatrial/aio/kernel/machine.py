@@ -52,8 +52,6 @@ class Machine(Generic[Loop]):
         storage: The files of the run, which all its machines share.
         changes: Its changes to directories since it started, if it `can_lose_power`.
         keeps_page_cache: Whether unsynced changes stay unsynced when only its program crashes.
-        foreign_disk: Another host on whose disk its program has changed a file.
-        temporary_files: The files outside all disks that its program has changed.
         job_seconds: The longest delay before a job of an executor runs, and again before its result arrives.
         on_write: Called before its program changes a file or writes to a socket, if a crash is waiting for
             that.
@@ -79,8 +77,6 @@ class Machine(Generic[Loop]):
         self.can_lose_power = False
         self.keeps_page_cache = False
         self.has_spared_native_files = False
-        self.foreign_disk: str | None = None
-        self.temporary_files: set[str] = set()
         self.job_seconds = JOB_SECONDS
         self.has_exact_timers = False
         self.on_write: Callable[[str], None] | None = None

@@ -4,11 +4,25 @@ References to tasks are weak, because asyncio reports an exception when its task
 """
 
 from asyncio import Future, Task
+from collections.abc import Iterator
+from contextvars import ContextVar
 from types import CodeType
 from typing import Any, NamedTuple
 from weakref import WeakKeyDictionary, ref
 
 from attrs import Factory, define
+
+
+@define
+class Request:
+    """One call of an operation."""
+
+    operation: str
+    has_timed_out: bool = False
+
+
+REQUEST = ContextVar[Request | None]("request", default=None)
+"""The call that the running task performs, or that has started it."""
 
 
 class Hold(NamedTuple):
@@ -50,10 +64,13 @@ class LockRecord:
             del self.holds[0]
 
 
-class Acquisition(NamedTuple):
-    """An unfinished call of ``acquire``."""
+@define(eq=False)
+class Acquisition:
+    """A call of ``acquire``."""
 
     record: LockRecord
+    request: Request | None = Factory(REQUEST.get)
+    is_cancelled: bool = False
 
 
 class Join(NamedTuple):
@@ -70,6 +87,8 @@ class Waits:
         pending: The call in which each task waits.
         parts: The futures of each ``gather``, ``shield`` and task group.
         parents: For the members of a failed task group, the task that gets their exceptions.
+        callers: For a task that only calls ``acquire``, the task on whose behalf it does so. Python 3.11
+            creates one for ``wait_for(lock.acquire(), 1)``.
         successes: The name of each operation that has returned, and a reference to its task.
         origins: For a task that runs only asyncio's code, the line that created it.
     """
@@ -78,18 +97,22 @@ class Waits:
         self.pending: dict[ref[Task[Any]], Acquisition | Join] = {}
         self.parts: WeakKeyDictionary[object, list[ref[Future[Any]]]] = WeakKeyDictionary()
         self.parents: dict[object, ref[Task[Any]]] = {}
+        self.callers: dict[object, ref[Task[Any]]] = {}
         self.successes: list[tuple[str, object]] = []
         self.origins: WeakKeyDictionary[Task[Any], tuple[CodeType, int]] = WeakKeyDictionary()
         self._locks: dict[int, LockRecord] = {}
 
-    def has_leak(self, loop: object) -> bool:
-        """Return whether a wait on `loop` was cancelled for a lock that only finished tasks still hold."""
+    def abandoned(self, loop: object) -> Iterator[LockRecord]:
+        """Yield the locks for which a wait on `loop` was cancelled, and that only finished tasks hold."""
         for record in self._locks.values():
-            if record.abandoned_by is loop and record.was_released and record.holds and record.lock.locked():
+            if record.abandoned_by is loop and record.holds and record.lock.locked():
                 holders = (hold.task() for hold in record.holds)
                 if not record.counts_items and all(holder is None or holder.done() for holder in holders):
-                    return True
-        return False
+                    yield record
+
+    def caller_of(self, task: Task[Any]) -> Task[Any]:
+        """Return the task on whose behalf a task acquires a lock, which is usually that task itself."""
+        return self.callers.get(ref(task), ref(task))() or task
 
     def record_of(self, lock: object) -> LockRecord:
         """Return the record of a lock or semaphore, which need not be hashable."""

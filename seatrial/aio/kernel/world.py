@@ -64,6 +64,11 @@ class World(Generic[Loop]):
         on_task: Called with a loop and a task that its program has created.
         on_retrieved: Called with a failed task whose exception a callback reads.
         on_logged: Called with a loop and an exception that its program logs.
+        on_unawaited: Called with a loop and a coroutine that its program drops. Returns whether Python
+            must not warn of it.
+        on_contention: Called when a task has to wait for a lock.
+        on_read: Called with a loop and the path, below the run's directory, of a file that it opens to read.
+        on_change: The same for a path that it creates, changes or removes.
         on_inspect: Called with a loop whose program the test is about to access.
         around_check: Takes a loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
@@ -87,6 +92,10 @@ class World(Generic[Loop]):
         self.on_task: Callable[[Loop, Task[Any]], object] = _ignore
         self.on_retrieved: Callable[[Any], object] = _ignore
         self.on_logged: Callable[[Loop, BaseException], object] = _ignore
+        self.on_unawaited: Callable[[Loop, Any], object] = _ignore
+        self.on_contention: Callable[[], object] = _ignore
+        self.on_read: Callable[[Loop, str], object] = _ignore
+        self.on_change: Callable[[Loop, str], object] = _ignore
         self.around_check: Callable[[Loop], AbstractContextManager[object]] = nullcontext
         self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf

@@ -7,18 +7,21 @@ heartbeat again.
 The source code tells the two apart. A task counts as a background task if the exception leaves a loop that
 was meant to go on (see `source_loops`). Its death is reported only if the program has not started the same
 function again, and no other task runs the function with that loop. If another task may have taken over its
-work as a fallback, or if the loop might have been meant to end, the result is only a warning.
+work as a fallback, or if the loop might have been meant to end, the result is only a warning. A loop was not
+meant to end if its condition still holds after overtime.
 """
 
 import asyncio
 import gc
+import re
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from contextvars import ContextVar
 from functools import partial
 from inspect import currentframe
 from traceback import walk_stack, walk_tb
-from types import CodeType, CoroutineType
+from types import CodeType, CoroutineType, FrameType
 from typing import NamedTuple
 from weakref import ref
 
@@ -26,7 +29,7 @@ from attrs import define, evolve
 
 from seatrial.aio.checking.failure import Failure, failure_from
 from seatrial.aio.checking.stacks import Task, describe_wait, note_origin, waiting_frames
-from seatrial.aio.checking.tolerance import IN_CHECK, leaves
+from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance, leaves
 from seatrial.aio.kernel.current import program_frames, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
@@ -63,27 +66,37 @@ class _Death(NamedTuple):
 
     Attributes:
         function: The code of the function whose loop the exception has left.
-        is_certain: Whether the death fails the run if nothing replaces the task. Otherwise it is a warning.
+        cause: The description of the exception.
+        is_certain: Whether the death fails the run if nothing replaces the task. Otherwise it is a warning,
+            unless `should_go_on` returns true.
+        should_go_on: Evaluates the condition of the loop.
     """
 
     key: Key
     start: _Start
     function: CodeType
     failure: Failure
+    cause: str
     is_certain: bool
+    should_go_on: Callable[[], bool] | None
 
 
 class BackgroundTasks:
-    """Watches the tasks of one run."""
+    """Watches the tasks of one run.
 
-    def __init__(self) -> None:
+    Attributes:
+        wrapped: For a task that was given a coroutine, as in ``guarded(beat())``, the code of that coroutine.
+    """
+
+    def __init__(self, tolerance: Tolerance) -> None:
+        self._tolerance = tolerance
         self._latest: dict[Key, _Start] = {}
         self._from_boot: dict[ref[Task], _Start] = {}
         self._deaths: dict[ref[Task], _Death] = {}
         self._successors: dict[ref[Task], list[ref[Task]]] = {}
         self._may_go_on: list[ref[Task]] = []
         self._plain: set[CodeType | None] = set()
-        self._wrapped: dict[ref[Task], CodeType] = {}
+        self.wrapped: dict[ref[Task], CodeType] = {}
 
     def is_from_boot(self, task: Task) -> bool:
         """Return whether a task was created while its program started."""
@@ -150,7 +163,7 @@ class BackgroundTasks:
         """
         for item in gc.get_referents(task.get_coro()):
             if type(item) is CoroutineType:
-                self._wrapped[ref(task)] = item.cr_code
+                self.wrapped[ref(task)] = item.cr_code
                 return item.cr_code
         self._plain.add(_code_of(task))
         return _code_of(task)
@@ -167,7 +180,7 @@ class BackgroundTasks:
 
     def on_uncaught(self, loop: HostLoop, task: Task, error: BaseException) -> None:
         """Note that an exception has ended a task, and nothing has retrieved it."""
-        key = loop, self._wrapped.get(ref(task), _code_of(task))
+        key = loop, self.wrapped.get(ref(task), _code_of(task))
         start = self._latest.get(key)
         if start is not None and ref(task) in start.tasks:
             for part in leaves(error):
@@ -179,7 +192,7 @@ class BackgroundTasks:
         running = asyncio.current_task(loop)
         # A function that it calls may have caught the exception. In a dying task, that is only cleanup.
         if running is not None and ref(running) not in self._deaths:
-            codes.append(self._wrapped.get(ref(running), _code_of(running)))
+            codes.append(self.wrapped.get(ref(running), _code_of(running)))
         for key, start, reference in self._tasks_of((loop, code) for code in dict.fromkeys(codes)):
             task = reference()
             if task is None:
@@ -220,10 +233,11 @@ class BackgroundTasks:
             if not _is_running(reference) and not self._is_replaced(death):
                 now = round(death.key[0].world.now, 6)
                 yield Suspect(
-                    evolve(death.failure, time=now, message=f"{death.failure.message}\n{REMEDY}"),
+                    evolve(death.failure, time=now),
                     partial(self._is_replaced, death),
                     is_certain=death.is_certain,
                     excuse=partial(self._fallback_warning, reference, death),
+                    is_proven=death.should_go_on,
                 )
 
     def _fallback_warning(self, dead: ref[Task], death: _Death) -> str | None:
@@ -240,9 +254,9 @@ class BackgroundTasks:
             family += self._successors.get(member, ())  # a breadth-first search
             task = member()
             if task and is_in_working_loop(waiting_frames(task)):
-                name = _name_of(self._wrapped.get(member, _code_of(task)))
+                name = _name_of(self.wrapped.get(member, _code_of(task)))
                 return (
-                    f"{failure.title} or hands over at {failure.place}: {failure.message}\n"
+                    f"{failure.title} or hands over at {failure.place}: {death.cause}\n"
                     f"The task {name} is taken for its fallback, and waits {describe_wait(task)}\n"
                     "If it does other work, catch the exception inside the loop, or restart the dead task."
                 )
@@ -276,7 +290,39 @@ class BackgroundTasks:
         if is_certain or is_main_loop or loop.sleeps:
             title = f"the background task {_name_of(code)} dies"
             failure = failure_from(0, program.machine.name, title, error)
-            self._deaths[task] = _Death(key, start, frame.f_code, failure, is_certain)
+            message = f"{failure.message}\n{REMEDY}"
+            # A task may give up on purpose after a network error, unless it has been periodic since boot.
+            is_surprise = self._tolerance.unexpected(error) or not is_caught
+            is_needed = (start.is_from_boot and loop.sleeps) or is_surprise
+            should_go_on = None
+            if not is_certain and is_needed and loop.condition and not self._tolerance.is_declared(error):
+                should_go_on = _evaluator(loop.condition, frame)
+                message += f" If it is no bug, add {type(error).__name__} to tolerates."
+            self._deaths[task] = _Death(
+                key,
+                start,
+                frame.f_code,
+                evolve(failure, message=message),
+                failure.message,
+                is_certain,
+                should_go_on,
+            )
+
+
+def _evaluator(condition: str, frame: FrameType) -> Callable[[], bool]:
+    """Return a function that evaluates a condition later, with the variables of a frame.
+
+    It keeps only those that the condition names, because asyncio reports an error when a task is released.
+    """
+    names = re.findall(r"\w+", condition)
+    variables = frame.f_globals | {name: value for name, value in frame.f_locals.items() if name in names}
+
+    def evaluate() -> bool:
+        with suppress(Exception):  # for example, it has an await
+            return bool(eval(condition, variables))  # noqa: S307  # the program's own code
+        return False
+
+    return evaluate
 
 
 def _is_running(reference: ref[Task]) -> bool:

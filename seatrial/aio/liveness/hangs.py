@@ -202,14 +202,8 @@ class Hangs:
         if not waiting_places(task):  # the title and the place identify saved failures, so they stay
             message = f"It is a task {describe_wait(task)}\n{message}"
         if task in self._deadlocked:
-            message = f"{self._describe_cycle(task)}\n{message}"
+            members = filter(self._graph.is_in_cycle, self._graph.reachable([task]) & self._deadlocked)
+            message = f"{self._graph.describe(members)}\n{message}"
         return failure_at(
             self._world.now, host, title, f"{message}\n{self._overview()}", waiting_frames(task)
         )
-
-    def _describe_cycle(self, task: Task) -> str:
-        members = filter(self._graph.is_in_cycle, self._graph.reachable([task]) & self._deadlocked)
-        lines = {
-            f"  {self._graph.tasks[item].machine.name}: a task {describe_wait(item)}" for item in members
-        }
-        return "\n".join(["This is a deadlock. In the cycle:", *sorted(lines)])

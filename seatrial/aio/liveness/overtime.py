@@ -48,6 +48,7 @@ class Suspect(NamedTuple):
         call: The call, if the suspect is an operation. Other calls may need the same arguments to wake it.
         is_certain: Whether a confirmed suspicion fails the run. Otherwise, it causes a warning.
         excuse: Is called after overtime, and may return a warning to give instead of the failure.
+        is_proven: Is called after overtime, and returns whether an uncertain suspect fails after all.
     """
 
     failure: Failure
@@ -55,6 +56,7 @@ class Suspect(NamedTuple):
     call: Call | None = None
     is_certain: bool = True
     excuse: Callable[[], str | None] | None = None
+    is_proven: Callable[[], bool] | None = None
 
 
 class Overtime:

@@ -34,11 +34,13 @@ class ServiceLoop(NamedTuple):
         is_endless: Whether only an exception can end it.
         sleeps: Whether it is periodic, because it calls ``sleep`` or is a function that reschedules itself.
         is_idle: Whether it does nothing but sleep.
+        condition: The source of its condition, if nothing else but an exception can end it.
     """
 
     is_endless: bool
     sleeps: bool
     is_idle: bool = False
+    condition: str = ""
 
 
 @lru_cache(maxsize=1024)
@@ -75,7 +77,8 @@ def endless_lines(filename: str, line: int) -> range:
     return range(0)
 
 
-def releases_later(places: list[tuple[str, int]]) -> bool:
+@lru_cache(maxsize=1024)
+def releases_later(places: tuple[tuple[str, int], ...]) -> bool:
     """Return whether the source shows that a waiting task will release the lock that it is acquiring.
 
     `places` are the files and lines of its stack, innermost first. The answer is yes if, in any of these
@@ -159,7 +162,8 @@ def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoo
     if is_counted or not all(exits):
         return None
     sleeps = any(_called_name(node) in _SLEEPS for node in ast.walk(loop))
-    return ServiceLoop(is_unconditional and not exits, sleeps, _is_idle(loop))
+    condition = ast.unparse(loop.test).replace(_OWN, "") if isinstance(loop, ast.While) and not exits else ""
+    return ServiceLoop(is_unconditional and not exits, sleeps, _is_idle(loop), condition)
 
 
 def _is_idle(loop: ast.stmt) -> bool:

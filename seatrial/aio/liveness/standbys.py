@@ -9,7 +9,7 @@ event, or stores or returns a constant or its host's identity. Anything else is 
 
 Only the form of the statements and the values of the variables are used. Some programs are alike in both,
 such as one that returns a host's number and one that returns a counter. Those fail with a message that
-suggests ``may_hang``, unless they use a spelling that version 0.5 accepted.
+suggests ``may_hang``.
 """
 
 import ast
@@ -23,24 +23,13 @@ from typing import Any
 from uuid import UUID
 
 from seatrial.aio.api import Host
-from seatrial.aio.liveness.source_loops import endless_lines
 from seatrial.aio.restoring.cells import package_of
 from seatrial.registry.modules import is_installed
 from seatrial.support._syntax import syntax_of
 
-__all__ = ["endless_lines", "only_waits"]
-
 Variables = Mapping[str, object]
 
 _LOGGING = frozenset({"print", "debug", "info", "warning"})
-
-_RELEASED = re.compile(
-    r"(self|host|node)(\.app|\.host|\.node)?(\.(my_|node_)?(name|id|address))?|name|node_id"
-)
-"""Matches the variables that release 0.5 accepted as a host's identity.
-
-They are still accepted, so that the tests that passed with that release keep passing.
-"""
 
 
 def only_waits(
@@ -68,6 +57,19 @@ def only_waits(
         case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
             identity = None if handles_data or host is None else _Identity(known, host, settings or {})
             return all(_is_announcement(node, known) or (identity and identity.names(node)) for node in rest)
+    return False
+
+
+def guards_data(filename: str, line: int) -> bool:
+    """Return whether a function plainly uses the lock that it awaits at a line as a mutex.
+
+    It does if it goes on to update a counter or an item, or to release a lock.
+    """
+    for node in ast.walk(ast.Module(_body_around(filename, line), [])):
+        match node:
+            case ast.AugAssign() | ast.Subscript(ctx=ast.Store()) | ast.Attribute(attr="release"):
+                if node.lineno > line:
+                    return True
     return False
 
 
@@ -110,7 +112,7 @@ class _Identity:
         host = self._host
         value = _value_of(node, self._variables)
         is_program = value is not None and value is host.app
-        if _RELEASED.fullmatch(ast.unparse(node)) or value is host or is_program:
+        if value is host or is_program:
             return True
         parts = value if type(value) is tuple else (value,)
         if any(type(part) is str and part in {host.name, host.address} for part in parts):
@@ -154,11 +156,9 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
             if callers and any(isinstance(node, ast.Call) for node in parts):
                 return False
             function = _value_of(callee, variables)
-            has_standard_name = name in _LOGGING or (name == "set" and not arguments)
-            if not _is_users(function):
-                return has_standard_name
-            is_released = has_standard_name and not callers
-            return is_released or _is_wrapper(function, callers)
+            if _is_users(function):
+                return _is_wrapper(function, callers)
+            return name in _LOGGING or (name == "set" and not arguments)
     return False
 
 

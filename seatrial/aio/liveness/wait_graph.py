@@ -1,7 +1,7 @@
 """The wait-for graph of the tasks at the end of a run, and its deadlocks."""
 
 import asyncio
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from math import inf
 from typing import NamedTuple, assert_never
 from weakref import ref
@@ -9,7 +9,9 @@ from weakref import ref
 from seatrial.aio.checking.stacks import (
     Task,
     awaited_future,
+    describe_wait,
     pending_timeouts,
+    timed_future,
     waiting_frames,
     waiting_places,
 )
@@ -75,6 +77,18 @@ class WaitGraph:
         }
         return self.tasks.keys() & self._reduce(stuck - timed)
 
+    def cycles(self) -> Iterator[tuple[Task, set[Task]]]:
+        """Yield each task that waits for a lock in a cycle, even with a timeout, and the cycle's members."""
+        stuck = self._reduce({*self._edges})
+        for task in self.lock_waits:
+            if task in stuck and self.is_in_cycle(task):
+                yield task, {*filter(self.is_in_cycle, self.reachable([task]) & stuck)}
+
+    def describe(self, cycle: Iterable[Task]) -> str:
+        """List where the tasks of a cycle wait."""
+        lines = {f"  {self.tasks[task].machine.name}: a task {describe_wait(task)}" for task in cycle}
+        return "\n".join(["This is a deadlock. In the cycle:", *sorted(lines)])
+
     def _reduce(self, stuck: set[object]) -> set[object]:
         """Repeatedly remove from `stuck` the nodes that can finish, and return those that remain."""
         while free := {node for node in stuck if self._can_finish(node, stuck)}:
@@ -89,14 +103,15 @@ class WaitGraph:
         call = self._waits.pending.get(ref(task))
         match call:
             case None:
-                return _Edges([awaited_future(task)])
+                return _Edges([timed_future(task) or awaited_future(task)])
             case Join(targets, needs_all):
                 return _Edges([target() for target in targets], needs_all)
             case Acquisition(record):
-                wait = LockWait(call, record, _is_scoped(task))
+                caller = self._waits.caller_of(task)
+                wait = LockWait(call, record, _is_scoped(caller))
                 self.lock_waits[task] = wait
                 holders: list[object] = [hold.task() for hold in record.holds]
-                if not wait.is_scoped and (record.is_signal or task in holders):
+                if not wait.is_scoped and (record.is_signal or caller in holders):
                     holders.append(None)  # something else releases it, as in a window of requests
                 return _Edges(holders, needs_all=False)
             case _:
@@ -105,4 +120,4 @@ class WaitGraph:
 
 def _is_scoped(task: Task) -> bool:
     is_entering = any(frame.f_code.co_name == "__aenter__" for frame, _ in waiting_frames(task))
-    return is_entering or releases_later(waiting_places(task))
+    return is_entering or releases_later(tuple(waiting_places(task)))

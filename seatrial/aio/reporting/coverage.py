@@ -10,7 +10,7 @@ from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import MESSAGE, Definition
 from seatrial.aio.plan import CRASHES, OPTIONAL_FAULTS, Plan
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
-from seatrial.core.errors import CheckFailed, ModelWarning
+from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
 from seatrial.support.text import plural
 from seatrial.testing._summary import Row
 
@@ -68,7 +68,7 @@ class Coverage:
         self._warnings = result.warnings | self._warnings
 
     def warn(self) -> None:
-        """Issue a warning for each sign of a bug that does not fail a run."""
+        """Issue a warning for each remark that may be true of a correct program."""
         for message in (*self._warnings.values(), *self._declines()):
             warn(f"{self._definition.name}: {message}", ModelWarning, stacklevel=1)
 
@@ -87,6 +87,14 @@ class Coverage:
                     f"{later_runs:,} had {later:,} in all. If state outlives a run, reset it in before_run. "
                     f"Look at {self.shared or 'fixtures and installed libraries'}"
                 )
+
+    def require_faults(self) -> None:
+        """Raise WrongUsage if the test has chosen a fault by name, and no run has injected it."""
+        for kind in filter(self._definition.asks_for, self._untried()):
+            raise WrongUsage(
+                f"{self._definition.name} never injects {kind}, because its first run has no faults; raise "
+                "max_examples, or set faults = []"
+            )
 
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the runs may have passed only because nothing happened."""

@@ -30,14 +30,9 @@ def is_method_of_collection(value: Any) -> bool:
     return type(value) in METHODS and issubclass(type(value.__self__), COLLECTIONS)
 
 
-def is_hidden(collection: object) -> bool:
-    """Return whether a collection was found to be reachable only through its methods and views."""
-    return id(collection) in _hidden
-
-
 def unwrapped(value: Any) -> object:
     """Return the collection behind a bound method if that collection is hidden, and otherwise the value."""
-    is_hiding = is_method_of_collection(value) and is_hidden(value.__self__)
+    is_hiding = is_method_of_collection(value) and id(value.__self__) in _hidden
     return value.__self__ if is_hiding else value
 
 

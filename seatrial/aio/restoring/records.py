@@ -208,14 +208,6 @@ class Records:
         """Return whether ``shared_globals`` covers a variable."""
         return is_within(path, self._listed)
 
-    def is_fake(self, path: str, value: object = None) -> bool:
-        """Return whether the test both defines and resets a variable, as for a fake database."""
-        is_own = split_path(path)[0] in self.modules or type(value).__module__ in self.modules
-        parent, _, name = path.rpartition(".")
-        owners = (_UNKNOWN, _class_with(name, _value_of(*split_path(parent))))
-        is_named = parent in sys.modules or any((owner, name) in self._used_by_set_up for owner in owners)
-        return is_own and not callable(value) and is_named and _leads_to(path, self._used_by_set_up)
-
     def result_filter(self, modules: list[ModuleType]) -> Callable[[str, object, object], bool]:
         """Return a predicate that tells whether a variable is a result, which collects data over all runs.
 

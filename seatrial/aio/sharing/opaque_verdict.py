@@ -3,8 +3,6 @@
 The content of such a store can be neither swapped nor restored. `OpaqueStores` therefore takes a snapshot of
 each store before a run uses it, and compares digests to see which stores change. It then repeats plans with a
 fresh copy of each changed store for every program.
-
-The store may stand for an external service, so the result is at most a warning.
 """
 
 from collections.abc import Collection, Iterator

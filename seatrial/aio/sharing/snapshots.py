@@ -45,6 +45,10 @@ class Digest:
         self.version = crc32(data, self.version)
 
 
+class _Uncommitted(Exception):  # noqa: N818  # not an error
+    """SQLite refuses a backup while its source has uncommitted changes."""
+
+
 class _CarefulPickler(Pickler):
     """Refuses an object with a finalizer, since finalizing a copy would close what the original holds."""
 
@@ -131,15 +135,17 @@ def _database_content(connection: Any) -> bytearray | None:
     sqlite3 = import_module("sqlite3")
 
     def require_completion(status: int, _remaining: int, _total: int) -> None:
+        if status == sqlite3.SQLITE_BUSY and connection.in_transaction:
+            raise _Uncommitted
         if status != sqlite3.SQLITE_DONE:
             raise sqlite3.OperationalError("the database is locked or too large")
 
-    if connection.in_transaction:  # reading would take a lock until the transaction ends
-        return None
     with closing(sqlite3.connect(":memory:")) as target:
         try:
             connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
             content = bytearray(target.serialize())
+        except _Uncommitted:
+            content = bytearray(connection.serialize())
         except (sqlite3.Error, AttributeError):  # older versions of SQLite cannot serialize
             return None
     content[_FORMAT_VERSIONS] = _ROLLBACK_JOURNAL

@@ -4,7 +4,7 @@ The program's globals are restored after each run, but the test's results are ke
 takes ids from a global counter, and that the test collects them in a set to assert that none repeats. The
 second run repeats the ids of the first, although the program is correct.
 
-Such a failure becomes a warning only if it disappears in both consistent settings: when the results are reset
+Such a failure is excused only if it disappears in both consistent settings: when the results are reset
 along with the program, and when neither is reset and all plans so far are run in sequence.
 """
 
@@ -21,11 +21,6 @@ from seatrial.testing.time_budget import TIME_BUDGET
 
 MAX_PLANS = 1000
 """The most plans that are kept for repetition. A first failure after more runs is never excused."""
-
-WARNING = (
-    "a run fails only because the test remembers earlier runs, while the program's globals are restored. "
-    "It passes if both are reset, and if neither is. Reset the test's records in before_run"
-)
 
 
 class StaleResults:
@@ -60,7 +55,6 @@ class StaleResults:
         if not is_repeatable or self._fail_without_restoring():
             return result
         self._has_excused = True
-        fresh.warnings["stale results"] = WARNING
         return fresh
 
     def finish(self) -> None:

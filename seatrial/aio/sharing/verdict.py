@@ -10,7 +10,7 @@ globals are harmless, however: a cache or a counter of requests makes no differe
 2. After the test has passed, it repeats some plans with a separate value of each changed variable for every
    program, as on real machines.
 3. If a plan then fails, or an operation no longer succeeds, it refuses the test. It only warns if the
-   variable may be a fake of an external service, or if the experiments are inconclusive.
+   variable may be a record of the test, or if the experiments are inconclusive.
 
 Runs are deterministic, so a repetition differs from the original only through the experiment. The variables
 in ``shared_globals`` are never separated.
@@ -34,7 +34,6 @@ from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
 from seatrial.aio.liveness.watchdog import STALLED
 from seatrial.aio.plan import Plan
-from seatrial.aio.restoring.bound_methods import is_hidden
 from seatrial.aio.restoring.cells import (
     BoundedCache,
     Cell,
@@ -104,7 +103,7 @@ class SharedGlobals:
         self._transient: Changes = {}
         self._shared: set[str] = set()
         self._written: set[str] = set()
-        self._excused: set[str] = set()
+        self._shared_store = ""
         self._unchecked: set[str] = set()
         self._causes: set[str] = set()
         self._leftovers: list[str] = []
@@ -154,6 +153,7 @@ class SharedGlobals:
         if failure := _repeatable_failure(result):
             self._find_causes(plan, failure)
         result = self._stale.judge(plan, result)
+        self._shared_store = self._shared_store or result.shared_store
         self.failed = (plan, result) if result.failure else None
         return result
 
@@ -210,15 +210,17 @@ class SharedGlobals:
         return "; ".join(notes)
 
     def require_independence(self) -> str:
-        """Raise WrongUsage if the runs have passed only because the hosts share variables.
+        """Raise WrongUsage if the runs have passed only because the hosts share variables or files.
 
-        Doubtful cases, such as a variable that may be a fake service, cause a `ModelWarning` instead.
+        Doubtful cases, such as a variable that may be a record of the test, cause a `ModelWarning` instead.
 
         Returns:
             The part of the summary that names the variables that could not be judged, or ``""``.
         """
         self._check_shared_globals()
         self._setup.repair()
+        if self._shared_store:
+            raise WrongUsage(f"{self._definition.name}: {self._shared_store}")
         if environment.is_shared:
             warn(
                 f"{self._definition.name}: only one host sets {_listed(environment.changed)}, so all hosts "
@@ -245,35 +247,7 @@ class SharedGlobals:
                 ModelWarning,
                 stacklevel=1,
             )
-        try:
-            self._judge()
-        except WrongUsage:
-            # The cause may be a fake service. Judge again with all possible fakes left shared. If the test is
-            # then accepted, it only gets a warning.
-            changed = set[str]().union(*self._all_changes().values())
-            fakes = {
-                cell.path for cell in self._first_cells or () if self._records.is_fake(cell.path, cell.owner)
-            }
-            fakes.update(filter(self._records.is_fake, changed))
-            hidden = self._hidden_paths()
-            fakes |= hidden
-            self._excused = {fake for fake in fakes if any(is_within(name, [fake]) for name in changed)}
-            origin = "the test resets" if self._excused else "an installed package holds"
-            if self._excused & hidden:
-                origin = "may be a fake"
-            internals = set(filter(self._is_internal, changed))
-            named = sorted(self._excused or internals)
-            if not named:
-                raise
-            self._excused |= internals
-            self._judge()
-            warn(
-                f"{self._definition.name} passes only because its hosts share {_listed(named)}, "
-                f"which {origin}. If it stands for an external service, set shared_globals = "
-                f"{named!r}. Otherwise load the program in boot with host.import_private",
-                ModelWarning,
-                stacklevel=1,
-            )
+        self._judge()
         unchecked = self._judge_opaque_stores() | _variables_at(self._unchecked, self._all_changes())
         return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
@@ -300,19 +274,18 @@ class SharedGlobals:
             )
 
     def _judge_opaque_stores(self) -> set[str]:
-        """Warn if the hosts must share an opaque store. Return the paths of the stores that were not judged.
+        """Raise WrongUsage if the hosts must share an opaque store. Return the paths that were not judged.
 
         The other changed variables are separated too, because a shared cache could stand in for the store.
         """
         self._opaque.note_changes()
-        paths: list[str] = []
         if self._opaque.paths:
             run = partial(self._run_with_copies, paths=self._all_changes())
             with self._installed.experiment():
                 paths, reason = self._opaque.find_dependence(self._plans[:REPEATED_RUNS], run)
             if paths:
-                warn(self._dependence(paths, reason, "passes"), ModelWarning, stacklevel=1)
-        return self._opaque.unchecked.difference(paths)
+                raise WrongUsage(self._dependence(paths, reason, "passes"))
+        return self._opaque.unchecked
 
     def _run_with_copies(
         self, plan: Plan, paths: Collection[str], kind: type[Duplicator], start_copying: Callable[[], Copier]
@@ -320,16 +293,6 @@ class SharedGlobals:
         separator = partial(kind, start_copying=start_copying)
         with self._state.keeping_results(are_hidden=False):
             return self._run_separately(plan, paths, with_records=False, kind=separator)
-
-    def _hidden_paths(self) -> set[str]:
-        """Return the variables that reach a collection only through its bound method, as in ``{}.get``.
-
-        Variables that a run has assigned are left out.
-        """
-        # The items of a collection have its path, so only the first cell of a path is the variable.
-        owners = {cell.path: cell.owner for cell in reversed(self._first_cells or [])}
-        assigned = {name for path, names in self._all_changes().items() for name in names if name != path}
-        return {path for path, owner in owners.items() if is_hidden(owner)} - assigned
 
     def _find_causes(self, plan: Plan, failure: Failure) -> None:
         """Record the shared variables and the leftover data without which a plan would not have this failure.
@@ -358,7 +321,7 @@ class SharedGlobals:
         """Run the experiments with separate variables, and raise WrongUsage if the hosts must share one."""
         for name, path in sorted(self._aliases):
             is_compared = self._records.may_check(name or "app") and not self._records.has(path)
-            if is_compared and self._changed[path] & self._shared and not is_within(path, self._excused):
+            if is_compared and self._changed[path] & self._shared:
                 subject = f"host.app.{name}" if name else "host.app"
                 raise self._refusal([path], f"A check reads {subject}, which is one object on all hosts")
         are_records = [self._records.has(name) for names in self._changed.values() for name in names]
@@ -403,9 +366,7 @@ class SharedGlobals:
     def _judge_checked(self, paths: list[str]) -> list[str]:
         """Return a list with a warning if a check names variables at `paths` that several hosts change."""
         changed = _variables_at(paths, self._changed) & self._shared
-        names = sorted(
-            name for name in changed if self._records.has(name) and not is_within(name, self._excused)
-        )
+        names = sorted(filter(self._records.has, changed))
         message = (
             f"A check reads {_listed(names)}, which several hosts change and which survives their crashes. "
             "Load the program in boot with host.import_private. If it is a record or stands for an external "
@@ -472,8 +433,6 @@ class SharedGlobals:
         Without `with_records`, it also raises if an operation no longer succeeds at all. With it, the test's
         records are separated too, so only a history that is not linearizable counts as a failure.
         """
-        if all(is_within(name, self._excused) for names in self._changed.values() for name in names):
-            return
         expected: set[str] = set()
         succeeded: set[str] = set()
         for plan, successes in self._plans[: self._repetitions()]:
@@ -542,8 +501,7 @@ class SharedGlobals:
         and the state of libraries. The test's records are separated only if `with_records` is true.
         """
         first_cells = self._first_cells or []
-        paths = {path for path in paths if not is_within(path, self._excused)}
-        separator = kind(partial(self._find_cells, with_records=with_records), paths, first_cells)
+        separator = kind(partial(self._find_cells, with_records=with_records), {*paths}, first_cells)
         with ExitStack() as cleanup:
             for cell in first_cells:
                 if cell.path in self._changed:
@@ -587,10 +545,8 @@ class SharedGlobals:
         return self._find_cells()
 
     def _find_cells(self, *, with_records: bool = True) -> list[Cell]:
-        listed = {*self._definition.shared_globals, *self._excused}
-
         def is_exempt(path: str) -> bool:
-            return is_within(path, listed) or (not with_records and self._records.has(path))
+            return self._records.is_listed(path) or (not with_records and self._records.has(path))
 
         cells = self._installed.all_cells(is_exempt, self._changed)
         if self._first_cells is None:
