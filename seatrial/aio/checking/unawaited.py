@@ -21,12 +21,13 @@ from seatrial.aio.plan import Plan
 
 
 def judge_unawaited(
+    loop: HostLoop,
+    coroutine: "CoroutineType[Any, Any, Any]",
+    *,
     definition: Definition,
     plan: Plan,
     outcome: Outcome,
     wrapped: Collection[CodeType],
-    loop: HostLoop,
-    coroutine: "CoroutineType[Any, Any, Any]",
 ) -> bool:
     """Fail the run if a dropped coroutine shows a missing ``await``. Return False if that is unclear.
 

@@ -159,7 +159,11 @@ class _Simulation:
         world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
         world.on_unawaited = partial(
-            judge_unawaited, definition, plan, self._outcome, self._background.wrapped.values()
+            judge_unawaited,
+            definition=definition,
+            plan=plan,
+            outcome=self._outcome,
+            wrapped=self._background.wrapped.values(),
         )
         world.on_contention = self._timeouts.on_contention
         if "tempfile" not in definition.shared_globals:
