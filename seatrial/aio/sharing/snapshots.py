@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
 from copy import deepcopy
 from functools import partial
 from importlib import import_module
@@ -131,6 +131,7 @@ def _database_content(connection: Any) -> bytearray | None:
     """Return the serialized content of a database, or None if it cannot be read now.
 
     This uses the backup API, because the connection's trace callback and authorizer would see SQL statements.
+    Only a database with uncommitted changes is serialized directly.
     """
     sqlite3 = import_module("sqlite3")
 
@@ -142,10 +143,11 @@ def _database_content(connection: Any) -> bytearray | None:
 
     with closing(sqlite3.connect(":memory:")) as target:
         try:
-            connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
-            content = bytearray(target.serialize())
-        except _Uncommitted:
-            content = bytearray(connection.serialize())
+            source = connection
+            with suppress(_Uncommitted):
+                connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
+                source = target
+            content = bytearray(source.serialize())
         except (sqlite3.Error, AttributeError):  # older versions of SQLite cannot serialize
             return None
     content[_FORMAT_VERSIONS] = _ROLLBACK_JOURNAL
