@@ -6,6 +6,7 @@ or when the function with that statement returns. Only a run without faults show
 the function may also return from an exception handler.
 """
 
+import sys
 from collections.abc import Collection
 from inspect import currentframe
 from traceback import walk_stack
@@ -19,13 +20,20 @@ from seatrial.aio.kernel.current import as_no_host, is_own, program_stack, refus
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import Plan
 
+MAX_ORIGINS = 3
+"""The number of frames that are recorded for a new coroutine in a run without faults. Each one costs time."""
+
+
+def track_origins(plan: Plan) -> None:
+    """Let Python record the statement that creates each coroutine and, without faults, its callers."""
+    sys.set_coroutine_origin_tracking_depth(1 if plan.faults else MAX_ORIGINS)
+
 
 def judge_unawaited(
     loop: HostLoop,
     coroutine: "CoroutineType[Any, Any, Any]",
     *,
     definition: Definition,
-    plan: Plan,
     outcome: Outcome,
     wrapped: Collection[CodeType],
 ) -> bool:
@@ -44,7 +52,7 @@ def judge_unawaited(
     # This may be a frame of asyncio, as after call_later with a coroutine function.
     frame, line = next(item for item in walk_stack(currentframe()) if not is_own(item[0]))
     origins = [origin[:2] for origin in coroutine.cr_origin or ()]
-    if plan.faults or coroutine.cr_code in wrapped or (frame, line) not in stack:
+    if coroutine.cr_code in wrapped or (frame, line) not in stack:
         del origins[1:]
     if (frame.f_code.co_filename, line) not in origins:
         return False

@@ -33,7 +33,7 @@ from seatrial.aio.checking.outcome import Outcome, Result
 from seatrial.aio.checking.raft_monitor import RaftMonitor
 from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
-from seatrial.aio.checking.unawaited import judge_unawaited
+from seatrial.aio.checking.unawaited import judge_unawaited, track_origins
 from seatrial.aio.definition import Definition
 from seatrial.aio.execution._held_attributes import HeldAttributes
 from seatrial.aio.execution._shared_files import SharedFiles
@@ -158,10 +158,10 @@ class _Simulation:
         world.on_task = self._background.on_start
         world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
+        track_origins(plan)
         world.on_unawaited = partial(
             judge_unawaited,
             definition=definition,
-            plan=plan,
             outcome=self._outcome,
             wrapped=self._background.wrapped.values(),
         )

@@ -19,9 +19,6 @@ from seatrial.aio.plan import CLIENT
 _NOTABLE = (AttributeError, NameError, TypeError, ArithmeticError, ConnectionError, TimeoutError)
 """The exceptions that are reported at any log level, because they suggest a bug or may end a task."""
 
-ORIGIN_DEPTH = 3
-"""The number of frames that Python records when a coroutine is created, in case it is never awaited."""
-
 
 def describe_exception(error: BaseException) -> str:
     """Return the type and the message of an exception."""
@@ -142,8 +139,8 @@ def capture_output(patches: Patches) -> None:
         if stream is not None and hasattr(stream, "__dict__"):  # loggers such as loguru keep the object
             patches.set(stream, "write", dispatcher(stream.write, _write))
     patches.function(warnings, "_warn_unawaited_coroutine", _on_unawaited)
+    # Each run sets its own depth.
     patches.callback(sys.set_coroutine_origin_tracking_depth, sys.get_coroutine_origin_tracking_depth())
-    sys.set_coroutine_origin_tracking_depth(ORIGIN_DEPTH)
     shown: set[object] = set()
 
     def show_once(_loop: HostLoop, original: Callable[..., None], warning: warnings.WarningMessage) -> None:
