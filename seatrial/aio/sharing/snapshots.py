@@ -2,7 +2,7 @@
 
 import sys
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import closing, suppress
 from copy import deepcopy
 from functools import partial
 from importlib import import_module
@@ -43,6 +43,10 @@ class Digest:
         """Add a chunk of a pickle to the digest. This method lets a `Pickler` use the digest as its file."""
         self.size += memoryview(data).nbytes
         self.version = crc32(data, self.version)
+
+
+class _Uncommitted(Exception):  # noqa: N818  # not an error
+    """SQLite refuses a backup while its source has uncommitted changes."""
 
 
 class _CarefulPickler(Pickler):
@@ -127,19 +131,23 @@ def _database_content(connection: Any) -> bytearray | None:
     """Return the serialized content of a database, or None if it cannot be read now.
 
     This uses the backup API, because the connection's trace callback and authorizer would see SQL statements.
+    Only a database with uncommitted changes is serialized directly.
     """
     sqlite3 = import_module("sqlite3")
 
     def require_completion(status: int, _remaining: int, _total: int) -> None:
+        if status == sqlite3.SQLITE_BUSY and connection.in_transaction:
+            raise _Uncommitted
         if status != sqlite3.SQLITE_DONE:
             raise sqlite3.OperationalError("the database is locked or too large")
 
-    if connection.in_transaction:  # reading would take a lock until the transaction ends
-        return None
     with closing(sqlite3.connect(":memory:")) as target:
         try:
-            connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
-            content = bytearray(target.serialize())
+            source = connection
+            with suppress(_Uncommitted):
+                connection.backup(target, pages=_MAX_PAGES, progress=require_completion)
+                source = target
+            content = bytearray(source.serialize())
         except (sqlite3.Error, AttributeError):  # older versions of SQLite cannot serialize
             return None
     content[_FORMAT_VERSIONS] = _ROLLBACK_JOURNAL
