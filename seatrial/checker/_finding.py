@@ -91,7 +91,7 @@ class Finding:
 
     @builtins.property
     def sentence(self) -> str:
-        """The finding as a sentence."""
+        """The sentence for a stall or a violation, without the run."""
         subject = Identifier("mutant") if self.case and self.case.mutant else say("protocol")
         if self.is_unsafe:
             return say("This {} violates {}.", subject, Identifier(self.property))

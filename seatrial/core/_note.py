@@ -65,7 +65,6 @@ WARNINGS = frozenset({NoteKind.LAPSE, NoteKind.WARNING, NoteKind.NO_PROPERTY})
 
 STRICT_CODES = {
     NoteKind.LAPSE: 12,
-    NoteKind.IGNORED: 20,
     NoteKind.UNFINISHED: 20,
     NoteKind.SET_ORDERS: 20,
 }

@@ -66,8 +66,6 @@ def _notes(report: Report) -> Iterator[Note]:
     for note in own:
         if note.kind is NoteKind.MODEL and note.outputs & Output.REPORT and _has_other_models(report):
             yield evolve(note, text=say("{} (in the first search)", note.text))
-        elif note.kind is NoteKind.IGNORED and report.strict_failure:
-            yield evolve(note, text=say("{}", note.text), outputs=Output.REPORT)
         elif _applies(note, report):
             yield note
     if report.survival:

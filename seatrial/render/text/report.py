@@ -64,7 +64,7 @@ def headline(report: Report) -> str:
     if report.strict_failure is NoteKind.LAPSE:
         verdict = say("{} ({}).", VERDICT_LABELS[report.verdict], Identifier("--strict"))
     elif report.strict_failure:
-        verdict = say("INCOMPLETE (--strict). Nothing is violated, but something was cut short or ignored.")
+        verdict = say("INCOMPLETE (--strict). Nothing is violated, but some runs were left out.")
     else:
         verdict = _verdict(report)
     return say("{}: {}", subject_of(report.case), verdict)
