@@ -13,7 +13,7 @@ from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.core._note import CAVEATS, STRICT_CODES, Note, NoteKind, Output, select, texts_of
+from seatrial.core._note import CAVEATS, STRICT_CODES, Note, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.registry.catalogue import property_name
@@ -214,8 +214,6 @@ class Coverage:
         """Warn of the notes of a test whose runs have passed. If it is strict, fail for those that count."""
         __tracebackhide__ = True
         notes = [*self.notes, *recovery_notes(self._goals.get("violated_beyond_bounds", ()))]
-        if self.samples and self.samples.stop:
-            notes.append(Note(NoteKind.UNFINISHED, f"{self.samples.stopped_by} ended the sampled runs"))
         if is_strict and (failures := [note for note in notes if note.kind in STRICT_CODES]):
             raise CheckFailed("\n".join(["this test is strict, and fails for this:", *texts_of(failures)]))
         warn_of(notes, self._models.sizes.scenario.name, stacklevel=2)

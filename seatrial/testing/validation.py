@@ -12,8 +12,8 @@ from warnings import warn
 from hypothesis import settings as Settings  # noqa: N812  # it is a class
 
 from seatrial.checker.case import Case, resolve_scenario
+from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness
-from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.core.scenario import Scenario
@@ -137,7 +137,7 @@ def check_types(fuzz: FuzzSettings) -> None:
 
 def check_fits(fuzz: FuzzSettings, case: Case) -> None:
     """Raise WrongUsage if ``never``, ``reaches`` or ``recovery_steps`` needs something that a case lacks."""
-    check_exemptions(case, fuzz.never)
+    check_never(case, fuzz.never)
     witnesses = [prop.name for prop in case.checked if prop.is_witness]
     for name in map(property_name, fuzz.reaches):
         if name not in witnesses:

@@ -15,6 +15,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._faulty_runs import MIN_RUNS, sample_faults
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.library import find_trace
+from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.registry.catalogue import scenarios
@@ -30,8 +31,8 @@ class LongerLogWins(Raft):
 
 
 class ElectsNobodyWithOneDown(Raft):
-    def vote_quorum(self):
-        return len(self.servers)
+    def vote_result(self, granted, refused):
+        return VoteResult.WON if len(granted) == len(self.servers) else VoteResult.PENDING
 
 
 class Same(Raft):
@@ -40,8 +41,8 @@ class Same(Raft):
 
 
 class SameEtcd(Etcd):
-    def vote_quorum(self):
-        return len(self.servers) // 2 + 1
+    def vote_is_free(self, voted_for, candidate):
+        return super().vote_is_free(voted_for, candidate)
 
 
 class UnsafeForThree(Raft):
@@ -168,9 +169,17 @@ def test_a_check_crashes_a_server_for_the_users_property():
     assert "crash" in [action["kind"] for action in failure.value.trace.actions]
 
 
+@pytest.mark.parametrize("is_story", [False, True])
+def test_a_single_search_is_followed_by_a_crash_unless_crashes_are_off(is_story):
+    options = {"start_from": elected()} if is_story else {"deepen": False}
+    with pytest.raises(CheckFailed, match="all-are-up"):
+        check("raft", properties=[all_are_up], **options)
+    assert "holds" == check("raft", properties=[all_are_up], crashes=0, **options).verdict
+
+
 def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
     properties = [all_are_up, three_servers_and_two_terms]
-    report = check("raft-election", properties=properties, crashes=0, terms=2)
+    report = check("raft-election", properties=properties, crashes=0, terms=2, deepen=False)
     assert FAULTS - {"crashes"} == report.samples.faulty.group.keys()
     fuzzed = fuzz(tmp_path, scenario="raft", properties=properties, parameters={"crashes": 0, "terms": 2})
     assert ["crashes"] == fuzzed["faults off"]

@@ -11,9 +11,10 @@ from seatrial.checker._phases import deepened, run_check
 from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.search.verdict import Limits
+from seatrial.core import Shape, always
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role
+from seatrial.model.raft.state import Role, Server
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support import clock
 
@@ -124,3 +125,21 @@ def test_deepening_until_a_time_limit_leaves_the_stall_in_the_report(monkeypatch
         may_reduce=False,
     )
     assert 13 == run_check(question).exit_code
+
+
+class SameQuorum(Raft):
+    def vote_quorum(self):
+        return len(self.servers) // 2 + 1
+
+
+@always(Shape.ONE, Server, cites="")
+def small_terms(server):
+    """This relies on the scenario's usual bounds."""
+    return "the term is too high" if server.durable.current_term > 3 else None
+
+
+@pytest.mark.parametrize(("mutant", "exit_code"), [(NeverRepairs, 13), (SameQuorum, 0)])
+def test_a_property_that_relies_on_the_bounds_hides_no_stall(mutant, exit_code):
+    scenario = evolve(UNSAMPLED, properties=(*RAFT.properties, small_terms))
+    question = Question(settings=CaseSettings(scenario, {}, mutant), extent=Extent.ONE_SEARCH)
+    assert exit_code == run_check(question).exit_code

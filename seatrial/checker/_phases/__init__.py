@@ -13,8 +13,8 @@ The first search may turn out to be large, and a simple bug should not have to w
 then *postpones* it, and `EARLY_PHASES` look for such bugs with a share of the time limit. If they find none,
 `first.search` runs again and finishes that search. `Searches` keeps the results, so that none is repeated.
 
-`conclude` then decides the verdict. To add a phase, write such a function in a module of this package,
-and give it a place in `PHASES`.
+`conclude` then decides the verdict, and `advice` adds notes on a mutant. To add a phase, write such a
+function in a module of this package, and give it a place in `PHASES`.
 """
 
 from collections.abc import Callable, Sequence
@@ -68,7 +68,7 @@ PHASES = (
     _search_first,
     # If it started from a story that is ambiguous: the same search with the story's other meaning.
     readings.compare,
-    # For the user's properties: random runs with the faults that the first search has left out.
+    # For the user's code: random runs with the faults that the first search has left out.
     sampled.sample_faults,
     # With a time limit: the further searches below, until half of the time has passed.
     further.search_until_halfway,

@@ -7,13 +7,15 @@ This serves the scenarios that have `progress_checks` but no sampled searches, s
 """
 
 from collections.abc import Collection
+from collections.abc import Set as AbstractSet
 from contextlib import suppress
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, Samples
+from seatrial.checker._finding import Samples
 from seatrial.checker._phases.known import Known, is_open
 from seatrial.checker._phases.question import Question
+from seatrial.checker._phases.sampled import with_samples
 from seatrial.checker.case import Case, build_case
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.modules import is_reference
@@ -42,22 +44,39 @@ def _check(question: Question, known: Known) -> Known:
         return known
 
     assert case.origin is not None
+    names = {prop.name for prop in case.checked}.difference(case.added)
     for parameters in scenario.progress_checks(scenario.complete(question.given)):
         # The mutant may be unusable with these parameters, which the user did not set.
         with suppress(WrongUsage):
             given = {**parameters, **question.given}
             wider = build_case(evolve(case.origin, given=given, property=None, properties=()))
-            finding = _find_failure(wider, question.never)
-            if finding and not _find_failure(wider.rebuilt({}, mutant=None), question.never):
-                return known.with_report(evolve(report, samples=Samples(finding=finding)))
+            samples = _sample_mutant(wider, names, question.never)
+            if samples.finding or samples.stop:
+                return with_samples(question, evolve(known, samples=samples))
     return known
 
 
-def _find_failure(case: Case, never: Collection[str]) -> Finding | None:
-    """Make the first runs of ``seatrial simulate``, and return the one that fails."""
+def _sample_mutant(case: Case, names: AbstractSet[str], never: Collection[str]) -> Samples:
+    """Make runs that check the named properties, and return a failure that the correct rules do not have.
+
+    A scenario's own property may rely on its usual bounds. If the correct rules violate it, it is left out.
+    """
+    samples = _sample(case, names, never)
+    control = _sample(case.rebuilt({}, mutant=None), names, never) if samples.finding else Samples()
+    if control.finding is None:
+        return samples
+    if control.finding.property in names:
+        return _sample_mutant(case, names - {control.finding.property}, never)
+    return Samples()
+
+
+def _sample(case: Case, names: AbstractSet[str], never: Collection[str]) -> Samples:
+    """Make the first runs of ``seatrial simulate``."""
     from seatrial.checker.fuzzing._runs import failure_of, run_at_random  # noqa: PLC0415  # slow to import
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
 
     if case.recovery() is None:
-        return None
-    return failure_of(case, run_at_random(case, Plan(runs=RUNS, recovery_steps=RECOVERY_STEPS), never=never))
+        return Samples()
+    case = evolve(case, checked=tuple(prop for prop in case.checked if prop.name in names))
+    simulation = run_at_random(case, Plan(runs=RUNS, recovery_steps=RECOVERY_STEPS), never=never)
+    return Samples(finding=failure_of(case, simulation), stop=simulation.stop)

@@ -15,6 +15,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Result, Verdict
+from seatrial.checker.start import given_parameters
 from seatrial.registry.modules import is_reference
 
 RUNS = 600
@@ -22,20 +23,23 @@ RUNS = 600
 
 
 def sample_faults(question: Question, known: Known) -> Known:
-    """Make random runs with the faults that are off by default, if no story would test the user's code."""
+    """Make random runs with the faults that are off by default, for the user's properties.
+
+    The user's mutant gets them too, in a scenario that has no sampled searches.
+    """
     case = known.report.case
-    has_users_code = is_reference(case.mutant) or (case.added and not question.is_restricted)
-    if not has_users_code or not is_open(known.report) or case.start or case.witness:
+    if not (case.added or is_reference(case.mutant)) or not is_open(known.report) or case.witness:
         return known
     from seatrial.checker.fuzzing import _faulty_runs, _sampling  # noqa: PLC0415
 
     if not case.added and _sampling.can_sample(case):
         return known
-    samples = _faulty_runs.sample_faults(case, question.given, _faulty_runs.RUNS, _share_of(question, 1))
+    given = {*question.given, *given_parameters(question.settings.start_from)}
+    samples = _faulty_runs.sample_faults(case, given, _faulty_runs.RUNS, _share_of(question, 1))
     known = evolve(known, faulty=samples.faulty)
-    if samples.finding or samples.stop:
+    if samples.finding:
         return with_samples(question, evolve(known, samples=samples))
-    return known
+    return known.with_report(with_stop(question, known.report, samples.stop))
 
 
 def sample_halfway(question: Question, known: Known) -> Known:
@@ -119,16 +123,18 @@ def with_samples(question: Question, known: Known) -> Known:
         return known
     if samples.finding and samples.finding.is_decisive:
         return known.with_report(failed_by_finding(evolve(report, samples=samples)))
-    if samples.stop and samples.stop.reason is StopReason.CTRL_C:
-        report = stopped(report, samples.stop)
-    elif samples.stop and not report.cut_short and not report.result.stop:
-        limit = samples.stop
-        if (
-            limit.reason is StopReason.SECONDS and question.limits.seconds
-        ):  # the samples had only a share of it
-            limit = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
-        report = evolve(report, cut_short=limit)
-    return known.with_report(evolve(report, samples=samples))
+    return known.with_report(evolve(with_stop(question, report, samples.stop), samples=samples))
+
+
+def with_stop(question: Question, report: Report, stop: Stop | None) -> Report:
+    """Return a report that records the limit or the Ctrl-C that has ended some random runs, if any."""
+    if stop == CTRL_C:
+        return stopped(report, CTRL_C)
+    if stop is None or report.cut_short or report.result.stop:
+        return report
+    if stop.reason is StopReason.SECONDS and question.limits.seconds:  # the runs had only a share of it
+        stop = Stop.at_limit(StopReason.SECONDS, question.limits.seconds)
+    return evolve(report, cut_short=stop)
 
 
 def finding_of(report: Report) -> Finding | None:

@@ -65,8 +65,9 @@ def sample(
 ) -> Samples | None:
     """Run the sampled searches of a case, or return None if none applies.
 
-    A stall on a goal in `never` is no failure. The searches continue after the `earlier` ones, which a limit
-    has cut short.
+    They end at a violation within the user's bounds, or after `max_failures` other failures. A stall on a
+    goal in `never` is no failure, and no run injects a fault of a `disabled` kind. The searches continue
+    after the `earlier` ones, which a limit has cut short.
     """
     if not has_users_rules(case):
         effort *= UNCHANGED_SHARE

@@ -13,14 +13,12 @@ The invariant: a shorter run is accepted only if it fails the same goal or prope
 
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
-from difflib import get_close_matches
 from random import Random
 
 from attrs import evolve
 
 from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case
-from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun, smallest_case
@@ -31,7 +29,7 @@ from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.captions import WORKING
 from seatrial.checker.trace.file import Caption, Trace
-from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import Attempt, OutOfStepsError, Recovery, Stall
 from seatrial.core.system import Action, System
 from seatrial.support.shrinking import begin_attempt, until_interrupted
@@ -276,18 +274,6 @@ def recovery_check(
     if case.liveness and recovery.procedure.settle:  # the limit was chosen for the user's liveness properties
         max_steps = max(max_steps, case.scenario.recovery_steps)
     return RecoveryCheck(case, recovery, max_steps, never, disabled)
-
-
-def check_exemptions(case: Case, never: Collection[str]) -> None:
-    """Raise WrongUsage unless each name in `never` is a witness, property, action kind or recovery goal."""
-    goals = {goal.name for goal in case.scenario.settled_goals()}
-    for name in (name for name in never if name not in goals):
-        try:
-            check_never(case, [name])
-        except WrongUsage:
-            if get_close_matches(str(name), goals, cutoff=0.8):
-                raise unknown_name("recovery goal", name, sorted(goals), owner=case.name) from None
-            raise
 
 
 def _paced(incidents: Sequence[Action]) -> list[Action]:

@@ -16,7 +16,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker._finding import FindingKind
 from seatrial.checker.case import Case, CaseSettings, build_case, unbuilt_case
-from seatrial.checker.check import assert_replays, confirm_vacuity, find_unexercised
+from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing._runs import shrunk, split_selection, walk_case
 from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
@@ -27,7 +27,6 @@ from seatrial.checker.fuzzing.plan import (
     disabled_kinds,
 )
 from seatrial.checker.fuzzing.recovery import untriggered
-from seatrial.checker.fuzzing.recovery_check import check_exemptions
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.fuzzing.widening import fault_values, faults_off, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
@@ -257,7 +256,7 @@ def simulate(
     if default_recovery or (selected_goals and not plan.recovery_steps):
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
-    check_exemptions(case, never)
+    check_never(case, never)
     _check_goals(case, selected_goals, never)
     check_weights(case.system, plan.weights, case.name)
     never = {*never, *disabled_kinds(plan.weights), *other_goals}
