@@ -53,7 +53,7 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
 def test_agree_at_small_bounds(name: str, mutant: str | None, parameters: dict[str, int | None]) -> None:
     system, properties = build_from_catalogue(name, mutant, **parameters)
     expected = comparable(reference.search(system, properties))
-    assert expected["stopped_by"] is None
+    assert expected["stop"] is None
     for workers in (1, 2):
         assert expected == comparable(compiled.search(system, properties, workers=workers))
 

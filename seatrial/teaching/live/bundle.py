@@ -20,6 +20,7 @@ LIBRARIES = {
     "Jinja2": ("jinja2",),
     "MarkupSafe": ("markupsafe",),
     "PyYAML": ("yaml",),
+    "webencodings": ("webencodings",),
     "typeguard": ("typeguard",),
     "typing_extensions": ("typing_extensions",),
 }
