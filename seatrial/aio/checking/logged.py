@@ -1,15 +1,17 @@
 """Judge the exceptions that a program catches and only logs.
 
-A handler such as ``except Exception`` keeps a server running, but also hides its typos. A logged exception is
-taken for a programming error if the program neither meant to raise it nor expected to catch it. Any other
-may be part of the protocol, such as the rejection of a request, and causes at most a warning.
+A handler such as ``except Exception`` keeps a server running, but also hides its typos. A logged exception
+fails the run if its class indicates a programming error, no ``raise`` statement of the program has created
+it, and the code around it does not expect it. Any other may be part of the protocol, such as the rejection of
+a request, and causes at most a warning.
 """
 
 import ast
 import sys
 from asyncio import InvalidStateError
 from collections import Counter
-from contextlib import suppress
+from collections.abc import Iterator
+from inspect import getattr_static, isclass
 from math import inf
 from socket import gaierror
 from traceback import walk_stack
@@ -19,6 +21,7 @@ from attrs import evolve
 
 from seatrial.aio.checking.failure import failure_from
 from seatrial.aio.checking.outcome import Outcome
+from seatrial.aio.checking.stacks import value_of
 from seatrial.aio.checking.tolerance import Tolerance
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import as_no_host, locate, package_of, program_frames, traceback_frames
@@ -34,11 +37,21 @@ MAX_WITHOUT_FAULTS = 3
 Only attempts after the last call of a run without faults are counted.
 """
 
-_MISTAKES = {AttributeError, NameError, UnboundLocalError, TypeError, ZeroDivisionError, InvalidStateError}
-"""The classes that indicate a programming error, wherever they come from. Subclasses may mean anything."""
-
-_MISUSES = {KeyError, IndexError, OverflowError, RuntimeError, RecursionError, StopIteration}
-"""The classes that indicate one if they come from Python or its standard library."""
+_MISTAKES = {
+    AttributeError,
+    IndexError,
+    InvalidStateError,
+    KeyError,
+    NameError,
+    OverflowError,
+    RecursionError,
+    RuntimeError,
+    StopIteration,
+    TypeError,
+    UnboundLocalError,
+    ZeroDivisionError,
+}
+"""The classes with which Python reports a programming error. Subclasses may mean anything."""
 
 
 class LoggedExceptions:
@@ -49,7 +62,7 @@ class LoggedExceptions:
         self._outcome = outcome
         self._calm_since = inf if plan.faults else plan.end
         # A fault may cut a message short, and a parser rightly rejects the rest with a ValueError.
-        self._misuses = _MISUSES if plan.faults else {*_MISUSES, ValueError}
+        self._mistakes = _MISTAKES if plan.faults else {*_MISTAKES, ValueError}
         self._repeats = Counter[tuple[HostLoop, str]]()
 
     def add(self, loop: HostLoop, error: BaseException) -> None:
@@ -71,41 +84,67 @@ class LoggedExceptions:
                 warnings.setdefault(key, f"{text}, again and again in a run without faults")
             return
         with as_no_host():
-            if self._is_programming_error(error):
+            if type(error) in self._mistakes and _is_accident(error) and not is_expected(error):
                 failure = failure_from(loop.world.now, loop.machine.name, f"the program logs {name}", error)
                 self._outcome.defer(evolve(failure, message=f"{failure.message}\n{remedy}."))
             else:
                 warnings.setdefault(key, f"{text}. {remedy}")
 
-    def _is_programming_error(self, error: BaseException) -> bool:
-        frames = traceback_frames(error)
-        if not frames:  # it was never raised
-            return False
-        if type(error) not in _MISTAKES and (type(error) not in self._misuses or _is_deliberate(error)):
-            return False
-        # It may still be on its way to a caller's handler, as when a finally block logs.
-        catcher, line = frames[-1]
-        callers = walk_stack(catcher.f_back) if catcher.f_back else ()
-        return not any(_expects(*place, error) for place in program_frames([(catcher, line), *callers]))
 
-
-def _is_deliberate(error: BaseException) -> bool:
-    """Return whether an exception comes from a ``raise`` statement outside the standard library."""
+def _is_accident(error: BaseException) -> bool:
+    """Return whether Python or its standard library has raised an exception, or an attribute is missing."""
     origin = error.__traceback__
-    assert origin is not None
+    if origin is None:  # it was never raised
+        return False
     while origin.tb_next is not None:
         origin = origin.tb_next
     raises = (item.offset for item in instructions_of(origin.tb_frame.f_code) if item.kind is Op.RAISE)
-    return origin.tb_lasti in raises and package_of(origin.tb_frame) not in sys.stdlib_module_names
+    return (
+        origin.tb_lasti not in raises
+        or package_of(origin.tb_frame) in sys.stdlib_module_names
+        or getattr(error, "name", None) is not None  # a failed lookup sets it, even through __getattr__
+    )
+
+
+def is_expected(error: BaseException) -> bool:
+    """Return whether the function that has caught an exception, or a caller, is prepared for its class.
+
+    The callers count because the exception may be on its way to them, as when a ``finally`` block logs.
+    """
+    catcher, line = traceback_frames(error)[-1]
+    _, *callers = walk_stack(catcher)
+    return any(_expects(*place, error) for place in program_frames([(catcher, line), *callers]))
 
 
 def _expects(frame: FrameType, line: int, error: BaseException) -> bool:
-    """Return whether a ``try`` statement around a line has a handler for this kind of exception only."""
+    """Return whether the handlers or context managers around a line name the class of an exception.
+
+    They may do so anywhere, as in ``suppress(KeyError)`` or ``isinstance(error, KeyError)``. A handler whose
+    classes are unknown is taken to name it.
+    """
+    parts = [part for guard in _guards(frame, line) for part in ast.walk(guard)]
+    variables = frame.f_builtins | frame.f_globals | frame.f_locals
+    specific = {*type(error).__mro__}.difference(Exception.__mro__)
+
+    def classes_in(node: ast.AST) -> set[type]:
+        value = value_of(node, variables, getattr_static)  # a property could have side effects
+        return {*filter(isclass, value if type(value) is tuple else [value])}
+
+    for part in parts:
+        match part:
+            case ast.Name(name, ast.Store()):  # it may hold the class of whatever was caught
+                variables[name] = None
+            case ast.ExceptHandler(ast.expr() as kinds) if not all(
+                map(classes_in, getattr(kinds, "elts", [kinds]))
+            ):
+                return True
+    return any(classes_in(part) & specific for part in parts)
+
+
+def _guards(frame: FrameType, line: int) -> Iterator[ast.AST]:
+    """Yield the handlers and the context managers around a line."""
     for node in ast.walk(syntax_of(frame.f_code.co_filename)):
-        if isinstance(node, ast.Try | ast.TryStar) and node.lineno <= line <= (node.body[-1].end_lineno or 0):
-            for handler in node.handlers:
-                with suppress(Exception):  # a bare except, or classes that are not in a global variable
-                    classes = eval(ast.unparse(handler.type), frame.f_globals)  # type: ignore[arg-type]  # noqa: S307
-                    if isinstance(error, classes) and not issubclass(Exception, classes):
-                        return True
-    return False
+        match node:
+            case ast.Try(body, guards) | ast.TryStar(body, guards) | ast.With(guards, body):
+                if node.lineno <= line <= (body[-1].end_lineno or 0):
+                    yield from guards

@@ -1,9 +1,12 @@
 """Find and describe the places at which tasks wait."""
 
+import ast
 import asyncio
 import gc
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
+from functools import reduce
 from inspect import currentframe
 from itertools import pairwise
 from linecache import getline
@@ -74,6 +77,16 @@ def waiting_frames(task: Task) -> Frames:
 def waiting_places(task: Task) -> list[tuple[str, int]]:
     """Return the file and line of each of the program's frames in a suspended task, innermost first."""
     return [(frame.f_code.co_filename, line) for frame, line in program_frames(waiting_frames(task))]
+
+
+def value_of(
+    node: ast.AST, variables: Mapping[str, object], look_up: Callable[[object, str], object] = getattr
+) -> object:
+    """Return the value of a variable or of its attribute, or None if that is unknown."""
+    with suppress(Exception):  # such as another kind of node, or a property that raises
+        name, *attributes = ast.unparse(node).split(".")
+        return reduce(look_up, attributes, variables[name])
+    return None
 
 
 def pending_timeouts(task: Task) -> Iterator[float]:

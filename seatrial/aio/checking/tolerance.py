@@ -46,9 +46,14 @@ class Tolerance:
                 return part
         return None
 
-    def is_declared(self, error: BaseException) -> bool:
-        """Return whether ``tolerates`` has the class of an exception."""
-        return isinstance(error, self._tolerated)
+    def may_end_task(self, error: BaseException) -> bool:
+        """Return whether ``tolerates`` declares that an exception may end a background task.
+
+        It must have the exact class, or a network error, for which there is no other reason to list it. Other
+        base classes, such as that of a library's errors, are listed for the sake of operations.
+        """
+        matches = (cls for cls in self._tolerated if isinstance(error, cls))
+        return any(cls is type(error) or issubclass(cls, _NETWORK_ERRORS) for cls in matches)
 
     def _is_excused(self, error: BaseException) -> bool:
         if isinstance(error, self._assertions):

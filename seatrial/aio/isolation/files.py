@@ -5,6 +5,7 @@ are refused, because they would outlast the run.
 """
 
 import builtins
+import io
 import os
 import shutil
 import sys
@@ -58,10 +59,11 @@ def _is_bytecode(path: str, *, is_directory: bool) -> bool:
     return file.is_relative_to(prefix) and ".pyc" in file.suffixes
 
 
-def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) -> bool:
+def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False, keeps: bool = False) -> bool:
     """Return whether a path that a host is about to change is in the run's directory.
 
-    Any other path is refused, unless it is a bytecode cache or a device.
+    Any other path is refused, unless it is a bytecode cache or a device. `keeps` tells whether the present
+    content of the file remains.
     """
     if not isinstance(file, str | bytes | os.PathLike):
         return False
@@ -70,7 +72,7 @@ def _check_write(loop: HostLoop, file: object, *, is_directory: bool = False) ->
     if not path.startswith(loop.network.root) or os.pardir in path:
         path = os.path.abspath(path)  # noqa: PTH100  # much faster
     if (path + os.sep).startswith(loop.network.root):
-        loop.world.on_change(loop, path.removeprefix(loop.network.root))
+        loop.world.on_change(loop, path.removeprefix(loop.network.root), keeps)
         return True
     if not _is_bytecode(path, is_directory=is_directory) and not is_device(Path(path)):
         current.loop = loop
@@ -93,12 +95,13 @@ def _adopt(loop: HostLoop, status: os.stat_result) -> Inode:
     return storage.find(status) or storage.adopt(status, loop.machine.timestamp())
 
 
-def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, *, is_directory: bool = False) -> _Entry | None:
+def _look_up(loop: HostLoop, file: Any, dir_fd: int | None, **options: bool) -> _Entry | None:
     """Return the directory entry that a host is about to change.
 
     Return None if the path is outside the run's directory, or if its parent directory is missing or unknown.
+    `options` are those of `_check_write`.
     """
-    if dir_fd is None and not _check_write(loop, file, is_directory=is_directory):
+    if dir_fd is None and not _check_write(loop, file, **options):
         return None
     path = os.fsdecode(file).rstrip(os.sep)
     parent, name = _split(path)
@@ -197,7 +200,7 @@ def _mkdir(loop: HostLoop, original: Any, path: Any, mode: int = 0o777, *, dir_f
 def _open_to_write(
     loop: HostLoop, file: Any, dir_fd: int | None, call: Callable[[], Any], *, truncates: bool
 ) -> Any:
-    entry = _look_up(loop, file, dir_fd)
+    entry = _look_up(loop, file, dir_fd, keeps=not truncates)
     if entry is not None and entry.inode is not None and S_ISLNK(entry.inode.mode):
         entry = _look_up(loop, os.path.realpath(file), None) if dir_fd is None else None
     if entry is None or entry.inode is None:
@@ -212,11 +215,16 @@ def _open_to_write(
 
 def _open(loop: HostLoop, original: Any, file: object, mode: str = "r", *args: Any, **options: Any) -> Any:
     call = partial(original, file, mode, *args, **options)
-    if "w" not in mode and set(mode) & set("rx+"):  # "x" learns whether the file exists, as for a lock
+    if set(mode) & set("rx"):  # these learn at least whether the file exists, as for a lock
         _note_read(loop, file)
     if set(mode) - set("rbt") and options.get("opener") is None:  # an opener calls os.open
         return _open_to_write(loop, file, None, call, truncates="w" in mode)
     return call()
+
+
+def _read(loop: HostLoop, original: Any, file: io.FileIO, *args: Any) -> Any:
+    _note_read(loop, file.name)
+    return original(file, *args)
 
 
 def _os_open(loop: HostLoop, original: Any, path: object, flags: int, *args: Any, **options: Any) -> Any:
@@ -245,7 +253,7 @@ def _connect(loop: HostLoop, original: Any, database: Any, *args: Any, **options
     _note_read(loop, path)
     if "cache=shared" in name and "memory" in name:  # all connections of the process see this database
         loop.world.on_read(loop, name)
-        loop.world.on_change(loop, name)
+        loop.world.on_change(loop, name, False)  # noqa: FBT003  # a callback has no keywords
     if name and ":memory:" not in name and "mode=memory" not in name and "mode=ro" not in name:
         entry = as_kernel(_look_up)(loop, path, None)
         if entry is not None and entry.inode is not None:
@@ -273,6 +281,8 @@ def guard_files(patches: Patches) -> None:
     """Observe the changes to files in the run's directory, and refuse those outside."""
     patches.function(builtins, "open", _open)
     patches.function(os, "open", _os_open)
+    for name in ("read", "readall", "readinto"):  # a mode such as "a+" does not tell whether a host reads
+        patches.method(io.FileIO, name, _read)
     for name in ("chdir", "fchdir"):
         patches.function(os, name, partial(_chdir, Path.cwd()))
     patches.function(shutil, "rmtree", _rmtree)

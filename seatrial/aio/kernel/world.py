@@ -67,8 +67,8 @@ class World(Generic[Loop]):
         on_unawaited: Called with a loop and a coroutine that its program drops. Returns whether Python
             must not warn of it.
         on_contention: Called when a task has to wait for a lock.
-        on_read: Called with a loop and the path, below the run's directory, of a file that it opens to read.
-        on_change: The same for a path that it creates, changes or removes.
+        on_read: Called with a loop and the path, below the run's directory, of a file that it reads.
+        on_change: The same for a path that it creates, changes or removes, and whether the content remains.
         on_inspect: Called with a loop whose program the test is about to access.
         around_check: Takes a loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
@@ -95,7 +95,7 @@ class World(Generic[Loop]):
         self.on_unawaited: Callable[[Loop, Any], object] = _ignore
         self.on_contention: Callable[[], object] = _ignore
         self.on_read: Callable[[Loop, str], object] = _ignore
-        self.on_change: Callable[[Loop, str], object] = _ignore
+        self.on_change: Callable[[Loop, str, bool], object] = _ignore
         self.around_check: Callable[[Loop], AbstractContextManager[object]] = nullcontext
         self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf

@@ -9,6 +9,8 @@ was meant to go on (see `source_loops`). Its death is reported only if the progr
 function again, and no other task runs the function with that loop. If another task may have taken over its
 work as a fallback, or if the loop might have been meant to end, the result is only a warning. A loop was not
 meant to end if its condition still holds after overtime.
+
+A task may end on purpose: when it has waited too long for work, or by an exception that ``tolerates`` names.
 """
 
 import asyncio
@@ -28,6 +30,7 @@ from weakref import ref
 from attrs import define, evolve
 
 from seatrial.aio.checking.failure import Failure, failure_from
+from seatrial.aio.checking.logged import is_expected
 from seatrial.aio.checking.stacks import Task, describe_wait, note_origin, waiting_frames
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance, leaves
 from seatrial.aio.kernel.current import program_frames, traceback_frames
@@ -66,7 +69,7 @@ class _Death(NamedTuple):
 
     Attributes:
         function: The code of the function whose loop the exception has left.
-        cause: The description of the exception.
+        remedy: The advice that follows the message of `failure`.
         is_certain: Whether the death fails the run if nothing replaces the task. Otherwise it is a warning,
             unless `should_go_on` returns true.
         should_go_on: Evaluates the condition of the loop.
@@ -76,7 +79,7 @@ class _Death(NamedTuple):
     start: _Start
     function: CodeType
     failure: Failure
-    cause: str
+    remedy: str
     is_certain: bool
     should_go_on: Callable[[], bool] | None
 
@@ -233,7 +236,7 @@ class BackgroundTasks:
             if not _is_running(reference) and not self._is_replaced(death):
                 now = round(death.key[0].world.now, 6)
                 yield Suspect(
-                    evolve(death.failure, time=now),
+                    evolve(death.failure, time=now, message=f"{death.failure.message}\n{death.remedy}"),
                     partial(self._is_replaced, death),
                     is_certain=death.is_certain,
                     excuse=partial(self._fallback_warning, reference, death),
@@ -256,7 +259,7 @@ class BackgroundTasks:
             if task and is_in_working_loop(waiting_frames(task)):
                 name = _name_of(self.wrapped.get(member, _code_of(task)))
                 return (
-                    f"{failure.title} or hands over at {failure.place}: {death.cause}\n"
+                    f"{failure.title} or hands over at {failure.place}: {failure.message}\n"
                     f"The task {name} is taken for its fallback, and waits {describe_wait(task)}\n"
                     "If it does other work, catch the exception inside the loop, or restart the dead task."
                 )
@@ -280,6 +283,9 @@ class BackgroundTasks:
                 break
         else:
             return
+        is_idle = is_caught and loop.is_at_start and _is_idle_timeout(error)
+        if is_idle or self._tolerance.may_end_task(error):
+            return
         if start.is_serving and not (loop.sleeps and isinstance(error, ConnectionRefusedError)):
             return  # it ends with its connection
         is_main_loop = start.is_from_boot and (loop.sleeps or frame.f_code is code)
@@ -290,23 +296,18 @@ class BackgroundTasks:
         if is_certain or is_main_loop or loop.sleeps:
             title = f"the background task {_name_of(code)} dies"
             failure = failure_from(0, program.machine.name, title, error)
-            message = f"{failure.message}\n{REMEDY}"
+            remedy = f"{REMEDY} If it is no bug, add {type(error).__name__} to tolerates."
             # A task may give up on purpose after a network error, unless it has been periodic since boot.
             is_surprise = self._tolerance.unexpected(error) or not is_caught
             is_needed = (start.is_from_boot and loop.sleeps) or is_surprise
-            should_go_on = None
-            if not is_certain and is_needed and loop.condition and not self._tolerance.is_declared(error):
-                should_go_on = _evaluator(loop.condition, frame)
-                message += f" If it is no bug, add {type(error).__name__} to tolerates."
-            self._deaths[task] = _Death(
-                key,
-                start,
-                frame.f_code,
-                evolve(failure, message=message),
-                failure.message,
-                is_certain,
-                should_go_on,
-            )
+            should_go_on = _evaluator(loop.condition, frame) if is_needed and not is_certain else None
+            self._deaths[task] = _Death(key, start, frame.f_code, failure, remedy, is_certain, should_go_on)
+
+
+def _is_idle_timeout(error: BaseException) -> bool:
+    """Return whether an exception has interrupted a wait at an empty queue, and the program expects it."""
+    codes = (frame.f_code for frame, _ in traceback_frames(error.__cause__ or error))
+    return asyncio.Queue.get.__code__ in codes and is_expected(error)
 
 
 def _evaluator(condition: str, frame: FrameType) -> Callable[[], bool]:
@@ -318,7 +319,7 @@ def _evaluator(condition: str, frame: FrameType) -> Callable[[], bool]:
     variables = frame.f_globals | {name: value for name, value in frame.f_locals.items() if name in names}
 
     def evaluate() -> bool:
-        with suppress(Exception):  # for example, it has an await
+        with suppress(Exception):  # for example, it is empty or has an await
             return bool(eval(condition, variables))  # noqa: S307  # the program's own code
         return False
 

@@ -35,12 +35,14 @@ class ServiceLoop(NamedTuple):
         sleeps: Whether it is periodic, because it calls ``sleep`` or is a function that reschedules itself.
         is_idle: Whether it does nothing but sleep.
         condition: The source of its condition, if nothing else but an exception can end it.
+        is_at_start: Whether the line is in its first statement, where a worker waits for its next job.
     """
 
     is_endless: bool
     sleeps: bool
     is_idle: bool = False
     condition: str = ""
+    is_at_start: bool = False
 
 
 @lru_cache(maxsize=1024)
@@ -163,7 +165,9 @@ def _classify(loop: ast.While | ast.For | ast.AsyncFor, line: int) -> ServiceLoo
         return None
     sleeps = any(_called_name(node) in _SLEEPS for node in ast.walk(loop))
     condition = ast.unparse(loop.test).replace(_OWN, "") if isinstance(loop, ast.While) and not exits else ""
-    return ServiceLoop(is_unconditional and not exits, sleeps, _is_idle(loop), condition)
+    return ServiceLoop(
+        is_unconditional and not exits, sleeps, _is_idle(loop), condition, _contains(loop.body[0], line)
+    )
 
 
 def _is_idle(loop: ast.stmt) -> bool:

@@ -16,13 +16,12 @@ import ast
 import re
 import sys
 from collections.abc import Mapping
-from contextlib import suppress
-from functools import reduce
 from types import CodeType
 from typing import Any
 from uuid import UUID
 
 from seatrial.aio.api import Host
+from seatrial.aio.checking.stacks import value_of
 from seatrial.aio.restoring.cells import package_of
 from seatrial.registry.modules import is_installed
 from seatrial.support._syntax import syntax_of
@@ -110,7 +109,7 @@ class _Identity:
         if not _is_variable(node):
             return False
         host = self._host
-        value = _value_of(node, self._variables)
+        value = value_of(node, self._variables)
         is_program = value is not None and value is host.app
         if value is host or is_program:
             return True
@@ -119,7 +118,7 @@ class _Identity:
             return True
         if not isinstance(node, ast.Attribute):
             return False
-        owner = _value_of(node.value, self._variables)
+        owner = value_of(node.value, self._variables)
         if owner is host:
             return node.attr == "index"
         return owner is host.app and self._settings.get(node.attr) is value and self._is_id(node.attr, value)
@@ -155,7 +154,7 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
             parts = (node for argument in (*arguments, *keywords) for node in ast.walk(argument))
             if callers and any(isinstance(node, ast.Call) for node in parts):
                 return False
-            function = _value_of(callee, variables)
+            function = value_of(callee, variables)
             if _is_users(function):
                 return _is_wrapper(function, callers)
             return name in _LOGGING or (name == "set" and not arguments)
@@ -186,11 +185,3 @@ def _is_users(function: object) -> bool:
 
 def _is_variable(node: ast.expr) -> bool:
     return _is_variable(node.value) if isinstance(node, ast.Attribute) else isinstance(node, ast.Name)
-
-
-def _value_of(node: ast.expr, variables: Variables) -> object:
-    """Return the value of a variable or of its attribute, or None if that is unknown."""
-    name, *attributes = ast.unparse(node).split(".")
-    with suppress(Exception):  # such as a built-in, or a property that raises
-        return reduce(getattr, attributes, variables[name])
-    return None

@@ -1,4 +1,7 @@
-"""The wait-for graph of the tasks at the end of a run, and its deadlocks."""
+"""The wait-for graph of the tasks at one moment, and its cycles.
+
+It is built whenever a task has to wait for a lock (see `timeouts`), and at the end of a run (see `hangs`).
+"""
 
 import asyncio
 from collections.abc import Iterable, Iterator
