@@ -179,21 +179,15 @@ class Definition:
         """Return the relative frequency of an operation or a fault."""
         return self._weights.get(name, 1)
 
-    def asks_for(self, kind: str) -> bool:
-        """Return whether the test's own class has chosen a fault by name.
-
-        A long list is the default with a few changes, as in ``[*FuzzAsyncio.faults, "power"]``.
-        """
-        listed = vars(type(self.test)).get("faults", ())
-        is_chosen = kind not in FAULTS or len(listed) <= len(FAULTS) / 2
-        return kind in listed and is_chosen and bool(self.weight(kind))
-
-    def settings_without_effect(self) -> Iterator[tuple[str, str]]:
+    def settings_without_effect(self, *, has_one_run: bool) -> Iterator[tuple[str, str]]:
         """Yield each setting that asks for a fault which cannot occur, with the reason and the remedy."""
         own = vars(type(self.test))  # a base class may have them for its other subclasses
         if vars(self.test).keys() & {"faults", "hosts"}:  # and the class for other values of a fixture
             return
+        listed = own.get("faults", ())
         for kind in filter(self.weight, ALL_FAULTS):
+            # A long list is the default with a few changes, as in [*FuzzAsyncio.faults, "power"].
+            is_chosen = kind in listed and (kind not in FAULTS or len(listed) <= len(FAULTS) / 2)
             is_weighted = kind in own.get("weights", ())
             needs_links = kind in LINK_FAULTS and len(self.linked) < 2
             if kind not in self.test.faults:
@@ -202,8 +196,17 @@ class Definition:
                     yield f"weights[{kind!r}]", remedy
                 elif f"max_{kind}" in own:
                     yield f"max_{kind}", remedy
-            elif (needs_links or kind not in self.faults) and (is_weighted or self.asks_for(kind)):
+            elif (needs_links or kind not in self.faults) and (is_weighted or is_chosen):
                 yield f"the fault {kind}", "there is only one host; add hosts, or remove the fault"
+            elif has_one_run and is_chosen:
+                yield (
+                    f"the fault {kind}",
+                    "its only run has no faults; raise max_examples, or set faults = []",
+                )
+
+    def warn(self, message: str) -> None:
+        """Issue a warning about the test."""
+        warn(f"{self.name}: {message}", ModelWarning, stacklevel=1)
 
     def _invalid(self, name: str, remedy: str) -> WrongUsage:
         return WrongUsage(f"invalid {self.name}.{name}: {getattr(self.test, name)!r}; {remedy}")
@@ -345,17 +348,9 @@ class Definition:
                 "@invariant() or @after_recovery, and an operation with @operation. If it is a helper, "
                 "move it out of the class"
             )
+        known = [*self.settings, "before_run", "describe_message", "raft_view"]
         for name, value in own_attributes(self.test).items():
-            similar = (
-                [_SYNONYMS[name]]
-                if name in _SYNONYMS
-                else get_close_matches(
-                    name, [*self.settings, "before_run", "describe_message", "raft_view"], 1, 0.8
-                )
-            )
-            if self._may_be_misnamed_view(name, value) and not self._is_used(name, used) and not similar:
-                message = f"{self.name}.{name} is never called; to check Raft's properties, name it raft_view"
-                warn(message, ModelWarning, stacklevel=1)
+            similar = get_close_matches(_SYNONYMS.get(name, name), known, 1, 0.8)
             if not similar or name in self.settings or self._is_used(name, used):
                 continue
             message = f"{self.name} has no setting {name!r}; did you mean {similar[0]}?"
@@ -364,10 +359,6 @@ class Definition:
                 raise WrongUsage(message)
             if fits or _SYNONYMS.get(name) == "settings":  # it may serve another purpose
                 warn(message, ModelWarning, stacklevel=1)
-
-    def _may_be_misnamed_view(self, name: str, value: object) -> bool:
-        takes_host = isfunction(value) and len(signature(value).parameters) == 2
-        return takes_host and not self.has_raft_view and ("view" in name.lower() or "raft" in name.lower())
 
     def _require_parameters(self, name: str, function: Callable[..., Any], extra: list[str]) -> None:
         try:

@@ -85,7 +85,8 @@ class FuzzAsyncio(FuzzTest):
             history of every run must be linearizable.
         history_key: The ``key`` function for `check_history`.
         tolerates: The exception classes, besides network errors, that operations and hosts may raise or
-            log. ``RuntimeWarning`` allows coroutines that are never awaited.
+            log. An exception of exactly such a class may end a background task. ``RuntimeWarning`` allows
+            coroutines that are never awaited.
         never: The operations that need not succeed, the invariants that need not be evaluated, and
             ``"message"`` if the hosts need not communicate.
         may_hang: The operations that may wait forever, or time out in a deadlock.
@@ -168,7 +169,7 @@ class FuzzAsyncio(FuzzTest):
         __tracebackhide__ = True
         try:
             with keeping_failure():
-                _fuzz(_reviewed(define(self)), TIME_BUDGET.get())
+                _fuzz(define(self), TIME_BUDGET.get())
         except (CheckFailed, WrongUsage) as error:
             error.__notes__ = []  # Hypothesis's notes show only a seed
             raise error.with_traceback(None) from None
@@ -193,14 +194,18 @@ def define(test: FuzzAsyncio) -> Definition:
     return Definition(test, SETTINGS)
 
 
-def _reviewed(definition: Definition) -> Definition:
+def _refuse_idle_members(definition: Definition, seconds: float | None) -> None:
     """Raise WrongUsage if a member of a test has no effect. A stored failure replays without this check."""
     test = definition.test
     refuse_ignored_settings(test, SETTINGS)
     refuse_stray_checks(test)
     for problem in idle_checks(with_helpers(definition.codes, type(test)), ()):
         raise WrongUsage(problem)
-    return definition
+    # With more runs, only chance leaves a fault out. Failing for that would make the test flaky.
+    options = Settings(test.settings)
+    has_one_run = seconds is None and options.max_examples == 1 and Phase.generate in options.phases
+    for setting, reason in definition.settings_without_effect(has_one_run=has_one_run):
+        raise WrongUsage(f"{setting} has no effect in {definition.name}, because {reason}")
 
 
 def _is_overridden(cls: type, name: str) -> bool:
@@ -213,8 +218,7 @@ class _RunFailed(Exception):  # noqa: N818  # a failed test, not an error
 
 def _fuzz(definition: Definition, seconds: float | None) -> None:
     __tracebackhide__ = True
-    for setting, reason in definition.settings_without_effect():  # a saved failure replays without this check
-        raise WrongUsage(f"{setting} has no effect in {definition.name}, because {reason}")
+    _refuse_idle_members(definition, seconds)
     coverage = Coverage(definition)
     message = None
     try:
@@ -234,10 +238,6 @@ def _fuzz(definition: Definition, seconds: float | None) -> None:
         causes = [f"The cause may be {coverage.shared}."] if coverage.shared else []
         blob = [NO_BLOB] if Settings(definition.test.settings).print_blob else []
         raise CheckFailed("\n".join([message, *blob, *coverage.advice, *causes]))
-    # With more runs, only chance leaves a fault out. Failing for that would make the test flaky.
-    options = Settings(definition.test.settings)
-    if seconds is None and options.max_examples == 1 and Phase.generate in options.phases:
-        coverage.require_faults()
     coverage.warn()
     coverage.assert_not_vacuous()
 

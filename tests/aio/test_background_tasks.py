@@ -157,6 +157,14 @@ def test_a_task_that_dies_for_good_fails(start):
     passing(program(start))
 
 
+@pytest.mark.parametrize("start", [heartbeat, with_a_flag, with_the_handler_outside])
+def test_tolerates_declares_that_an_error_may_end_a_task(start):
+    assert "add ConnectionRefusedError to tolerates" in run(program(start), CRASH).failure.message
+    for error in (ConnectionRefusedError, ConnectionError):
+        assert {} == passing(program(start, tolerates=[error]), CRASH).warnings
+    assert "dies" in run(program(start, tolerates=[OSError]), CRASH).failure.title
+
+
 def test_the_default_faults_find_a_dead_task(tmp_path):
     with pytest.raises(CheckFailed, match="The background task heartbeat dies"):
         fuzzed(program(heartbeat), 100, traces=tmp_path)
@@ -486,11 +494,13 @@ def test_a_task_that_logs_its_death_fails_unless_it_has_stopped_or_the_error_is_
 
 
 def logging_with(report, error=AttributeError, **settings):
+    details = {"name": "typo"} if error is AttributeError else {}  # as after a failed lookup
+
     async def loop(host):
         while True:
             try:
                 await beat(host)
-                raise error("typo")  # noqa: TRY301
+                raise error("typo", **details)  # noqa: TRY301
             except Exception as caught:  # noqa: BLE001
                 report(caught)
 

@@ -11,7 +11,7 @@ from types import SimpleNamespace
 import pytest
 from hypothesis import settings
 
-from seatrial import CheckFailed, FuzzAsyncio, ModelWarning, WrongUsage
+from seatrial import CheckFailed, FuzzAsyncio, WrongUsage
 from seatrial.aio.execution.run import run_plan
 from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
@@ -354,12 +354,6 @@ def test_an_invalid_test_is_refused(attributes, message):
 def test_nothing_about_raft_is_ignored_without_a_view(attributes, message):
     with pytest.raises(WrongUsage, match=message):
         define(type("Plain", (FuzzAsyncio,), {"boot": _asynchronous, **attributes})())
-
-
-def test_a_view_under_another_name_gets_a_warning():
-    test = type("Plain", (FuzzAsyncio,), {"boot": _asynchronous, "view": lambda self, host: None})
-    with pytest.warns(ModelWarning, match="name it raft_view"):
-        define(test())
 
 
 VACUOUS = {

@@ -118,8 +118,8 @@ def test_another_test_may_import_the_program(load, mention):
         ("[not host for host in self.cluster if host]", "all"),
     ],
 )
-def test_a_check_that_lacks_a_word_warns(load, check, word):
-    with pytest.warns(ModelWarning, match=f"put {word}"):
+def test_a_check_that_lacks_a_word_is_refused(load, check, word):
+    with pytest.raises(WrongUsage, match=f"put {word}"):
         fuzzed(load("", f"{PRIVATE}.Node()", check), runs=1)
 
 

@@ -41,7 +41,23 @@ async def nested(first, second=None, seconds=0.01):
         if second is not None:
             await nested(second)
 
+def look_up():
+    try: {{}}[0]
+    except Exception:
+        log.exception('failed')
+        raise
+
+class Proxy:
+    def __getattr__(self, name): raise AttributeError(name)
+
 class App:
+    REJECTED = (KeyError,)
+
+    @property
+    def rejected(self):
+        self.count += 1
+        return KeyError
+
     def __init__(self):
         self.a, self.b = {lock}, {lock}
         self.count = 0
@@ -88,6 +104,7 @@ def assert_fails_unless_declared(test, title, advice, *steps, **setting):
 
 MISTAKES = {
     "app.cuont": AttributeError,
+    "Proxy().cuont": AttributeError,
     "undefined": NameError,
     "len(n)": TypeError,
     "json.dumps(app)": TypeError,
@@ -138,6 +155,8 @@ def test_an_error_that_gather_returns_counts_if_it_is_logged(load):
         catching("throw(KeyError(n))"),
         catching("throw(ValueError('invalid input'))"),
         catching("throw(RuntimeError('not the leader'))"),
+        catching("throw(TypeError('value must be text'))"),
+        catching("throw(AttributeError('read-only'))"),
         catching("throw(Refused())"),
         catching("json.loads('')"),
         catching("(host.disk / 'state').read_text()"),
@@ -147,6 +166,47 @@ def test_an_error_that_gather_returns_counts_if_it_is_logged(load):
 )
 def test_an_exception_that_the_program_raises_or_expects_may_be_logged(load, body):
     passing(load(body), *CALLS)
+
+
+EXPECTATIONS = {
+    "an attribute": catching("{}[n]", "app.REJECTED") + "\nexcept Exception: log.exception('failed')",
+    "a local variable": "kinds = KeyError\n"
+    + catching("{}[n]", "kinds")
+    + "\nexcept Exception: log.exception('failed')",
+    "suppress": "with contextlib.suppress(Exception), contextlib.suppress(KeyError): look_up()",
+    "isinstance": """
+with contextlib.suppress(Exception):
+    try: {}[n]
+    except Exception as error:
+        if not isinstance(error, KeyError): raise
+        log.warning('no such key')
+""",
+}
+
+
+@pytest.mark.parametrize("name", EXPECTATIONS)
+def test_a_program_may_expect_an_exception_in_any_way(load, name):
+    passing(load(EXPECTATIONS[name]), *CALLS)
+
+
+@pytest.mark.parametrize(
+    "body",
+    [
+        EXPECTATIONS["an attribute"].replace("{}", "[]"),
+        EXPECTATIONS["a local variable"].replace("KeyError", "Exception"),
+        EXPECTATIONS["suppress"].replace("KeyError", "OSError"),
+        EXPECTATIONS["isinstance"].replace("not isinstance(error, KeyError)", "isinstance(error, OSError)"),
+        catching("{}[n]", report="kind = type(error); log.error('%s', kind)"),
+        "try: {}[n]\nexcept: log.exception('failed')",
+    ],
+)
+def test_expecting_another_exception_is_no_excuse(load, body):
+    assert run(load(body), *CALLS).failure.title.startswith("the program logs")
+
+
+@pytest.mark.parametrize("classes", ["app.rejected", "(OSError, app.rejected)", "App.rejected.fget(app)"])
+def test_a_handler_that_only_running_code_could_resolve_is_specific(load, classes):
+    passing(load(catching("{}[n]", classes) + "\nassert app.count == n"), *CALLS)
 
 
 def test_a_parser_may_reject_a_message_after_a_fault(load):
@@ -202,6 +262,42 @@ def test_a_missing_await_fails(load, body, name):
 )
 def test_a_cancellation_or_a_fault_may_drop_a_coroutine(load, body, faults):
     passing(load(body), *CALLS, *faults)
+
+
+# Dead tasks
+
+WORKER = """
+async def work(queue):
+    try:
+        while True:
+            {wait}
+            await sleep(0.01)
+    except {classes} as error:
+        log.info('idle, worker exits: %r', error)
+if n == 1: create_task(work(asyncio.Queue()))
+"""
+
+IDLE_WAITS = ["await wait_for(queue.get(), 1)", "async with timeout(1): await queue.get()"]
+
+
+@pytest.mark.parametrize("wait", IDLE_WAITS)
+def test_an_idle_worker_may_exit(load, wait):
+    assert {} == passing(load(WORKER.format(wait=wait, classes="TimeoutError")), CALLS[0]).warnings
+
+
+@pytest.mark.parametrize(
+    ("wait", "classes"),
+    [
+        (IDLE_WAITS[0], "Exception"),
+        ("await wait_for(sleep(2), 1)", "TimeoutError"),
+        (f"await save()\n            {IDLE_WAITS[0]}", "TimeoutError"),
+    ],
+    ids=["by accident", "during its work", "while it waits for a reply"],
+)
+def test_another_timeout_must_not_end_a_worker(load, wait, classes):
+    test = load(WORKER.format(wait=wait, classes=classes))
+    title = "the background task work dies"
+    assert_fails_unless_declared(test, title, "add TimeoutError to tolerates", tolerates=[TimeoutError])
 
 
 # Locks behind timeouts
@@ -297,7 +393,8 @@ TEMPORARY = "Path(tempfile.gettempdir(), 'value')"
 SHARED_FILES = {
     "one disk": "(self.cluster[0].disk / 'value').write_text('x')",
     "a peer's disk": WRITE + catching("(host.peers[0].disk / 'value').read_text()", "OSError", "pass"),
-    "a temporary file": f"with open({TEMPORARY}, 'a+') as file: file.write('x')",
+    "a temporary file": f"with open({TEMPORARY}, 'a+') as file: file.write('x'); file.seek(0); file.read()",
+    "a line": f"with open({TEMPORARY}, 'a+') as file: file.seek(0); next(file, ''); file.write('x')",
     "a lock file": catching(f"os.close(os.open({TEMPORARY}, os.O_CREAT | os.O_EXCL))", "OSError", "pass"),
     "a database": f"sqlite3.connect({TEMPORARY}).close()",
     "a database in memory": "sqlite3.connect('file:data?mode=memory&cache=shared', uri=True).close()",
@@ -306,6 +403,7 @@ SHARED_FILES = {
 OWN_FILES = {
     "its disk": WRITE + "(host.disk / 'value').read_text()",
     "a common log": f"with open({TEMPORARY}, 'a') as file: file.write('x')",
+    "a readable log": f"with open({TEMPORARY}, 'a+') as file: file.write('x')",
     "a scratch file": f"{TEMPORARY}.write_text('x'); {TEMPORARY}.read_text()",
     "its database": "sqlite3.connect(host.disk / 'data').close(); sqlite3.connect(':memory:').close()",
 }
@@ -378,11 +476,11 @@ def test_a_saved_failure_replays_despite_a_setting_without_effect():
 def test_a_fixture_may_turn_off_a_fault_that_has_a_weight():
     test = booting(nothing, weights={"crash": 2})()
     test.faults = ["pause"]
-    assert [] == [*define(test).settings_without_effect()]
+    assert [] == [*define(test).settings_without_effect(has_one_run=False)]
 
 
 def test_a_single_run_cannot_inject_a_chosen_fault():
     test = booting(nothing, idle=idle, hosts=1, seconds=1)
-    with pytest.raises(WrongUsage, match="never injects crash"):
+    with pytest.raises(WrongUsage, match="the fault crash has no effect in Program, because its only run"):
         fuzzed(test, 1, faults=["crash"])
     assert "1 run" in fuzzed(test, 1, faults=FuzzAsyncio.faults)

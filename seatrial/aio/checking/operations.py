@@ -12,7 +12,6 @@ from seatrial.aio.checking.outcome import Outcome
 from seatrial.aio.checking.tolerance import Tolerance
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.isolation.output import describe_exception
-from seatrial.aio.kernel.current import locate, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.waits import REQUEST, Request
@@ -24,11 +23,6 @@ from seatrial.core.errors import CheckFailed
 
 MAX_STATES = 100_000
 """The limit on the search through one history. Unlike a time limit, it gives the same verdict everywhere."""
-
-MAX_TIMEOUTS = 10
-"""The number of consecutive timeouts after which a host is suspected of being stuck."""
-
-_ACQUISITIONS = (asyncio.Lock.acquire.__code__, asyncio.Semaphore.acquire.__code__)
 
 _CLIENT = re.compile(r"\(client '(#\d+)', events? \d+(?: to \d+)?")
 """Matches a reference to an operation in a message of `check_history`.
@@ -61,8 +55,6 @@ class Operations:
     Attributes:
         counts: The number of calls, by operation and by ``"started"``, ``"succeeded"`` or ``"rejected"``.
         errors: For each operation, a description of its last exception.
-        stalls: For each operation, a description of timeouts that suggest a deadlock unless faults explain
-            them.
     """
 
     def __init__(
@@ -79,8 +71,6 @@ class Operations:
         self._moments: list[tuple[float, int]] = []  # for each event of the history
         self.counts = Counter[tuple[str, str]]()
         self.errors: dict[str, str] = {}
-        self.stalls: dict[str, str] = {}
-        self._timeouts: dict[str, int] = {}  # for each host, since its last success
 
     def start(
         self, operation: Operation, host: Host, arguments: dict[str, Any]
@@ -143,9 +133,7 @@ class Operations:
         except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
             loop.require_alive()
             self._on_exception(machine, client, name, error)
-            if isinstance(error, TimeoutError):
-                request.has_timed_out = True
-                self._on_timeout(name, host.name, error)
+            request.has_timed_out = isinstance(error, TimeoutError)
             return None, error
         loop.require_alive()  # it may have caught the exception that ends a crashed program
         if asyncio.iscoroutine(result):
@@ -153,7 +141,6 @@ class Operations:
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
         world.waits.successes.append((name, ref(asyncio.current_task(loop))))
-        self._timeouts[host.name] = 0
         if history is not None:
             history.returns(client, result)
             self._note_moment()
@@ -164,31 +151,18 @@ class Operations:
     def _on_exception(self, machine: str, client: str, name: str, error: BaseException) -> None:
         world = self._network.world
         text = brief(describe_exception(error))
-        if isinstance(error, Rejected):
-            self.counts[name, "rejected"] += 1
+        is_rejected = isinstance(error, Rejected)
+        if is_rejected or (unexpected := self._tolerance.unexpected(error)) is None:
+            self.counts[name, "rejected"] += is_rejected
             if self._history is not None:
-                self._history.fails(client)
+                record = self._history.fails if is_rejected else self._history.times_out
+                record(client)
                 self._note_moment()
-            world.note("outcome", machine, f"{client} has no effect: {text}")
-        elif (unexpected := self._tolerance.unexpected(error)) is None:
-            if self._history is not None:
-                self._history.times_out(client)
-                self._note_moment()
-            world.note("outcome", machine, f"{client} has an unknown outcome: {text}")
+            effect = "no effect" if is_rejected else "an unknown outcome"
+            world.note("outcome", machine, f"{client} has {effect}: {text}")
         else:
             self._outcome.fail_with(f"the operation {name}", unexpected)
         self.errors[name] = text
-
-    def _on_timeout(self, name: str, host: str, error: TimeoutError) -> None:
-        if name in self._definition.may_hang or name in self._definition.never:
-            return
-        self._timeouts[host] = self._timeouts.get(host, 0) + 1
-        frames = traceback_frames(error.__cause__ or error)
-        if any(frame.f_code in _ACQUISITIONS for frame, _ in frames):
-            place = locate(frames + traceback_frames(error))
-            self.stalls[name] = f"{name} times out while it waits for a lock at {place}"
-        elif self._timeouts[host] >= MAX_TIMEOUTS:
-            self.stalls.setdefault(name, f"{MAX_TIMEOUTS} operations in a row time out on {host}")
 
     def unfinished(self) -> list[Pending]:
         """Return the operations that still wait, although their program is running."""

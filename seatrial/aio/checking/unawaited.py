@@ -6,7 +6,6 @@ or when the function with that statement returns. Only a run without faults show
 the function may also return from an exception handler.
 """
 
-import sys
 from collections.abc import Collection
 from inspect import currentframe
 from traceback import walk_stack
@@ -18,15 +17,9 @@ from seatrial.aio.checking.outcome import Outcome
 from seatrial.aio.definition import Definition
 from seatrial.aio.kernel.current import as_no_host, is_own, program_stack, refuse
 from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.plan import Plan
 
 MAX_ORIGINS = 3
 """The number of frames that are recorded for a new coroutine in a run without faults. Each one costs time."""
-
-
-def track_origins(plan: Plan) -> None:
-    """Let Python record the statement that creates each coroutine and, without faults, its callers."""
-    sys.set_coroutine_origin_tracking_depth(1 if plan.faults else MAX_ORIGINS)
 
 
 def judge_unawaited(

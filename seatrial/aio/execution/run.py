@@ -11,6 +11,7 @@ A run has these phases, and stops at its first failure or refusal:
 """
 
 import re
+import sys
 from ast import literal_eval, parse
 from asyncio import Task
 from collections import deque
@@ -33,7 +34,7 @@ from seatrial.aio.checking.outcome import Outcome, Result
 from seatrial.aio.checking.raft_monitor import RaftMonitor
 from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
-from seatrial.aio.checking.unawaited import judge_unawaited, track_origins
+from seatrial.aio.checking.unawaited import MAX_ORIGINS, judge_unawaited
 from seatrial.aio.definition import Definition
 from seatrial.aio.execution._held_attributes import HeldAttributes
 from seatrial.aio.execution._shared_files import SharedFiles
@@ -158,7 +159,7 @@ class _Simulation:
         world.on_task = self._background.on_start
         world.on_retrieved = self._background.on_retrieved
         world.on_logged = self._on_logged
-        track_origins(plan)
+        sys.set_coroutine_origin_tracking_depth(1 if plan.faults else MAX_ORIGINS)  # for judge_unawaited
         world.on_unawaited = partial(
             judge_unawaited,
             definition=definition,
@@ -413,11 +414,6 @@ class _Simulation:
         result.errors |= self._operations.errors
         machines = self._network.machines.values()
         result.counts["", "native files"] += any(machine.has_spared_native_files for machine in machines)
-        if not self._plan.faults:
-            for name, text in self._operations.stalls.items():
-                result.warnings[f"timeouts of {name} without faults"] = (
-                    f"in a run without faults, {text}. If that is no deadlock, set may_hang = [{name!r}]"
-                )
 
     def _record_events(self) -> None:
         for event in self._world.timeline or ():

@@ -35,7 +35,7 @@ async def _acquire(loop: HostLoop, original: Any, lock: asyncio.Lock) -> Any:
         return await original(lock)
     waits = loop.world.waits
     record = waits.record_of(lock)
-    waits.pending[task] = call = Acquisition(record)
+    waits.pending[task] = call = Acquisition(record, waits.callers.get(task, task))
     if lock.locked():
         loop.world.on_contention()
     try:
@@ -46,7 +46,7 @@ async def _acquire(loop: HostLoop, original: Any, lock: asyncio.Lock) -> Any:
         raise
     finally:
         waits.pending.pop(task, None)
-    record.holds.append(Hold(waits.callers.get(task, task), loop.world.now))
+    record.holds.append(Hold(call.caller, loop.world.now))
     return result
 
 

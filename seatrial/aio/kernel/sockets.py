@@ -259,6 +259,11 @@ class Socket:
         self.error = 0
         return os_error(error)
 
+    def require_usable(self) -> None:
+        """Raise OSError if the socket is closed, or has a pending error."""
+        if self.is_closed or self.error:
+            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+
     def would_block(self) -> OSError:
         """Return the error for a call that cannot complete yet. Refuse the run if the socket is blocking."""
         self.require_nonblocking()

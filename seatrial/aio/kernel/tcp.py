@@ -160,8 +160,7 @@ class TcpSocket(Socket):
     def send(self, data: Any, _flags: int = 0) -> int:
         if self.machine.on_write is not None:
             self.crash_point()
-        if self.is_closed or self.error:
-            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+        self.require_usable()
         link = self.link
         if self._is_reset or self._has_sent_end or link is None:
             raise os_error(errno.EPIPE)

@@ -68,8 +68,7 @@ class UdpSocket(Socket):
     def sendto(self, data: Any, *flags_and_address: Any) -> int:
         if self.machine.on_write is not None:
             self.crash_point()
-        if self.is_closed or self.error:
-            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+        self.require_usable()
         network = self.loop.network
         payload = data if type(data) is bytes else bytes(memoryview(data))
         host, port = self.parse(flags_and_address[-1])
@@ -118,8 +117,7 @@ class UdpSocket(Socket):
         ]
 
     def recvfrom(self, size: int, flags: int = 0) -> tuple[bytes, Address]:
-        if self.is_closed or self.error:
-            raise os_error(errno.EBADF) if self.is_closed else self.take_error()
+        self.require_usable()
         if not self._inbox:
             raise self.would_block()
         data, source = self._inbox[0] if flags & socket.MSG_PEEK else self._inbox.popleft()

@@ -4,7 +4,6 @@ References to tasks are weak, because asyncio reports an exception when its task
 """
 
 from asyncio import Future, Task
-from collections.abc import Iterator
 from contextvars import ContextVar
 from types import CodeType
 from typing import Any, NamedTuple
@@ -32,7 +31,7 @@ class Hold(NamedTuple):
     since: float
 
 
-@define
+@define(eq=False)
 class LockRecord:
     """The holders of a lock or semaphore, and how it has been used.
 
@@ -50,6 +49,11 @@ class LockRecord:
     abandoned_by: object = None
     """The event loop on which a wait was cancelled since the last release."""
 
+    def is_orphaned(self) -> bool:
+        """Return whether it is locked, and only finished tasks hold it."""
+        holders = filter(None, (hold.task() for hold in self.holds))
+        return bool(self.holds) and self.lock.locked() and all(holder.done() for holder in holders)
+
     def release(self, task: Task[Any] | None) -> None:
         """End the hold of a task, or else the oldest one."""
         self.was_released = True
@@ -66,9 +70,10 @@ class LockRecord:
 
 @define(eq=False)
 class Acquisition:
-    """A call of ``acquire``."""
+    """A call of ``acquire``, on behalf of the task `caller`."""
 
     record: LockRecord
+    caller: ref[Task[Any]]
     request: Request | None = Factory(REQUEST.get)
     is_cancelled: bool = False
 
@@ -101,18 +106,6 @@ class Waits:
         self.successes: list[tuple[str, object]] = []
         self.origins: WeakKeyDictionary[Task[Any], tuple[CodeType, int]] = WeakKeyDictionary()
         self._locks: dict[int, LockRecord] = {}
-
-    def abandoned(self, loop: object) -> Iterator[LockRecord]:
-        """Yield the locks for which a wait on `loop` was cancelled, and that only finished tasks hold."""
-        for record in self._locks.values():
-            if record.abandoned_by is loop and record.holds and record.lock.locked():
-                holders = (hold.task() for hold in record.holds)
-                if not record.counts_items and all(holder is None or holder.done() for holder in holders):
-                    yield record
-
-    def caller_of(self, task: Task[Any]) -> Task[Any]:
-        """Return the task on whose behalf a task acquires a lock, which is usually that task itself."""
-        return self.callers.get(ref(task), ref(task))() or task
 
     def record_of(self, lock: object) -> LockRecord:
         """Return the record of a lock or semaphore, which need not be hashable."""

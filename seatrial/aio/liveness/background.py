@@ -37,7 +37,7 @@ from seatrial.aio.kernel.current import program_frames, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.liveness.overtime import Suspect
-from seatrial.aio.liveness.source_loops import is_in_service_loop, is_in_working_loop, service_loop_at
+from seatrial.aio.liveness.source_loops import service_loop_at, service_loops
 
 REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
 
@@ -137,7 +137,7 @@ class BackgroundTasks:
         if error is None and not self._successors:
             return
         running = asyncio.current_task(loop)
-        is_from_loop = error is not None and is_in_service_loop(walk_tb(error.__traceback__))
+        is_from_loop = error is not None and service_loops(walk_tb(error.__traceback__))
         if running and is_from_loop and ref(running) not in self._deaths:
             self._on_caught(loop, ref(running))
         parent = ref(running) if running else _FAILED.get()
@@ -154,7 +154,7 @@ class BackgroundTasks:
         """Note that the running code handles an exception from the loop of a task."""
         _FAILED.set(task)
         self._successors.setdefault(task, [])
-        if is_in_service_loop(walk_stack(currentframe())):
+        if service_loops(walk_stack(currentframe())):
             self._may_go_on.append(task)
             if self._forget_survivors not in loop.world.on_switch:
                 loop.world.on_switch.append(self._forget_survivors)
@@ -256,7 +256,7 @@ class BackgroundTasks:
         for member in family:
             family += self._successors.get(member, ())  # a breadth-first search
             task = member()
-            if task and is_in_working_loop(waiting_frames(task)):
+            if task and any(not item.is_idle for item in service_loops(waiting_frames(task))):
                 name = _name_of(self.wrapped.get(member, _code_of(task)))
                 return (
                     f"{failure.title} or hands over at {failure.place}: {failure.message}\n"

@@ -30,7 +30,7 @@ from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
-from seatrial.aio.liveness.source_loops import endless_lines, is_in_service_loop
+from seatrial.aio.liveness.source_loops import endless_lines, service_loops
 from seatrial.aio.liveness.standbys import only_waits
 from seatrial.aio.liveness.wait_graph import WaitGraph
 from seatrial.aio.plan import Call
@@ -137,13 +137,13 @@ class Hangs:
             frames = [*waiting_frames(task)]
             if not self._is_from_boot(task):
                 is_semaphore = isinstance(wait.record.lock, asyncio.Semaphore)
-                may_be_signal = is_semaphore and is_in_service_loop(frames[:2])  # acquire, and its caller
+                may_be_signal = is_semaphore and service_loops(frames[:2])  # acquire, and its caller
                 yield task, not (may_be_signal or self._waits_for_leader(task))
                 continue
             others = self._graph.reachable([task]) - {task}
             if others and others <= self._graph.lock_waits.keys():  # its holder waits for a leaked lock
                 yield task, all(self._graph.lock_waits[other].is_scoped for other in others)
-            elif not (others and is_in_service_loop(frames)):  # the workers of a pool take turns
+            elif not (others and service_loops(frames)):  # the workers of a pool take turns
                 is_holder = any(hold.task() is task for hold in wait.record.holds)
                 waits_for_itself = is_holder and isinstance(wait.record.lock, asyncio.Lock)
                 yield task, not others and (waits_for_itself or self._is_one_of_several_locks(task))
@@ -202,8 +202,7 @@ class Hangs:
         if not waiting_places(task):  # the title and the place identify saved failures, so they stay
             message = f"It is a task {describe_wait(task)}\n{message}"
         if task in self._deadlocked:
-            members = filter(self._graph.is_in_cycle, self._graph.reachable([task]) & self._deadlocked)
-            message = f"{self._graph.describe(members)}\n{message}"
+            message = f"{self._graph.describe(self._graph.cycle_behind(task))}\n{message}"
         return failure_at(
             self._world.now, host, title, f"{message}\n{self._overview()}", waiting_frames(task)
         )

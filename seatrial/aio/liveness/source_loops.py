@@ -131,15 +131,10 @@ def _nodes(filename: str) -> list[ast.AST]:
     return nodes
 
 
-def is_in_service_loop(frames: Frames) -> bool:
-    """Return whether one of the program's frames is inside a service loop."""
-    return any(service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
-
-
-def is_in_working_loop(frames: Frames) -> bool:
-    """Return whether one of the program's frames is inside a service loop that does more than sleep."""
+def service_loops(frames: Frames) -> list[ServiceLoop]:
+    """Return the service loops that the program's frames are inside."""
     loops = (service_loop_at(frame.f_code.co_filename, line) for frame, line in program_frames(frames))
-    return any(loop and not loop.is_idle for loop in loops)
+    return [*filter(None, loops)]
 
 
 def _reschedules_itself(function: ast.FunctionDef | ast.AsyncFunctionDef, *, is_method: bool) -> bool:

@@ -36,9 +36,9 @@ def only_waits(
     line: int,
     *,
     handles_data: bool,
-    variables: Variables | None = None,
-    host: Host | None = None,
-    settings: Variables | None = None,
+    variables: dict[str, object],
+    host: Host,
+    settings: Variables,
 ) -> bool:
     """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
@@ -47,15 +47,16 @@ def only_waits(
         line: The line at which it waits.
         handles_data: Whether the operation reads or writes data. If so, storing or returning any variable is
             work. If not, the variable may identify the leader.
-        variables: The local and global variables of the waiting call.
+        variables: A copy of the local and global variables of the waiting call.
         host: The host on which the call runs.
         settings: The attributes of ``host.app`` that were strings, integers or UUIDs after ``boot``.
     """
-    known = dict(variables or {})
     match [node for node in _body_around(filename, line) if (node.end_lineno or 0) >= line]:
         case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            identity = None if handles_data or host is None else _Identity(known, host, settings or {})
-            return all(_is_announcement(node, known) or (identity and identity.names(node)) for node in rest)
+            identity = None if handles_data else _Identity(variables, host, settings)
+            return all(
+                _is_announcement(node, variables) or (identity and identity.names(node)) for node in rest
+            )
     return False
 
 

@@ -9,6 +9,8 @@ bugs under any faults:
 """
 
 from collections.abc import Iterator
+from functools import partial
+from operator import ne
 
 from attrs import evolve
 
@@ -37,8 +39,8 @@ class Timeouts:
         self._definition = definition
         self._world = world
         self._cycles: list[tuple[list[Acquisition], Failure]] = []
-        # By the id of a lock's record: the failure if it turns out to leak, and whether it guards data.
-        self._contended: dict[int, tuple[Failure, bool]] = {}
+        # The failure if a lock turns out to leak, and whether it guards data.
+        self._contended: dict[LockRecord, tuple[Failure, bool]] = {}
 
     def on_contention(self) -> None:
         """Schedule an inspection, because a task begins to wait for a lock."""
@@ -48,17 +50,15 @@ class Timeouts:
     def _inspect(self) -> None:
         graph = WaitGraph(self._world)
         for task, wait in graph.lock_waits.items():
-            caller = self._world.waits.caller_of(task)
-            if id(wait.record) not in self._contended and not self._may_hang(wait.call):
+            if wait.record not in self._contended and not self._may_hang(wait.call):
                 text = "Only finished tasks hold it, and nothing releases it. Release it in a finally block."
-                is_mutex = any(guards_data(*place) for place in waiting_places(caller)[:1])
-                self._contended[id(wait.record)] = self._failure(graph, task, LEAK, text), is_mutex
-        for task, cycle in graph.cycles():
+                is_mutex = any(guards_data(*place) for place in waiting_places(wait.caller)[:1])
+                self._contended[wait.record] = self._failure(graph, task, LEAK, text), is_mutex
+            cycle = graph.cycle_behind(task)
             calls = [graph.lock_waits[member].call for member in cycle & graph.lock_waits.keys()]
-            futures = map(awaited_future, cycle)  # one is done if a member has just cancelled another
-            if all(future and not future.done() for future in futures) and not any(
-                map(self._may_hang, calls)
-            ):
+            # A future is done if a member has just cancelled another.
+            are_waiting = all(future and not future.done() for future in map(awaited_future, cycle))
+            if task in cycle and are_waiting and not any(map(self._may_hang, calls)):
                 self._cycles.append((calls, self._failure(graph, task, DEADLOCK, graph.describe(cycle))))
 
     def _may_hang(self, call: Acquisition) -> bool:
@@ -68,11 +68,12 @@ class Timeouts:
         return call.request.operation in (*definition.may_hang, *definition.never)
 
     def _failure(self, graph: WaitGraph, task: Task, title: str, message: str) -> Failure:
-        request = graph.lock_waits[task].call.request
+        wait = graph.lock_waits[task]
+        request = wait.call.request
         if names := [request.operation] if request else [*self._definition.operations][:1]:
             message += f"\nIf that is intended, set may_hang = {names!r}."
-        frames = waiting_frames(self._world.waits.caller_of(task))
-        return failure_at(self._world.now, graph.tasks[task].machine.name, title, message, frames)
+        host = graph.tasks[task].machine.name
+        return failure_at(self._world.now, host, title, message, waiting_frames(wait.caller))
 
     def deadlocks(self) -> Iterator[Failure]:
         """Yield a failure for each cycle that only a cancellation has ended, unless that was a back-off."""
@@ -83,15 +84,16 @@ class Timeouts:
 
     def leaks(self) -> Iterator[Suspect]:
         """Yield a suspect for each lock at which a wait was cancelled, and that only finished tasks hold."""
-        for loop in () if self._definition.may_hang else self._world.loops:
-            for record in self._world.waits.abandoned(loop):
-                failure, is_mutex = self._contended.get(id(record), (None, False))
-                if failure and (record.was_released or is_mutex):  # a leader keeps its lock on purpose
-                    yield self._suspect(record, evolve(failure, time=round(self._world.now, 6)))
-
-    def _suspect(self, record: LockRecord, failure: Failure) -> Suspect:
-        holds = [*record.holds]
-        # If tasks release the lock for each other, as in a lock service, its holders may rightly finish.
-        return Suspect(
-            failure, lambda: record.holds != holds, is_certain=False, is_proven=lambda: not record.is_signal
-        )
+        if self._definition.may_hang:
+            return
+        for record, (failure, is_mutex) in self._contended.items():
+            # A leader keeps its lock on purpose, and a semaphore that counts items has no real holders.
+            needs_release = (record.was_released or is_mutex) and not record.counts_items
+            if needs_release and record.abandoned_by in self._world.loops and record.is_orphaned():
+                has_changed = partial(ne, record.holds, [*record.holds])
+                # If tasks release the lock for each other, as in a lock service, its holders may finish.
+                yield Suspect(
+                    evolve(failure, time=round(self._world.now, 6)),
+                    has_changed,
+                    is_certain=not record.is_signal,
+                )

@@ -4,7 +4,7 @@ It is built whenever a task has to wait for a lock (see `timeouts`), and at the 
 """
 
 import asyncio
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 from math import inf
 from typing import NamedTuple, assert_never
 from weakref import ref
@@ -28,11 +28,13 @@ class LockWait(NamedTuple):
     """A task's unfinished call of ``acquire``.
 
     Attributes:
+        caller: The task that will hold the lock. See `Waits.callers`.
         is_scoped: Whether the task's own code will release the lock again, as with ``async with``.
     """
 
     call: Acquisition
     record: LockRecord
+    caller: Task
     is_scoped: bool
 
 
@@ -49,12 +51,13 @@ class WaitGraph:
     def __init__(self, world: World[HostLoop]) -> None:
         self.tasks = {task: loop for loop in world.loops for task in asyncio.all_tasks(loop)}
         self.lock_waits: dict[Task, LockWait] = {}
-        self._waits = world.waits
+        self._pending = world.waits.pending
         self._edges = {
             whole: _Edges([part() for part in parts]) for whole, parts in world.waits.parts.items()
         }
         for task in self.tasks:
             self._edges[task] = self._follow(task)
+        self._stuck = self._reduce({*self._edges})
 
     def reachable(self, tasks: Iterable[object]) -> set[Task]:
         """Return the given tasks, and all tasks that they wait for directly or indirectly."""
@@ -66,26 +69,19 @@ class WaitGraph:
             frontier -= found
         return self.tasks.keys() & found
 
-    def is_in_cycle(self, task: Task) -> bool:
-        """Return whether a task waits for itself, directly or through others."""
-        return task in self.reachable(self._edges[task].targets)
+    def cycle_behind(self, task: Task) -> set[Task]:
+        """Return the members of the cycles that a task is in or waits for, even if they have timeouts."""
+        candidates = self.reachable([task]) & self._stuck
+        return {other for other in candidates if other in self.reachable(self._edges[other].targets)}
 
     def deadlocked(self) -> set[Task]:
         """Return the tasks that are in a cycle of waits without a timeout, or that wait for such a cycle."""
-        stuck = self._reduce({*self._edges})
         timed = {
             task
-            for task in self.tasks.keys() & stuck
+            for task in self.tasks.keys() & self._stuck
             if any(0 < item < inf for item in pending_timeouts(task))
         }
-        return self.tasks.keys() & self._reduce(stuck - timed)
-
-    def cycles(self) -> Iterator[tuple[Task, set[Task]]]:
-        """Yield each task that waits for a lock in a cycle, even with a timeout, and the cycle's members."""
-        stuck = self._reduce({*self._edges})
-        for task in self.lock_waits:
-            if task in stuck and self.is_in_cycle(task):
-                yield task, {*filter(self.is_in_cycle, self.reachable([task]) & stuck)}
+        return self.tasks.keys() & self._reduce(self._stuck - timed)
 
     def describe(self, cycle: Iterable[Task]) -> str:
         """List where the tasks of a cycle wait."""
@@ -103,15 +99,15 @@ class WaitGraph:
         return stuck.isdisjoint(targets) or not (needs_all or stuck.issuperset(targets))
 
     def _follow(self, task: Task) -> _Edges:
-        call = self._waits.pending.get(ref(task))
+        call = self._pending.get(ref(task))
         match call:
             case None:
                 return _Edges([timed_future(task) or awaited_future(task)])
             case Join(targets, needs_all):
                 return _Edges([target() for target in targets], needs_all)
             case Acquisition(record):
-                caller = self._waits.caller_of(task)
-                wait = LockWait(call, record, _is_scoped(caller))
+                caller = call.caller() or task
+                wait = LockWait(call, record, caller, _is_scoped(caller))
                 self.lock_waits[task] = wait
                 holders: list[object] = [hold.task() for hold in record.holds]
                 if not wait.is_scoped and (record.is_signal or caller in holders):

@@ -4,13 +4,12 @@ from collections import Counter
 from collections.abc import Iterator
 from itertools import chain
 from typing import NamedTuple
-from warnings import warn
 
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import MESSAGE, Definition
 from seatrial.aio.plan import CRASHES, OPTIONAL_FAULTS, Plan
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
-from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
+from seatrial.core.errors import CheckFailed
 from seatrial.support.text import plural
 from seatrial.testing._summary import Row
 
@@ -70,7 +69,7 @@ class Coverage:
     def warn(self) -> None:
         """Issue a warning for each remark that may be true of a correct program."""
         for message in (*self._warnings.values(), *self._declines()):
-            warn(f"{self._definition.name}: {message}", ModelWarning, stacklevel=1)
+            self._definition.warn(message)
 
     def _declines(self) -> Iterator[str]:
         later_runs = self.runs - 1
@@ -87,14 +86,6 @@ class Coverage:
                     f"{later_runs:,} had {later:,} in all. If state outlives a run, reset it in before_run. "
                     f"Look at {self.shared or 'fixtures and installed libraries'}"
                 )
-
-    def require_faults(self) -> None:
-        """Raise WrongUsage if the test has chosen a fault by name, and no run has injected it."""
-        for kind in filter(self._definition.asks_for, self._untried()):
-            raise WrongUsage(
-                f"{self._definition.name} never injects {kind}, because its first run has no faults; raise "
-                "max_examples, or set faults = []"
-            )
 
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the runs may have passed only because nothing happened."""

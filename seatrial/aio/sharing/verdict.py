@@ -222,30 +222,24 @@ class SharedGlobals:
         if self._shared_store:
             raise WrongUsage(f"{self._definition.name}: {self._shared_store}")
         if environment.is_shared:
-            warn(
-                f"{self._definition.name}: only one host sets {_listed(environment.changed)}, so all hosts "
-                f"shared os.environ, which can hide bugs. Set variables in before_run, or {OPT_OUT}",
-                ModelWarning,
-                stacklevel=1,
+            self._definition.warn(
+                f"only one host sets {_listed(environment.changed)}, so all hosts "
+                f"shared os.environ, which can hide bugs. Set variables in before_run, or {OPT_OUT}"
             )
         if guards := self._setup.names(self._state.guards):
-            warn(
-                f"{self._definition.name}: a run fails if {_listed(guards)} is restored, so it was kept. The "
+            self._definition.warn(
+                f"a run fails if {_listed(guards)} is restored, so it was kept. The "
                 "code that it guards was not fuzzed again, which can hide bugs. Move one-time setup to "
-                f"before_run, or set shared_globals = {sorted(guards)!r}",
-                ModelWarning,
-                stacklevel=1,
+                f"before_run, or set shared_globals = {sorted(guards)!r}"
             )
         unrestored = self._state.growing_caches() | self._carryover.unrestored
         caches = (cell for cell in self._installed.cells if isinstance(cell, BoundedCache))
         unrestored.update(name for cell in caches if not cell.can_copy for name in cell.unrestored())
         reset = self._records.named_by_before_run
         if lasting := [path for path in unrestored if not {path.rpartition(".")[2], "cache_clear"} <= reset]:
-            warn(
-                f"{self._definition.name}: the state of {_listed(lasting)} outlives a run, which can hide "
-                "bugs. Reset it in before_run (a cache with cache_clear), or list it in shared_globals",
-                ModelWarning,
-                stacklevel=1,
+            self._definition.warn(
+                f"the state of {_listed(lasting)} outlives a run, which can hide "
+                "bugs. Reset it in before_run (a cache with cache_clear), or list it in shared_globals"
             )
         self._judge()
         unchecked = self._judge_opaque_stores() | _variables_at(self._unchecked, self._all_changes())
@@ -264,13 +258,11 @@ class SharedGlobals:
                 {name for name in own if package_of(name) not in private} | self._records.modules
             )
         for package in sorted(private):
-            warn(
-                f"{self._definition.name}: {package} is also imported outside the hosts, which use private "
+            self._definition.warn(
+                f"{package} is also imported outside the hosts, which use private "
                 "copies. Its classes and enums differ from theirs, and patching it has no effect. Use the "
                 "result of host.import_private. If the test does not rely on it, "
-                f"set shared_globals = {[package]!r}",
-                ModelWarning,
-                stacklevel=1,
+                f"set shared_globals = {[package]!r}"
             )
 
     def _judge_opaque_stores(self) -> set[str]:
@@ -454,10 +446,7 @@ class SharedGlobals:
             succeeded.update(successes_of(result))
             counts = result.counts["history", "violated"] or not with_records
             if result.failure and counts and not run(()).failure:
-                suspects = [
-                    path for path, names in self._changed.items() if not all(map(self._is_internal, names))
-                ]
-                culprits = [path for path in suspects if run([path]).failure]
+                culprits = [path for path in self._changed if run([path]).failure]
                 raise self._refusal(culprits or self._changed, reason_for(result.failure))
         if not with_records and (missing := sorted(expected - succeeded)):
             raise self._refusal(self._changed, f"If each has its own copy, {missing[0]} never succeeds")
