@@ -16,13 +16,12 @@ import ast
 import re
 import sys
 from collections.abc import Mapping
-from contextlib import suppress
-from functools import reduce
 from types import CodeType
 from typing import Any
 from uuid import UUID
 
 from seatrial.aio.api import Host
+from seatrial.aio.checking.stacks import value_of
 from seatrial.aio.restoring.cells import package_of
 from seatrial.registry.modules import is_installed
 from seatrial.support._syntax import syntax_of
@@ -37,9 +36,9 @@ def only_waits(
     line: int,
     *,
     handles_data: bool,
-    variables: Variables | None = None,
-    host: Host | None = None,
-    settings: Variables | None = None,
+    variables: dict[str, object],
+    host: Host,
+    settings: Variables,
 ) -> bool:
     """Return whether a function does no work after the wait at a line. One that does may leak a lock.
 
@@ -48,15 +47,16 @@ def only_waits(
         line: The line at which it waits.
         handles_data: Whether the operation reads or writes data. If so, storing or returning any variable is
             work. If not, the variable may identify the leader.
-        variables: The local and global variables of the waiting call.
+        variables: A copy of the local and global variables of the waiting call.
         host: The host on which the call runs.
         settings: The attributes of ``host.app`` that were strings, integers or UUIDs after ``boot``.
     """
-    known = dict(variables or {})
     match [node for node in _body_around(filename, line) if (node.end_lineno or 0) >= line]:
         case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            identity = None if handles_data or host is None else _Identity(known, host, settings or {})
-            return all(_is_announcement(node, known) or (identity and identity.names(node)) for node in rest)
+            identity = None if handles_data else _Identity(variables, host, settings)
+            return all(
+                _is_announcement(node, variables) or (identity and identity.names(node)) for node in rest
+            )
     return False
 
 
@@ -110,7 +110,7 @@ class _Identity:
         if not _is_variable(node):
             return False
         host = self._host
-        value = _value_of(node, self._variables)
+        value = value_of(node, self._variables)
         is_program = value is not None and value is host.app
         if value is host or is_program:
             return True
@@ -119,7 +119,7 @@ class _Identity:
             return True
         if not isinstance(node, ast.Attribute):
             return False
-        owner = _value_of(node.value, self._variables)
+        owner = value_of(node.value, self._variables)
         if owner is host:
             return node.attr == "index"
         return owner is host.app and self._settings.get(node.attr) is value and self._is_id(node.attr, value)
@@ -155,7 +155,7 @@ def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[C
             parts = (node for argument in (*arguments, *keywords) for node in ast.walk(argument))
             if callers and any(isinstance(node, ast.Call) for node in parts):
                 return False
-            function = _value_of(callee, variables)
+            function = value_of(callee, variables)
             if _is_users(function):
                 return _is_wrapper(function, callers)
             return name in _LOGGING or (name == "set" and not arguments)
@@ -186,11 +186,3 @@ def _is_users(function: object) -> bool:
 
 def _is_variable(node: ast.expr) -> bool:
     return _is_variable(node.value) if isinstance(node, ast.Attribute) else isinstance(node, ast.Name)
-
-
-def _value_of(node: ast.expr, variables: Variables) -> object:
-    """Return the value of a variable or of its attribute, or None if that is unknown."""
-    name, *attributes = ast.unparse(node).split(".")
-    with suppress(Exception):  # such as a built-in, or a property that raises
-        return reduce(getattr, attributes, variables[name])
-    return None
