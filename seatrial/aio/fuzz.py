@@ -85,8 +85,7 @@ class FuzzAsyncio(FuzzTest):
             history of every run must be linearizable.
         history_key: The ``key`` function for `check_history`.
         tolerates: The exception classes, besides network errors, that operations and hosts may raise or
-            log. An exception of exactly such a class may end a background task. ``RuntimeWarning`` allows
-            coroutines that are never awaited.
+            log. ``RuntimeWarning`` allows coroutines that are never awaited.
         never: The operations that need not succeed, the invariants that need not be evaluated, and
             ``"message"`` if the hosts need not communicate.
         may_hang: The operations that may wait forever, or time out in a deadlock.

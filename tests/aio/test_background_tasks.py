@@ -158,11 +158,11 @@ def test_a_task_that_dies_for_good_fails(start):
 
 
 @pytest.mark.parametrize("start", [heartbeat, with_a_flag, with_the_handler_outside])
-def test_tolerates_declares_that_an_error_may_end_a_task(start):
-    assert "add ConnectionRefusedError to tolerates" in run(program(start), CRASH).failure.message
+def test_tolerates_does_not_hide_the_death_of_a_main_loop(start):
     for error in (ConnectionRefusedError, ConnectionError):
-        assert {} == passing(program(start, tolerates=[error]), CRASH).warnings
-    assert "dies" in run(program(start, tolerates=[OSError]), CRASH).failure.title
+        failure = run(program(start, tolerates=[error]), CRASH).failure
+        assert "dies" in failure.title
+        assert "return without logging it" in failure.message
 
 
 def test_the_default_faults_find_a_dead_task(tmp_path):

@@ -128,7 +128,7 @@ def test_each_further_scenario_that_a_mutant_survived_is_named(capsys, command, 
 
 def test_after_a_stall_nothing_says_that_the_mutant_survived(capsys):
     report = report_of(capsys, "check", "raft", "--mutant", f"{__name__}:NeverRepairs", "--no-deepen")
-    assert "can stop making progress" in report["remarks"][0]
+    assert "can stop making progress" in report["answer"]["findings"][0]
     assert "survived" not in " ".join(report["answer"]["findings"])
 
 

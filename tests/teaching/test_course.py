@@ -118,7 +118,7 @@ def test_lesson_has_panels_figures_links_and_one_answer(name):
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if not lesson.task.events])
 def test_exercise_can_be_solved(name, capsys):
     task = LESSONS[name].task
-    options = [f"--{key}={value}" for key, value in task.parameters.items()]
+    options = [f"--set={key}={value}" for key, value in task.parameters.items()]
     result = run_in_process(capsys, "check", task.scenario, *options, "--property", task.goal)
     assert f"{task.scenario}: REACHED: {task.goal}" in result.out
     assert 'id="packed"' in exercise_html(LESSONS[name])

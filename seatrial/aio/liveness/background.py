@@ -10,7 +10,7 @@ function again, and no other task runs the function with that loop. If another t
 work as a fallback, or if the loop might have been meant to end, the result is only a warning. A loop was not
 meant to end if its condition still holds after overtime.
 
-A task may end on purpose: when it has waited too long for work, or by an exception that ``tolerates`` names.
+A task may end on purpose: when it has waited too long for work, or when it catches an exception and returns.
 """
 
 import asyncio
@@ -39,6 +39,7 @@ from seatrial.aio.kernel.network import IS_SERVING
 from seatrial.aio.liveness.overtime import Suspect
 from seatrial.aio.liveness.source_loops import service_loop_at, service_loops
 
+ON_PURPOSE = "catch the exception around the loop, and return without logging it"
 REMEDY = "Nothing starts it again. Catch the exception inside its loop, or restart the task."
 
 START_SECONDS = 0.1
@@ -283,8 +284,7 @@ class BackgroundTasks:
                 break
         else:
             return
-        is_idle = is_caught and loop.is_at_start and _is_idle_timeout(error)
-        if is_idle or self._tolerance.may_end_task(error):
+        if is_caught and loop.is_at_start and _is_idle_timeout(error):
             return
         if start.is_serving and not (loop.sleeps and isinstance(error, ConnectionRefusedError)):
             return  # it ends with its connection
@@ -293,10 +293,12 @@ class BackgroundTasks:
             is_certain = loop.is_endless and (loop.sleeps or not isinstance(error, EOFError))
         else:
             is_certain = loop.is_endless or is_main_loop
-        if is_certain or is_main_loop or loop.sleeps:
+        # A class may be in `tolerates` for the sake of operations, so it excuses no certain death.
+        if is_certain or ((is_main_loop or loop.sleeps) and not self._tolerance.may_end_task(error)):
             title = f"the background task {_name_of(code)} dies"
             failure = failure_from(0, program.machine.name, title, error)
-            remedy = f"{REMEDY} If it is no bug, add {type(error).__name__} to tolerates."
+            intended = ON_PURPOSE if is_certain else f"add {type(error).__name__} to tolerates"
+            remedy = f"{REMEDY} If it is no bug, {intended}."
             # A task may give up on purpose after a network error, unless it has been periodic since boot.
             is_surprise = self._tolerance.unexpected(error) or not is_caught
             is_needed = (start.is_from_boot and loop.sleeps) or is_surprise

@@ -381,8 +381,10 @@ def _walk_widened(
     The faults get runs of their own, because they make a bug that needs none rarer.
     """
     values = wide_values(case, given)
-    wide = _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
     faults = fault_values(case, given)
+    if values and faults and plan.seconds:  # the two series share their part of the time
+        plan = evolve(plan, seconds=plan.seconds / 2)
+    wide = _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
     if not faults or (wide and (wide.simulation.failed_run is not None or wide.simulation.interrupted)):
         return wide
     faulty = _walk_wide(partial(case.rebuilt, {**values, **faults}), plan, on_progress, budget, never)
