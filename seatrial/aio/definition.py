@@ -34,6 +34,7 @@ from seatrial.aio.plan import ALL_FAULTS, CLIENT, FAULTS, LINK_FAULTS, Values
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.checker.hypothesis_internals import INVARIANT, PRECONDITIONS
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
+from seatrial.objects.inspection.bytecode import Body
 from seatrial.testing.attributes import is_read, own_attributes
 from seatrial.testing.setting_types import fits_setting
 from seatrial.testing.unchecked import ignored_methods
@@ -113,6 +114,7 @@ class Definition:
         values: The literals of each parameter that has a list of values, by operation and parameter.
         strategies: The Hypothesis strategy of each parameter that has one, by operation and parameter.
         codes: The code objects of the operations and checks.
+        bodies: The same, prepared for static analysis.
         files: The files that define the operations, the checks, ``boot`` and the test's classes.
         linked: The machines whose links can be cut: the hosts, and the client if an operation runs on it.
 
@@ -130,6 +132,7 @@ class Definition:
         self.values: Values = {}
         self.strategies: dict[tuple[str, str], SearchStrategy[Any]] = {}
         self.codes: set[object] = set()
+        self.bodies: list[Body] = []
         self.has_raft_view = hasattr(test, "raft_view")
         self._read_methods()
         codes = [*self.codes, getattr(unwrap(type(test).boot), "__code__", None)]
@@ -317,6 +320,7 @@ class Definition:
                 )
             used.append(name)
             self.codes.add(getattr(unwrap(member), "__code__", None))
+            self.bodies += Body.of(member, type(self.test).__mro__)
             if OPERATION in marks:
                 self._read_operation(name, member, marks[OPERATION])
             if INVARIANT in marks:

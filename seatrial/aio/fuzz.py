@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from hypothesis.errors import Unsatisfiable
 
 from seatrial.aio._example_keys import example_keys, with_keys
-from seatrial.aio.api import Host
+from seatrial.aio.api import Host, after_recovery, client_operation, operation
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition, literal
 from seatrial.aio.execution.planner import draw_plan
@@ -36,7 +36,8 @@ from seatrial.checker.hypothesis_internals import (
 )
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
-from seatrial.objects.predicates.idle_checks import idle_checks, with_helpers
+from seatrial.objects.inspection.bytecode import reachable
+from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.support.clock import clock
 from seatrial.support.shrinking import keeping_failure, skip_shrinking
 from seatrial.testing._stray_checks import refuse_stray_checks
@@ -197,8 +198,9 @@ def _reviewed(definition: Definition) -> Definition:
     """Raise WrongUsage if a member of a test has no effect. A stored failure replays without this check."""
     test = definition.test
     refuse_ignored_settings(test, SETTINGS)
-    refuse_stray_checks(test)
-    for problem in idle_checks(with_helpers(definition.codes, type(test)), ()):
+    refuse_stray_checks(test, after_recovery, client_operation, operation)
+    own = (body for body in reachable(definition.bodies) if body.code.co_filename in definition.files)
+    for problem in idle_checks(own):
         raise WrongUsage(problem)
     return definition
 

@@ -275,17 +275,21 @@ class Case:
             select(self.all_notes(), Output.JSON, {NoteKind.LAPSE, NoteKind.REMARK, NoteKind.SURVIVOR})
         )
 
-    def review(self, violation: Violation | None) -> None:
-        """Raise WrongUsage for a declaration that had no effect. After a safety violation, only warn."""
+    def review(self, violation: Violation | None) -> list[Note]:
+        """Raise WrongUsage for a declaration that had no effect. After a safety violation, only warn.
+
+        Returns a note for each function that may be a property without its decorator.
+        """
         is_unsafe = violation is not None and any(prop.name == violation.property for prop in self.checked)
         for ignored in self.scenario.ignored_declarations(self.whole_system):
             if not is_unsafe:
                 raise WrongUsage(ignored)
             warn_without_raising(ignored, stacklevel=1)
         if violation is None and hasattr(self.scenario, "source"):  # a Python model
-            from seatrial.checker.undecorated import refuse_undecorated  # noqa: PLC0415  # slow to import
+            from seatrial.checker.undecorated import review_undecorated  # noqa: PLC0415  # slow to import
 
-            refuse_undecorated(self.scenario, self.parameters)
+            return list(review_undecorated(self.scenario, self.parameters))
+        return []
 
     def survival_note(self, runs: int) -> Note:
         """Return the note "It also survived in <this scenario>", for the main report of a mutant."""

@@ -147,7 +147,7 @@ def check_case(settings: CaseSettings, options: SearchOptions, search: CaseSearc
                 primary = search(case.without_secondary(), limits, on_progress)
             unexercised = _unexercised_in_search(case, primary, never)
             result = _add_secondary_violations(case, primary, engine, on_progress, budget.memory)
-        case.review(result.violation)
+        case = case.with_notes(*case.review(result.violation))
         result = _qualify(case, result, unexercised)
         if checkpoint is not None:
             checkpoint.record_verdict(result.verdict.value)

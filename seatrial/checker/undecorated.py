@@ -1,8 +1,9 @@
-"""Refuse a Python model with a function that is a property in all but its decorator.
+"""Find the functions of a Python model that are properties in all but their decorator.
 
 An unused helper is no mistake, and its name tells nothing. So a function that nothing mentions is tried as an
-invariant. It counts as a forgotten one only if it takes the model's processes and is true at the start, and
-if a short search then refutes it or the model has no other property.
+invariant. It is suspect only if it takes the model's processes and is true at the start. Then it is refused
+if the model has no property at all. Otherwise it matters only if a short search refutes it. A helper such as
+``is_follower`` is refuted too, so that gives a remark, unless an assertion shows that it is a check.
 """
 
 import ast
@@ -18,26 +19,32 @@ from attrs import evolve
 
 from seatrial.checker.search import reference
 from seatrial.checker.search.verdict import Limits
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
 from seatrial.core.view import ViewFunction
-from seatrial.objects.inspection.bytecode import defined_at
+from seatrial.objects.inspection.bytecode import defined_at, has_assertion
+from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.support._syntax import syntax_of
+from seatrial.support.text import Identifier
 
 LIMITS = Limits(states=5_000)
 """The limits of the search for each function. It must stay short, because the function may be a helper."""
 
 
-def refuse_undecorated(scenario: Any, parameters: Mapping[str, Any]) -> None:
-    """Raise WrongUsage if the module of a Python model has an invariant that lacks its decorator."""
-    source = scenario.source
-    for function in _unmentioned_functions(source.make):
-        if not _is_in_use(function, scenario) and _is_forgotten(function, scenario, parameters):
+def review_undecorated(scenario: Any, parameters: Mapping[str, Any]) -> Iterator[Note]:
+    """Yield a note for each function that may lack its decorator. Raise WrongUsage for one that does."""
+    make = scenario.source.make
+    for function in _unmentioned_functions(make):
+        if not _is_in_use(function, scenario) and _is_suspect(function, scenario, parameters):
             name = function.__name__
-            raise WrongUsage(
-                f"{name} is never checked; put @{getattr(source.make, '__name__', 'SCENARIO')}.always above "
+            problem = (
+                f"{name} is never checked; put @{getattr(make, '__name__', 'SCENARIO')}.always above "
                 f"it or, if it is a helper, rename it to _{name}{defined_at(function)}"
             )
+            if has_assertion(function) or not scenario.has_property:
+                raise WrongUsage(problem)
+            yield Note(NoteKind.IGNORED, Identifier(problem))
 
 
 def _unmentioned_functions(make: Callable[..., Any]) -> Iterator[Any]:
@@ -56,12 +63,11 @@ def _unmentioned_functions(make: Callable[..., Any]) -> Iterator[Any]:
 def _is_in_use(function: object, scenario: Any) -> bool:
     """Return whether another module has made a function a property, or a helper of one."""
     roots = [prop.check.function for prop in scenario.properties if isinstance(prop.check, ViewFunction)]
-    for definition in scenario.source.definitions:
-        roots += [definition.function, definition.after]
+    roots += property_functions(scenario.source.definitions)
     return function in ModelSurvey([*roots, *scenario.classes.values()]).functions()
 
 
-def _is_forgotten(function: object, scenario: Any, parameters: Mapping[str, Any]) -> bool:
+def _is_suspect(function: object, scenario: Any, parameters: Mapping[str, Any]) -> bool:
     trial = copy(scenario.source)
     trial.definitions = []
     trial.always(function)

@@ -14,9 +14,8 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from copy import copy
 from functools import cache, cached_property, lru_cache
-from itertools import chain
 from traceback import walk_tb
-from typing import Any, Literal, get_args, get_origin
+from typing import Any
 
 from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
 from seatrial.checker.view_yaml import register_representers
@@ -37,15 +36,15 @@ from seatrial.core.view import (
 )
 from seatrial.objects.guard.external import ExternalState
 from seatrial.objects.inspection.bytecode import Body, layers, reachable
-from seatrial.objects.inspection.origin import is_user_module, location
-from seatrial.objects.predicates.idle_checks import idle_checks, texts_looked_up
+from seatrial.objects.inspection.origin import is_user_module
+from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
-from seatrial.support._syntax import syntax_of
-from seatrial.support.annotations import class_annotations, signature
+from seatrial.support._syntax import parse
+from seatrial.support.annotations import signature
 from seatrial.support.text import Identifier
 
 _NOT_IN_HYPOTHESIS = (
@@ -136,12 +135,8 @@ class ViewCheck:
 
     def refuse_idle_checks(self, process_classes: Iterable[type]) -> None:
         """Raise WrongUsage if the function or a helper has a check that cannot fail."""
-        parts = _part_classes(self.view)
-        bodies = [body for body in self._bodies if body.is_user_code]
-        classes = [*process_classes, *parts, type(self._test)]
-        for problem in chain(
-            idle_checks((body.code for body in bodies), classes), _misspellings(bodies, parts)
-        ):
+        classes = (*process_classes, *_part_classes(self.view))
+        for problem in idle_checks(self._bodies, classes, self.view._choices):  # noqa: SLF001  # internal
             raise WrongUsage(f"property {self.name}: {problem}")
 
     def _count_views(self) -> int:
@@ -324,26 +319,9 @@ class ViewCheck:
 
 
 def _part_classes(view: type[ClusterView]) -> list[type]:
-    """Return the classes of the parts that a view may have, which are defined in the same package."""
-    classes: list[type] = [Part]
-    for cls in classes:
-        classes.extend(cls.__subclasses__())
-    package = view.__module__.rpartition(".")[0]
-    return [cls for cls in classes if cls.__module__.startswith(f"{package}.")]
-
-
-def _misspellings(bodies: Sequence[Body], parts: Sequence[type]) -> Iterator[str]:
-    """Yield an error for each string in a set that a field is looked up in, but that it can never be."""
-    hints = [item for cls in parts for item in class_annotations(cls).items()]
-    choices = {name: get_args(hint) for name, hint in hints if get_origin(hint) is Literal}
-    for body in bodies:
-        lines = {line for _, _, line in body.code.co_lines()}
-        nodes = ast.walk(syntax_of(body.code.co_filename))
-        own = (node for node in nodes if isinstance(node, ast.Compare) and node.lineno in lines)
-        for name, text in texts_looked_up(own, body.variables):
-            if name in choices and text not in choices[name]:
-                hint = suggest_name(text, choices[name])
-                yield f"{name} is never {text!r}; {hint} ({location(body.code)})"
+    """Return the classes of the parts that a view may have, from the module that builds them."""
+    values = view.of.__globals__.values()
+    return [value for value in values if inspect.isclass(value) and Part in value.__mro__]
 
 
 def _fields_of(view: object) -> list[str]:
@@ -367,24 +345,18 @@ def _describe_assertion(error: AssertionError) -> str:
         (frame, line) for frame, line in walk_tb(error.__traceback__) if is_user_module(frame.f_globals)
     ]
     for frame, line in frames[-1:]:
-        if statement := _assertions_in("".join(linecache.getlines(frame.f_code.co_filename))).get(line):
-            return f"failed: {statement}"
+        if statements := _assertions_at("".join(linecache.getlines(frame.f_code.co_filename)), line):
+            return f"failed: {statements}"
         return f"an assertion in {frame.f_code.co_name} failed"
     return "an assertion failed"
 
 
 @lru_cache(16)
-def _assertions_in(source: str) -> dict[int, str]:
-    """Return the assert statement on each line of a module."""
-    try:
-        nodes = [node for node in ast.walk(ast.parse(source)) if isinstance(node, ast.Assert)]
-    except SyntaxError:  # the file has changed
-        return {}
-    lines, statements = source.encode().split(b"\n"), dict[int, str]()
-    for node in nodes:
-        text = f"assert {ast.unparse(node.test)}"
-        if node.lineno == node.end_lineno:
-            text = lines[node.lineno - 1][node.col_offset : node.end_col_offset].decode()
-        for line in range(node.lineno, (node.end_lineno or node.lineno) + 1):
-            statements[line] = f"{statements[line]}; {text}" if line in statements else text
-    return statements
+def _assertions_at(source: str, line: int) -> str:
+    """Return the assert statements on a line of a module, as one line of text."""
+    texts = []
+    for node in ast.walk(parse(source)):
+        if isinstance(node, ast.Assert) and node.lineno <= line <= (node.end_lineno or 0):
+            text = ast.get_source_segment(source, node) or ""
+            texts.append(f"assert {ast.unparse(node.test)}" if "\n" in text else text)
+    return "; ".join(texts)

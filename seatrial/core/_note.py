@@ -67,6 +67,7 @@ STRICT_CODES = {
     NoteKind.LAPSE: 12,
     NoteKind.UNFINISHED: 20,
     NoteKind.SET_ORDERS: 20,
+    NoteKind.IGNORED: 20,
 }
 """The notes that fail a strict check, in order of precedence, with their exit codes.
 

@@ -34,6 +34,9 @@ class ClusterView:
 
     _members: Mapping[str, Any]
 
+    _choices: ClassVar[Mapping[str, Sequence[str]]] = {}
+    """The strings that some fields of the view or of its parts can match in a set, by the field's name."""
+
     @staticmethod
     def project(local: Any) -> Hashable:
         """Return the part of a local state that the view shows. A property runs again only if one changes."""
@@ -204,14 +207,9 @@ class Label(str):
     def __eq__(self, other: object) -> bool:
         if isinstance(other, Enum):
             other = other.value
-        if isinstance(other, str):
-            self.check_spelling(str(other))
+        if isinstance(other, str) and str(other) not in self.values:
+            raise unknown_name(self.noun, str(other), self.values, owner="the model")
         return str.__eq__(self, other)
-
-    def check_spelling(self, text: str) -> None:
-        """Raise WrongUsage unless a string is one of the `values`."""
-        if text not in self.values:
-            raise unknown_name(self.noun, text, self.values, owner="the model")
 
     def __ne__(self, other: object) -> bool:
         return not self == other

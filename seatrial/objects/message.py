@@ -1,7 +1,7 @@
 """Messages, and the references to other processes through which they are sent."""
 
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from inspect import BoundArguments, Parameter, Signature, unwrap
 from itertools import islice
@@ -116,22 +116,20 @@ class Handler:
 handler_of: Callable[[type, str], Handler] = per_check(Handler)
 
 
-@per_check
-def remote_only_handlers(cls: type) -> Mapping[str, str]:
-    """Return the methods of a class that only a message can call, as ``{name: "Class.name"}``.
+def remote_only_handlers(cls: type) -> Iterator[str]:
+    """Yield the `handler_label` of each method of a class that only a message can call.
 
     These are the public methods that return nothing, and that the class does not call itself.
     """
-    found = {}
     for name in handler_names(cls):
         method = unwrap(class_attribute(cls, name))
         if name == "restart" or name in usage_of(cls).read_from_self or not isinstance(method, FunctionType):
             continue
         if all(op.value is None for op in results_of(method.__code__)):
-            found[name] = handler_label(cls, name)
-    return found
+            yield handler_label(cls, name)
 
 
+@per_check
 def handler_label(cls: type, name: str) -> str:
     """Return ``Class.name`` for a handler, with the class that introduced it, so that overrides share it."""
     owner = next((base for base in reversed(cls.__mro__) if name in vars(base)), cls)

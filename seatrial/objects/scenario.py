@@ -4,7 +4,6 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from functools import cache, partial
 from inspect import isfunction, unwrap
-from itertools import starmap
 from operator import itemgetter
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any, TypeVar, cast, overload
@@ -32,7 +31,7 @@ from seatrial.objects.history import linearizable
 from seatrial.objects.inspection.bytecode import defined_at
 from seatrial.objects.inspection.origin import is_generated, is_user_module, user_location
 from seatrial.objects.message import UNBOUND, Call, handler_label, handler_of, remote_only_handlers
-from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction
+from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction, property_functions
 from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.review import ignored_declarations
 from seatrial.objects.review._build import is_idle_parameter
@@ -193,7 +192,7 @@ class Scenario:
         SCOPE.set(scope.derive() if scope else Scope())
         if scope is None:
             clear_caches()
-            for function in _functions_of(self):
+            for function in property_functions(self.definitions):
                 register_function(function)
 
         def attempt(call: Callable[..., Any]) -> System:
@@ -275,12 +274,6 @@ def _locating(make: Callable[..., System]) -> Iterator[None]:
         raise WrongUsage(f"{error}{defined_at(make)}") from None
 
 
-def _functions_of(source: Scenario) -> list[PropertyFunction]:
-    """Return the property functions of a scenario, and their ``after=`` conditions."""
-    pairs = ((definition.function, definition.after) for definition in source.definitions)
-    return [function for pair in pairs for function in pair if function is not None]
-
-
 def _is_written_by_user(method: Any) -> bool:
     """Return whether a class attribute is a method that neither Python nor a library has generated."""
     function = unwrap(method) if isfunction(method) else None
@@ -354,7 +347,9 @@ def _compile(source: Scenario, parameters: tuple[Parameter, ...], values: Mappin
         action_kinds=frozenset(kind_names(system).values()),
         impossible_kinds=impossible_kinds,
         peerless_kinds=kinds_without_peers(system),
-        expects_messages=cache(partial(expects_messages, system, [source.make, *_functions_of(source)])),
+        expects_messages=cache(
+            partial(expects_messages, system, [source.make, *property_functions(source.definitions)])
+        ),
     )
 
 
@@ -439,16 +434,11 @@ class _Compiled(CoreScenario):
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)
         classes = {cls for cls in objects.classes.values() if issubclass(cls, Process)}
-        handlers = {
-            (cls, name): label for cls in classes for name, label in remote_only_handlers(cls).items()
-        }
-        received = {handlers.get(key) for key in objects.received}
-        return sorted(set(handlers.values()) - received)
+        labels = {label for cls in classes for label in remote_only_handlers(cls)}
+        return sorted(label for label in labels if not objects.deliveries.get(label))
 
     def sent_messages(self, system: core.System) -> Mapping[str, bool]:
-        objects = _objects_of(system)
-        waiting = dict.fromkeys(starmap(handler_label, objects.postponed), False)
-        return waiting | dict.fromkeys(starmap(handler_label, objects.received), True)
+        return _objects_of(system).deliveries
 
     def handlers(self) -> Collection[str]:
         return {handler_label(cls, name) for cls in self.classes.values() for name in handler_names(cls)}

@@ -29,7 +29,7 @@ from seatrial.objects.declarations.fields import (
     user_bases,
 )
 from seatrial.objects.declarations.usage import usage_of
-from seatrial.objects.message import Reference
+from seatrial.objects.message import Reference, handler_label
 from seatrial.objects.process import (
     ACTING,
     MUTANT,
@@ -265,10 +265,13 @@ class System:
         """The values that actions get as arguments."""
         self.copiers: dict[bool, Any] = {}
         """The cached results of `seatrial.objects.copying.copier.copiers_of`."""
-        self.received = set[tuple[type, str]]()
-        self.postponed = set[tuple[type, str]]()
-        """The handlers that were disabled for a message in flight, so that it had to wait."""
-        """The class and method of each handler that has run."""
+        self.deliveries: dict[str, bool] = {}
+        """For each handler that has had a message, by its `handler_label`: whether it has ever run."""
+
+    def record_delivery(self, process: str, method: str, *, is_handled: bool) -> None:
+        """Record an attempt to deliver a message, to find the handlers that are never enabled."""
+        label = handler_label(self.classes[process], method)
+        self.deliveries[label] = is_handled or self.deliveries.get(label, False)
 
     @property
     def mailbox(self) -> ProcessId | None:

@@ -9,9 +9,10 @@ import builtins
 import re
 import sys
 from collections.abc import Iterator
-from inspect import getsource, isfunction, signature, unwrap
+from inspect import isfunction, signature, unwrap
 from typing import Any
 
+from seatrial.support._syntax import definition_nodes, definition_syntax
 from seatrial.support.annotations import class_annotations
 
 _TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"})
@@ -43,16 +44,18 @@ def is_read(cls: type, name: str) -> bool:
     siblings: list[type] = type.__subclasses__(owner)
     for related in (*classes, *siblings):
         methods = filter(isfunction, vars(related).values())  # a class from `type()` has no source
-        trees = _parse(related) or [tree for method in methods for tree in _parse(method)]
+        trees = definition_syntax(related) or [
+            tree for method in methods for tree in definition_syntax(method)
+        ]
         if any(name in _reads(tree, class_names | _TEST_NAMES) for tree in trees):
             return True
     for module in {base.__module__ for base in classes}:
-        for tree in _parse(sys.modules.get(module)):
+        for tree in definition_syntax(sys.modules.get(module)):
             # In an unrelated class, `self` is another object.
             names = class_names if isinstance(tree, ast.ClassDef) else class_names | _TEST_NAMES
             if name in _reads(tree, names):
                 return True
-    return any(name in _class_body_reads(tree) for tree in _parse(owner))
+    return any(name in _class_body_reads(tree) for tree in definition_syntax(owner))
 
 
 def is_requested(cls: type, fixture: str) -> bool:
@@ -93,24 +96,11 @@ def assigned_in(cls: type, method: str) -> list[str]:
     """Return the names of the attributes that a method assigns on the test or its class, if it exists."""
     return [
         node.attr
-        for tree in _parse(getattr(cls, method, None))
-        for node in ast.walk(tree)
+        for node in definition_nodes(getattr(cls, method, None))
         if isinstance(node, ast.Attribute)
         and isinstance(node.ctx, ast.Store)
         and _last_name(node.value) in _TEST_NAMES
     ]
-
-
-def _parse(definition: Any) -> list[ast.stmt]:
-    """Return the statements in the source of a module, class or function, or none if it has no source."""
-    try:
-        source = getsource(definition)
-        # Dedenting would fail on a multi-line string.
-        is_indented = source.startswith((" ", "\t"))
-        statements = ast.parse(f"if True:\n{source}" if is_indented else source).body
-    except (OSError, TypeError, SyntaxError):
-        return []
-    return statements[0].body if is_indented and isinstance(statements[0], ast.If) else statements
 
 
 def _reads(tree: ast.AST, objects: set[str]) -> Iterator[object]:

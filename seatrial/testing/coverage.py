@@ -192,7 +192,7 @@ class Coverage:
             confirmed, violation = confirm_vacuity(case, {*unexercised} - excused, self._optional)
             if violation is not None:
                 raise Violated(violation)
-            case.review(None)
+            self.notes += [note for note in case.review(None) if note not in self.notes]
             excused |= {*unexercised} - {*confirmed}
             missing = [name for name in dict.fromkeys([*missing, *confirmed]) if name not in excused]
         if missing:

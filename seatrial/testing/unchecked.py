@@ -25,7 +25,9 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
-from seatrial.objects.inspection.instructions import all_instructions, facts_of
+from seatrial.objects.inspection.bytecode import has_assertion
+from seatrial.objects.inspection.instructions import facts_of
+from seatrial.objects.predicates.properties import property_functions
 
 _DECORATORS = {
     INVARIANT: "@invariant",
@@ -184,16 +186,10 @@ def _has(value: object, attribute: str) -> bool:
     return getattr_static(value, attribute, None) is not None
 
 
-def _asserts(function: object) -> bool:
-    """Return whether a function has an assert statement, also after pytest has rewritten it."""
-    ops = all_instructions(function.__code__) if isfunction(function) else ()
-    return any(op.is_assertion for op in ops)
-
-
 def _is_suspect(name: str, item: object) -> bool:
     """Return whether a value looks like a check, by its type, its assertions, or the `name` of its member."""
     name = name.lower().strip("_")
-    if isinstance(item, Property | LivenessProperty) or _has(item, "witness_") or _asserts(item):
+    if isinstance(item, Property | LivenessProperty) or _has(item, "witness_") or has_assertion(item):
         return True
     is_code = isinstance(item, Iterator) or (callable(item) and not isinstance(item, staticmethod))
     if _PROPERTY_NAME.fullmatch(name):
@@ -204,9 +200,6 @@ def _is_suspect(name: str, item: object) -> bool:
 def _are_checked(items: list[object], listed: Collection[object], scenario: Scenario) -> bool:
     """Return whether every item is `listed`, or is a property of the scenario, or its name or function."""
     properties = scenario.all_properties
-    definitions = getattr(getattr(scenario, "source", None), "definitions", ())
-    functions = [
-        function for definition in definitions for function in (definition.function, definition.after)
-    ]
+    functions = property_functions(getattr(getattr(scenario, "source", None), "definitions", ()))
     known = [*properties, *(prop.name for prop in properties), *functions, *_contents([*listed])]
     return all(item in known for item in items)

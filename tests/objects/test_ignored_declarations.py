@@ -273,7 +273,6 @@ class Fragile(Process):
 
 
 IDLE_FAULTS = {
-    "crashes, not passed on": lambda crashes=1: System(store=Store(), writer=Writer()),
     "crashes, no process": lambda crashes=1: System(store=Clock(), crashes=crashes),
     "stops, no process": lambda stops=1: System(store=Clock(), stops=stops),
     "losses, no message": lambda losses=1: System(store=Store(), writer=Writer(), losses=losses),
@@ -289,6 +288,13 @@ def test_a_fault_that_cannot_occur_is_refused(case):
     with pytest.raises(WrongUsage, match=rf"{fault} cannot occur without .*; .*line \d+"):
         check(model_of(IDLE_FAULTS[case]))
     check(model_of(IDLE_FAULTS[case]), **{fault: 0})
+
+
+def test_an_unread_parameter_is_refused_only_if_the_user_sets_it():
+    model = model_of(lambda partitions=4: System(store=Store(), writer=Writer()))
+    assert "partitions" not in " ".join(check(model).as_json()["answer"]["checked"])
+    with pytest.raises(WrongUsage, match=r"without System\(partitions=partitions\).*rename partitions"):
+        check(model, partitions=2)
 
 
 OWN_MEANINGS = {
@@ -485,6 +491,6 @@ def test_the_command_line(load, capsys, command):
     (error,) = result.err.splitlines()
     assert result.code == 2
     assert "@may has no effect on expire" in error
-    output = run_in_process(capsys, *command, f"{name}:first")
+    output = run_in_process(capsys, *command, f"{name}:first", "--crashes", "2")
     assert output.code == 2
     assert "the fault crashes cannot occur" in output.err

@@ -123,7 +123,7 @@ def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]
         def is_served(self) -> bool:
             return bool(self.token)
 
-    assert {"grant": "Client.grant"} == remote_only_handlers(WithHelpers)
+    assert ["Client.grant"] == list(remote_only_handlers(WithHelpers))
 
 
 class Endless(Client):

@@ -73,6 +73,7 @@ def _in_a_temporary_directory(tmp_path, monkeypatch):
 IDLE = {
     "assert <<|||all>>(account.balance >= 0 for account in accounts)": "put all",
     "assert <<|||all>>([account.is_covered() for account in accounts])": "put all",
+    "return all(<<|||all>>(a.balance + b.balance >= 0 for a in accounts) for b in accounts)": "put all",
     "assert <<(first.balance >= 0, 'overdrawn')|||first.balance >= 0, 'overdrawn'>>": "tests a tuple",
     "<<|||assert >>first.balance >= 0; return True": "put assert",
     "<<|||assert >>first.balance == 0 or first.balance == 1; return True": "put assert",
@@ -110,6 +111,7 @@ def test_an_assertion_in_a_step_must_be_able_to_fail(load, step):
     "line",
     [
         "assert [account for account in accounts if account.is_covered()]",
+        "assert {account.balance for account in accounts}",
         "return all(map(Account.is_covered, accounts))",
         "return (None or first.is_covered)()",
         "assert SimpleNamespace(is_covered=True).is_covered",
@@ -139,18 +141,36 @@ def test_a_violation_stands_and_replays_beside_a_check_that_cannot_fail(load):
 # Properties without a decorator
 
 
+@pytest.mark.parametrize("run", [check, fuzz])
+def test_a_forgotten_assertion_is_refused(load, run):
+    function = "def stays_full(one: Account): assert one.balance == 1"
+    with pytest.raises(WrongUsage, match=r"stays_full is never checked; put @model.always .*line \d+"):
+        run(load(bank(end=function)).model)
+
+
 @pytest.mark.parametrize(
     "function",
     [
-        "def stays_full(accounts): return all(account.balance for account in accounts)",
-        "def stays_full(one: Account): assert one.balance == 1",
-        "model.always\ndef stays_full(account1): return account1.balance == 1 or 'empty'",
+        "def <<|||_>>is_full(accounts): return all(account.balance for account in accounts)",
+        "def <<|||_>>is_full(one: Account): return one.balance == 1",
+        "model.always\ndef <<|||_>>is_full(account1): return account1.balance == 1 or 'empty'",
     ],
 )
 @pytest.mark.parametrize("run", [check, fuzz])
-def test_a_forgotten_invariant_is_refused(load, run, function):
-    with pytest.raises(WrongUsage, match=r"stays_full is never checked; put @model.always .*line \d+"):
-        run(load(bank(end=function)).model)
+def test_a_predicate_that_may_be_a_helper_fails_only_a_strict_check(load, run, function):
+    suspect, private = map(load, variants(bank(end=function)))
+    run(private.model, strict=True)
+    run(suspect.model)
+    with pytest.raises(CheckFailed, match="is_full is never checked"):
+        run(suspect.model, strict=True)
+
+
+@pytest.mark.parametrize(("options", "code"), [([], 0), (["--strict"], 20), (["--deepen", "--strict"], 20)])
+def test_the_report_names_a_predicate_that_is_never_checked(load, capsys, options, code):
+    source = bank(end="def is_full(one: Account): return one.balance == 1")
+    module = load(source.replace("model()", "model(stops=0)").replace("()])", "()], stops=min(stops, 1))"))
+    result = run_in_process(capsys, "check", f"{module.__name__}:model", *options)
+    assert (code, 1) == (result.code, result.out.count("is_full is never checked"))
 
 
 def test_the_only_invariant_needs_its_decorator_even_if_it_holds(load):
@@ -173,7 +193,7 @@ def test_the_only_invariant_needs_its_decorator_even_if_it_holds(load):
     ],
 )
 def test_an_unused_helper_is_no_mistake(load, capsys, function):
-    check(load(bank(end=function)).model)
+    check(load(bank(end=function)).model, strict=True)
     assert not capsys.readouterr().out
 
 
@@ -302,6 +322,7 @@ def no_zigzag(walker):
     ("parameters", "options"),
     [
         ("crashes=0", ""),
+        ("partitions=4", ""),
         ("losses=0", "losses=losses"),
         ("drops=0", "losses=drops"),
         ("stops=1, losses=0", "stops=min(stops, 1), losses=losses"),

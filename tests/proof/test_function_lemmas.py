@@ -60,6 +60,21 @@ def load(tmp_path):
     return load
 
 
+@pytest.mark.parametrize(
+    ("wrong", "right", "problem"),
+    [
+        ("assert (n > k for k in (1, 2))", "assert all(n + k > n for k in (1, 2))", "put all"),
+        ("assert (n > 3, 'too small')", "assert n + 4 > n, 'too small'", "tests a tuple"),
+        ("n > 3\nreturn True", "assert n + 4 > n\nreturn True", "put assert"),
+    ],
+)
+@pytest.mark.filterwarnings("ignore::SyntaxWarning")
+def test_a_lemma_that_cannot_fail_is_refused(load, wrong, right, problem):
+    check_lemma(load(f"n\n{right}"))
+    with pytest.raises(WrongUsage, match=rf"lemma claim: .*{problem}.*line \d+"):
+        check_lemma(load(f"n\n{wrong}"))
+
+
 def assert_agrees_with_brute_force(proof, radius):
     """No values of at most a radius may refute a claim that passed, or be a smaller counterexample."""
     names = proof.lemma.variables

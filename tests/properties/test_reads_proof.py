@@ -66,10 +66,14 @@ def test_each_rule_is_needed(step: AbstractStep, omitted: str, conjunct: Conjunc
     transition = symbolic_transition(step, states.state)
     violated = ~conjunct.holds(states.state.after(transition.updates))
     conditions = dict(transition.conditions)
-    assert states.is_satisfiable(conditions.values())
-    assert not states.is_satisfiable([*conditions.values(), violated])
+
+    def is_satisfiable(formulas):
+        return states._is_consistent(*states.state.unique_values(), *formulas)
+
+    assert is_satisfiable(conditions.values())
+    assert not is_satisfiable([*conditions.values(), violated])
     del conditions[omitted]
-    assert states.is_satisfiable([*conditions.values(), violated])
+    assert is_satisfiable([*conditions.values(), violated])
 
 
 @pytest.mark.parametrize(

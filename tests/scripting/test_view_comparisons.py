@@ -284,10 +284,40 @@ def test_a_misspelt_role_in_a_set_is_refused(raft):
         return cluster["n1"].role not in ROLES
 
     assert raft["n1"].role in {"leader", "follower"} and raft["n1"].name in {"n1", "n2"}  # noqa: PT018  # one statement
-    with pytest.raises(WrongUsage, match="no role 'Leader'"):
+    with pytest.raises(WrongUsage, match="role is never 'Leader'"):
         assert raft["n1"].role not in {"Leader", "candidate"}
     with pytest.raises(WrongUsage, match="role is never 'Leader'"):
         check("raft-election", properties=[follows])
+
+
+def test_a_set_may_have_a_role_that_the_model_lacks(raft):
+    def has_role(cluster):
+        return cluster["n1"].role in {"follower", "candidate", "leader", "down", "learner"}
+
+    assert has_role(raft)
+    Cluster("raft", properties=[has_role])
+    with pytest.raises(WrongUsage, match="role is never 'learner'"):
+        assert raft["n1"].role not in {"learner", "observer"}
+
+
+@pytest.mark.parametrize("names", [{"node1", "node2"}, {"N1"}, {"N1", "n2"}])
+def test_a_misspelt_server_in_a_set_is_refused(raft, names):
+    def leads_not(cluster):
+        return cluster.leader not in names
+
+    with pytest.raises(WrongUsage, match=r"leader is never '(node|N).'; did you mean n"):
+        Cluster("raft", properties=[leads_not])
+    with pytest.raises(WrongUsage, match="leader is never"):
+        leads_not(raft)
+    names = {"n4", "n5"}
+    Cluster("raft", properties=[leads_not])
+    assert leads_not(raft)
+
+
+def test_a_misspelt_phase_in_a_set_is_refused(kubernetes):
+    assert kubernetes["p1"].phase in {"Running", "Succeeded"}
+    with pytest.raises(WrongUsage, match="phase is never 'running'"):
+        assert kubernetes["p1"].phase in {"running", "Pending"}
 
 
 def test_a_method_of_a_view_must_be_called():

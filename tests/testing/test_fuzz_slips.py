@@ -54,7 +54,7 @@ def run(tmp_path, monkeypatch):
         "[s.term < 0 for s in servers], 'a message'",
         "not servers or (s.term < 0 for s in servers)",
         "all((a.term < b.term for a in servers) for b in servers)",
-        "[s.is_leader for s in servers]",
+        "[bool(s.log) for s in servers]",
         "map(lambda s: s.term < 0, servers)",
     ],
 )
@@ -64,7 +64,10 @@ def test_an_assertion_without_all_is_refused(run, test):
 
 
 @pytest.mark.filterwarnings("error")
-@pytest.mark.parametrize("test", ["[s for s in servers if s.term >= 0]", "not [s.term < 0 for s in ()]"])
+@pytest.mark.parametrize(
+    "test",
+    ["[s for s in servers if s.term >= 0]", "{s.term for s in servers}", "not [s.term < 0 for s in ()]"],
+)
 def test_a_list_may_be_tested_for_items(run, test):
     run(f"assert {test}")
 
@@ -102,6 +105,21 @@ def test_a_misspelt_field_is_no_counterexample(run, tmp_path, value, hint):
             "assert servers[0].role not in {'Leader'}",
             "assert servers[0].role not in {'candidate'} or servers",
             "never 'Leader'",
+        ),
+        (
+            "assert self.cluster.leader not in {'node2', 'node3'}",
+            "assert self.cluster.leader not in {'n4', 'n5'}",
+            "leader is never 'node",
+        ),
+        (
+            "assert self.leader\n    @invariant()\n    def leader(self): assert self",
+            "assert self\n    @invariant()\n    def leader(self): assert self.cluster.leader or self",
+            "leader is tested, but not called",
+        ),
+        (
+            "assert self\nfrom hypothesis import stateful as library\n@library.invariant()\ndef a(): pass",
+            "assert self\nfrom functools import cache as operation\n@operation\ndef a(): pass",
+            "a is in no class",
         ),
         (
             "assert self.is_fine\n    def is_fine(self): return True",

@@ -307,7 +307,7 @@ def simulate(
             missing = tuple(name for name in missing if name in still_unexercised)
             found = wide.simulation.violation
             simulation = _with_recoveries_of(wide.simulation, simulation)
-        case.review(found)
+        case = case.with_notes(*case.review(found))
         if found is not None:
             failed = case if wide is None else wide.case
             violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)

@@ -2,11 +2,12 @@
 
 import ast
 import inspect
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from contextlib import suppress
 from textwrap import dedent
 from typing import Any
 
+from seatrial.support._syntax import statements_in
 from seatrial.support.bindings import trial_call
 
 
@@ -26,7 +27,7 @@ def source_lines(function: Callable[..., Any]) -> list[str]:
 def only_asserts(function: Callable[..., Any]) -> bool:
     """Return whether a function states its claim with ``assert``, so that None means success."""
     definition = _definition(function)
-    statements = list(_statements(definition)) if definition else []
+    statements = list(statements_in(definition)) if definition else []
     results = [item.value for item in statements if isinstance(item, ast.Return) and item.value]
     has_assert = any(isinstance(item, ast.Assert) for item in statements)
     # python -O removes assertions.
@@ -51,7 +52,7 @@ def unreached_claim(function: Callable[..., Any], calls: Iterable[Mapping[str, A
         case [ast.Return(ast.BoolOp(ast.Or(), [ast.Compare(ops=[_]), _]))]:
             return None  # one comparison that is always true is a claim, and not a contradiction
     marker = _ClaimMarker()
-    for statement in _statements(definition):
+    for statement in statements_in(definition):
         marker.mark(statement)
     if not marker.claims:
         return None
@@ -126,11 +127,3 @@ def _definition(function: Callable[..., Any]) -> ast.FunctionDef | None:
             case [ast.FunctionDef() as definition] if definition.name == function.__name__:
                 return definition
     return None
-
-
-def _statements(node: ast.AST) -> Iterator[ast.AST]:
-    """Yield the statements and clauses nested in a syntax tree node, leaving out inner functions."""
-    for child in ast.iter_child_nodes(node):
-        if not isinstance(child, ast.FunctionDef | ast.expr):
-            yield child
-            yield from _statements(child)

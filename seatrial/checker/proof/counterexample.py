@@ -3,7 +3,7 @@
 A SAT solver finds a state over small finite domains, and the set of true atoms is then minimized.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import combinations
 from typing import Any
 
@@ -73,10 +73,6 @@ class SmallStates:
         result = solve(self._solver)
         self._solver.pop()
         return bool(result == z3.sat)
-
-    def is_satisfiable(self, formulas: Iterable[Proposition]) -> bool:
-        """Return whether the formulas over `state` are satisfiable together with the invariant."""
-        return self._is_consistent(*self.state.unique_values(), *formulas)
 
     def find_violation(
         self, step: AbstractStep, conjunct: Conjunct, condition: str

@@ -31,6 +31,8 @@ from seatrial.checker.proof.terms import (
 from seatrial.core.errors import ModelWarning
 from seatrial.core.lemma import Lemma
 from seatrial.core.lemma_origin import Origin
+from seatrial.objects.inspection.bytecode import Body, reachable
+from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.support.bindings import rebound, trial_call
 from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
 from seatrial.support.symbolic import free_variables
@@ -115,9 +117,15 @@ def prove(lemma: Lemma, seconds: float = SECONDS) -> Proof:
 
 
 def _prove_function(lemma: Lemma, origin: Origin | None, seconds: float) -> Proof:
-    """Decide a lemma that has parameters. Raises InvalidLemmaError if it passes only by late binding."""
+    """Decide a lemma that has parameters.
+
+    Raises InvalidLemmaError if it passes only by late binding, or passes with a check that cannot fail.
+    """
     changed = origin.changed if origin and not origin.is_filled_later else []
     proof = _prove_paths(lemma, seconds)
+    if proof.outcome is not ProofOutcome.REFUTED:
+        for problem in idle_checks(reachable(Body.of(lemma.claim, ()))):
+            raise InvalidLemmaError(f"lemma {lemma.name}: {problem}")
     if proof.as_expected and changed:
         with rebound(changed):
             earlier = _prove_paths(evolve(lemma, format_counterexample=str), seconds)

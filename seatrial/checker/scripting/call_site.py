@@ -31,8 +31,6 @@ class CallSite:
         following: The same for those after it.
     """
 
-    file: str
-    line: int
     depth: int
     variables: Mapping[str, Any]
     statement: ast.stmt | None = None
@@ -110,11 +108,11 @@ def find_call_site() -> CallSite | None:
             continue
         positions = _positions(syntax_of(file))
         if line not in positions:
-            return CallSite(file, line, depth, {})
+            return CallSite(depth, {})
         block, index = positions[line]
         preceding = list(takewhile(_only_reads, reversed(block[:index])))
         following = list(takewhile(_only_reads, block[index + 1 :]))
-        return CallSite(file, line, depth, _variables(frame), block[index], preceding, following)
+        return CallSite(depth, _variables(frame), block[index], preceding, following)
     return None
 
 

@@ -27,8 +27,17 @@ import attrs
 from seatrial.checker.scripting.call_site import CallSite, find_call_site
 from seatrial.checker.scripting.run import Run
 from seatrial.core.errors import WrongUsage
-from seatrial.core.view import LATE_FIELDS, ClusterView, Items, Label, Part, identity_of, warn_without_raising
-from seatrial.objects.predicates.idle_checks import texts_looked_up
+from seatrial.core.view import (
+    LATE_FIELDS,
+    ClusterView,
+    Items,
+    Label,
+    Member,
+    Part,
+    identity_of,
+    warn_without_raising,
+)
+from seatrial.objects.predicates.idle_checks import misspellings
 
 
 class Watcher:
@@ -52,7 +61,14 @@ class Watcher:
         return self.watch_field(member) if has_role else self.watch(member)
 
     def watch_field(self, value: Any) -> Any:
-        """Return the value of a view's field wrapped by `watch`, noting a part as selected by that field."""
+        """Return the value of a view's field wrapped by `watch`, noting a part as selected by that field.
+
+        Raises WrongUsage if the script looks the value up in a set with a misspelt string.
+        """
+        if isinstance(value, Label | Member) and (site := find_call_site()):
+            choices = self._run.view._choices  # noqa: SLF001  # hidden from users
+            for _, problem in misspellings(site.own_nodes(), site.variables, choices):
+                raise WrongUsage(problem)
         if isinstance(value, Part):
             self._selected.add(identity_of(value))
         return self.watch(value)
@@ -80,10 +96,6 @@ class Watcher:
         """
         __tracebackhide__ = True
         value = getter(part)
-        if isinstance(value, Label) and (site := find_call_site()):
-            for field, text in texts_looked_up(site.own_nodes(), site.variables):
-                if field == name:
-                    value.check_spelling(text)
         current = self._current(part)
         if current is None:
             if name not in part._identified_by:  # noqa: SLF001  # hidden from users

@@ -4,7 +4,6 @@ import ast
 from collections import ChainMap, deque
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
-from inspect import getsource
 from itertools import chain
 from types import FunctionType, ModuleType
 from typing import Any
@@ -19,17 +18,10 @@ from seatrial.objects.process import Participant
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
+from seatrial.support._syntax import definition_nodes
 from seatrial.support.annotations import class_annotations
 
-
-@cache
-def _syntax_nodes(definition: Any) -> list[ast.AST]:
-    """Return the syntax nodes of a class or function, or none if its source is unavailable."""
-    try:
-        source = getsource(definition)
-        return list(ast.walk(ast.parse(f"if 1:\n{source}" if source[0].isspace() else source)))
-    except (OSError, SyntaxError, TypeError):
-        return []
+_syntax_nodes = cache(definition_nodes)
 
 
 def _annotated_attributes(owner: type, function: FunctionType) -> Iterator[tuple[str, str]]:

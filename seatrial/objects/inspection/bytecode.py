@@ -8,7 +8,13 @@ from typing import Any
 
 from attrs import field, frozen
 
-from seatrial.objects.inspection.instructions import ATTRIBUTE_LOADS, Instruction, Op, instructions_of
+from seatrial.objects.inspection.instructions import (
+    ATTRIBUTE_LOADS,
+    Instruction,
+    Op,
+    all_instructions,
+    instructions_of,
+)
 from seatrial.objects.inspection.origin import is_user_module, location, original_code
 
 
@@ -49,6 +55,12 @@ def enclosing_variables(function: FunctionType) -> dict[str, Any]:
 def defined_at(value: Any) -> str:
     """Return the file and line of a callable in parentheses, after a space; "" if it has no Python code."""
     return "".join(f" ({location(function.__code__)})" for function in layers(value)[-1:])
+
+
+def has_assertion(function: object) -> bool:
+    """Return whether a function has an assert statement, also after pytest has rewritten it."""
+    ops = all_instructions(function.__code__) if isinstance(function, FunctionType) else ()
+    return any(op.is_assertion for op in ops)
 
 
 @frozen(slots=False)

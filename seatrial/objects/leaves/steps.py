@@ -92,8 +92,7 @@ class StepLearner:
             summary = self._on_slow_path(handles, event, choices, row)
         columns.check_interner()
         if isinstance(event, Receive):
-            handlers = self._system.received if summary.patches else self._system.postponed
-            handlers.add((self._system.classes[process], call_of(event).method))
+            self._system.record_delivery(process, call_of(event).method, is_handled=bool(summary.patches))
         return summary._replace(reads=reads + summary.reads)
 
     def _on_fast_path(

@@ -1,55 +1,74 @@
-"""Find the checks in a user's source that have the same result whatever the state is.
+"""Find some common slips in a user's source that keep a check from failing.
 
-Each is refused, so only code that no correct program needs is reported.
+They are recognized by their syntax, so other checks that cannot fail go unnoticed. Each finding is refused,
+so a pattern that correct code is likely to have is left out.
 """
 
 import ast
-import sys
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from itertools import chain, pairwise
-from types import CodeType, FunctionType
+from types import FunctionType
 
+from seatrial.core.errors import MAX_LISTED, closest_match, suggest_name
+from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.origin import location
 from seatrial.support._syntax import syntax_of
 from seatrial.support.annotations import class_annotations
 
+Choices = Mapping[str, Sequence[str]]
+"""The strings that a field can match, by its name."""
+
+NEAR_MISS = 0.8
+"""The similarity from which a string is taken for a typo of another: "leder" is one, "learner" is not."""
+
 LACKS_ALL = (
-    "this assertion tests a generator or collection instead of its items; put all(…) around that, "
+    "this tests a generator or collection instead of its items; put all(…) around that, "
     "or len(…) to ask for any item"
 )
 LACKS_ASSERT = "the result of this condition is discarded; put assert before it"
 TESTS_TUPLE = "this assertion tests a tuple, which is always true; write `assert condition, message`"
 
 
-def idle_checks(codes: Iterable[CodeType], classes: Collection[type]) -> Iterator[str]:
-    """Yield an error for each check in some code that cannot fail, such as ``assert (x for x in y)``.
+def idle_checks(
+    bodies: Iterable[Body], classes: tuple[type, ...] = (), choices: Choices | None = None
+) -> Iterator[str]:
+    """Yield an error for each check in the user's code that cannot fail, such as ``assert (x for x in y)``.
 
-    `classes` are those of the objects that the code may read.
+    `classes` are those of the objects other than ``self`` that the code may read. With `choices`, the
+    `misspellings` count too.
     """
-    members = [item for cls in classes for base in cls.__mro__ for item in vars(base).items()]
-    fields = {name for name, value in members if not isinstance(value, FunctionType)}
-    fields.update(*map(class_annotations, classes))
-    methods = frozenset(name for name, _ in members) - fields
-    for code in codes:
-        lines = {line for _, _, line in code.co_lines()}
-        for line, problem in _problems(syntax_of(code.co_filename), methods).items():
-            if line in lines:
-                yield f"{problem} ({location(code, line)})"
+    for body in bodies:
+        if body.is_user_code:
+            tree = syntax_of(body.code.co_filename)
+            problems = _problems(tree, classes, body.classes)
+            if choices:
+                problems = problems | dict(misspellings(ast.walk(tree), body.variables, choices))
+            for _, _, line in body.code.co_lines():
+                if line in problems:
+                    yield f"{problems[line]} ({location(body.code, line)})"
 
 
-def texts_looked_up(nodes: Iterable[ast.AST], variables: Mapping[str, object]) -> Iterator[tuple[str, str]]:
-    """Yield a field's name with each string of a set in which it is looked up, as in ``x.role in {"a"}``.
+def misspellings(
+    nodes: Iterable[ast.AST], variables: Mapping[str, object], choices: Choices
+) -> Iterator[tuple[int, str]]:
+    """Yield the line and an error for each misspelt string in a lookup such as ``x.role in {"Leader"}``.
 
-    A misspelt one cannot be noticed when the test runs, because a set compares only hashes.
+    It cannot be noticed when the lookup runs, because a set compares only hashes. A set may also list values
+    that the model lacks, as long as it has a valid one and none looks like a typo of one that is missing.
     """
     for node in nodes:
         match node:
-            case ast.Compare(ast.Attribute(owner, name), [ast.In() | ast.NotIn()], [container]):
-                if ast.unparse(owner) != "self":
-                    yield from (
-                        (name, item) for item in _known_items(container, variables) if type(item) is str
-                    )
+            case ast.Compare(ast.Attribute(owner, name), [ast.In() | ast.NotIn()], [container]) if (
+                name in choices and ast.unparse(owner) != "self"
+            ):
+                values = choices[name]
+                texts = {item for item in _known_items(container, variables) if type(item) is str}
+                missing = [value.lower() for value in values if value not in texts]
+                for text in sorted(texts.difference(values)):
+                    if texts.isdisjoint(values) or closest_match(text.lower(), missing, NEAR_MISS):
+                        hint = suggest_name(text, values[:MAX_LISTED])
+                        yield node.lineno, f"{name} is never {text!r}; {hint}"
 
 
 def _known_items(container: ast.expr, variables: Mapping[str, object]) -> Iterable[object]:
@@ -62,32 +81,20 @@ def _known_items(container: ast.expr, variables: Mapping[str, object]) -> Iterab
     return ()
 
 
-def with_helpers(codes: Iterable[object], owner: type) -> list[CodeType]:
-    """Return some code objects and the helpers that they name, transitively.
-
-    Helpers are the methods of `owner` and the functions of its module that are in the same file.
-    """
-    namespaces = (sys.modules.get(owner.__module__), *owner.__mro__)
-    members = [getattr(namespace, "__dict__", {}) for namespace in namespaces]
-    found = [code for code in codes if isinstance(code, CodeType)]
-    for code in found:
-        named = (own.get(name) for own in members for name in code.co_names)
-        helpers = [item.__code__ for item in named if type(item) is FunctionType]
-        found.extend(item for item in helpers if item.co_filename == code.co_filename and item not in found)
-    return found
-
-
 @lru_cache(16)
-def _problems(tree: ast.Module, methods: frozenset[str]) -> dict[int, str]:
-    problems = dict(_uncalled(tree, methods))
+def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[type, ...]) -> dict[int, str]:
+    """Return an error by line. `own_classes` are the classes of ``self``, and `classes` all others."""
     nodes = list(ast.walk(tree))
+    problems = dict(_uncalled(tree, _methods_of(classes), _methods_of(own_classes)))
     # Alone in a block such as pytest.raises, a comparison is evaluated for its exception.
     guarded = {node.body[0] for node in nodes if isinstance(node, ast.With | ast.Try) and len(node.body) == 1}
     for node in nodes:
         match node:
             case ast.Assert(test=ast.Tuple([_, *_])):
                 problems[node.lineno] = TESTS_TUPLE
-            case ast.Assert(test=test) if _is_idle(test):
+            case ast.Assert(test) | ast.Call(
+                ast.Name("all" | "any"), [ast.GeneratorExp(test) | ast.ListComp(test)]
+            ) if _is_idle(test):
                 problems[node.lineno] = LACKS_ALL
             case ast.Expr(value) if _is_condition(value) and node not in guarded:
                 problems[node.lineno] = LACKS_ASSERT
@@ -99,17 +106,30 @@ def _problems(tree: ast.Module, methods: frozenset[str]) -> dict[int, str]:
     return problems
 
 
-def _uncalled(tree: ast.Module, methods: frozenset[str]) -> Iterator[tuple[int, str]]:
-    """Yield the line and an error for each test of one of the `methods`, or of a function of the module."""
-    nodes = list(ast.walk(tree))
+def _methods_of(classes: Collection[type]) -> set[str]:
+    """Return the names that are methods in some of the classes, and fields in none."""
+    members = [item for cls in classes for base in cls.__mro__ for item in vars(base).items()]
+    fields = {name for name, value in members if not isinstance(value, FunctionType)}
+    return {name for name, _ in members}.difference(fields, *map(class_annotations, classes))
+
+
+def _uncalled(tree: ast.Module, methods: set[str], own_methods: set[str]) -> Iterator[tuple[int, str]]:
+    """Yield the line and an error for each test of a method, or of a function of the module."""
     # The type of an object is unknown, so a name that the file also gives to a value proves nothing.
-    assigned = set(map(_assigned_name, nodes))
+    assigned = set(map(_assigned_name, ast.walk(tree)))
     functions = {node.name for node in tree.body if isinstance(node, ast.FunctionDef)}
-    for tested in chain.from_iterable(map(_tested_by, nodes)):
+    for tested in chain.from_iterable(map(_tested_by, ast.walk(tree))):
         match tested:
-            case ast.Attribute(attr=name) | ast.Name(name) if name not in assigned:
-                if name in (functions if isinstance(tested, ast.Name) else methods):
-                    yield tested.lineno, f"{name} is tested, but not called; write {name}(…)"
+            case ast.Attribute(ast.Name("self"), name):
+                callables = own_methods
+            case ast.Attribute(attr=name):
+                callables = methods
+            case ast.Name(name):
+                callables = functions
+            case _:
+                continue
+        if name in callables and name not in assigned:
+            yield tested.lineno, f"{name} is tested, but not called; write {name}(…)"
 
 
 def _assigned_name(node: ast.AST) -> str | None:
@@ -151,16 +171,14 @@ def _is_condition(value: ast.expr) -> bool:
 
 
 def _is_idle(test: ast.expr) -> bool:
-    """Return whether an asserted expression tests a generator or a collection instead of its items."""
+    """Return whether a tested expression is a generator, or a collection of conditions."""
     match test:
         case ast.GeneratorExp() | ast.Call(func=ast.Name(id="map" | "filter")):
             return True
         case ast.ListComp(item, loops) | ast.SetComp(item, loops):
             has_filter = any(loop.ifs for loop in loops)  # it may ask whether anything passes that
             is_condition = isinstance(item, ast.Compare | ast.BoolOp | ast.UnaryOp)
-            return is_condition or not (has_filter or isinstance(item, ast.Name))
-        case ast.Call(ast.Name("all" | "any"), [ast.GeneratorExp(item) | ast.ListComp(item)]):
-            return _is_idle(item)
+            return is_condition or (isinstance(item, ast.Call) and not has_filter)
         case ast.BoolOp(values=operands):
             return any(map(_is_idle, operands))
     return False

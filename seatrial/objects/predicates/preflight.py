@@ -10,7 +10,6 @@ from functools import partial
 from importlib.util import find_spec
 from operator import attrgetter
 from pathlib import Path
-from textwrap import dedent
 from types import MethodType, ModuleType, SimpleNamespace
 from typing import Any
 
@@ -23,6 +22,7 @@ from seatrial.objects.inspection.origin import is_process, is_user_class, is_use
 from seatrial.objects.predicates.binding import IN_FLIGHT
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
+from seatrial.support._syntax import definition_nodes
 
 _HOLDERS = (dict, list, tuple, set, frozenset, partial, attrgetter, MethodType, SimpleNamespace)
 
@@ -218,9 +218,5 @@ def _lost_assertions(body: Body) -> bool:
 
     Those that pytest has rewritten are not removed.
     """
-    try:
-        tree = ast.parse(dedent(inspect.getsource(body.code)))
-    except (OSError, SyntaxError):
-        return False
     is_rewritten = "@pytest_ar" in body.function.__globals__
-    return not is_rewritten and any(isinstance(node, ast.Assert) for node in ast.walk(tree))
+    return not is_rewritten and any(isinstance(node, ast.Assert) for node in definition_nodes(body.code))

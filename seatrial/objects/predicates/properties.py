@@ -289,3 +289,9 @@ def _first_message(checks: Iterable[Callable[[States], PropertyResult]], states:
 
 def _by_name(local_states: Iterable[State | None]) -> States:
     return {state.place_: state for state in local_states if state is not None}
+
+
+def property_functions(definitions: Iterable[PropertyDefinition]) -> list[PropertyFunction]:
+    """Return the functions of some properties, and their ``after=`` conditions."""
+    pairs = ((definition.function, definition.after) for definition in definitions)
+    return [function for pair in pairs for function in pair if function is not None]

@@ -13,6 +13,7 @@ from collections.abc import Iterator
 from seatrial.objects.declarations.usage import functions_of
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.predicates.idle_checks import idle_checks
+from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.review._build import idle_faults, omitted_processes
 from seatrial.objects.review._crashes import ignored_by_crashes
 from seatrial.objects.review._marks import ignored_marks, nested_decorators
@@ -35,8 +36,7 @@ def ignored_declarations(system: System) -> list[str]:
 def _idle_checks(system: System) -> Iterator[str]:
     """Yield an error for each check in the properties and the steps that cannot fail."""
     classes = tuple(system.survey.classes())
-    functions = [function for cls in system.classes.values() for _, function in functions_of(cls)]
-    for definition in system.build.scenario.definitions:
-        functions += [definition.function, definition.after]
+    methods = [function for cls in system.classes.values() for _, function in functions_of(cls)]
+    functions = [*methods, *property_functions(system.build.scenario.definitions)]
     bodies = reachable(body for function in functions for body in Body.of(function, classes))
-    return idle_checks((body.code for body in bodies if body.is_user_code), classes)
+    return idle_checks(bodies, classes)

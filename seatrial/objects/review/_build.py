@@ -8,10 +8,12 @@ from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.inspection.bytecode import Body, defined_at, reachable
 from seatrial.objects.inspection.instructions import Op, all_instructions
 from seatrial.objects.inspection.origin import location
+from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.process import NEW, Participant, Process, role_of
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import get_fields
 from seatrial.objects.system import System
+from seatrial.support.annotations import signature
 
 LINK_FAULTS = frozenset({"cuts", "partitions"})
 
@@ -69,14 +71,15 @@ def _unused_assignments(body: Body) -> Iterator[str]:
 def idle_faults(system: System) -> Iterator[str]:
     """Yield an error for each fault that is asked for but cannot occur, such as a loss without messages."""
     for fault, budget in system.faults.items():
-        need = None
-        if budget and not _is_too_small_for(system, fault):
-            need = _unmet_need(system, fault)
-        elif not budget and system.build.parameters.get(fault) and not _is_read(system, fault):
-            need = f"System({fault}={fault})"
+        if budget:
+            need = None if _is_too_small_for(system, fault) else _unmet_need(system, fault)
+        else:
+            need = f"System({fault}={fault})" if _is_set_in_vain(system, fault) else None
         if need:
-            place = defined_at(system.build.scenario.make)
-            yield f"the fault {fault} cannot occur without {need}; add that, or remove {fault}{place}"
+            yield (
+                f"the fault {fault} cannot occur without {need}; add that, or remove or rename "
+                f"{fault}{defined_at(system.build.scenario.make)}"
+            )
 
 
 def _is_too_small_for(system: System, fault: str) -> bool:
@@ -85,14 +88,17 @@ def _is_too_small_for(system: System, fault: str) -> bool:
     return fault in LINK_FAULTS and any(issubclass(cls, Process) for cls in listed)
 
 
-def _is_read(system: System, parameter: str) -> bool:
-    """Return whether the scenario function or a property uses a parameter.
+def _is_set_in_vain(system: System, parameter: str) -> bool:
+    """Return whether the user has given a parameter a new nonzero value that nothing reads.
 
-    It may then mean something other than the fault of its name, as the partitions of a topic do.
+    One that is read, or left at its default, may mean something other than the fault of its name, as the
+    partitions of a topic do.
     """
-    scenario = system.build.scenario
-    functions = [scenario.make, *(definition.function for definition in scenario.definitions)]
-    return any(
+    scenario, value = system.build.scenario, system.build.parameters.get(parameter)
+    if not value or value == signature(scenario.make).parameters[parameter].default:
+        return False
+    functions = [scenario.make, *property_functions(scenario.definitions)]
+    return not any(
         parameter in op.variables_loaded or op.loaded in {parameter, "locals"}
         for function in functions
         for body in Body.of(function, ())

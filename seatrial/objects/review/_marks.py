@@ -23,6 +23,7 @@ from seatrial.objects.declarations.usage import functions_of
 from seatrial.objects.inspection.bytecode import Body, defined_at
 from seatrial.objects.inspection.instructions import facts_of, nested_code
 from seatrial.objects.inspection.origin import location
+from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.process import Participant, is_method
 from seatrial.objects.system import System
 
@@ -89,7 +90,7 @@ def nested_decorators(system: System) -> Iterator[str]:
             if is_method(class_attribute(cls, function.__name__)):
                 yield from (_nested(name, function) for name in _marks_used_by(function))
     scenario = system.build.scenario
-    for outer in (scenario.make, *(definition.function for definition in scenario.definitions)):
+    for outer in (scenario.make, *property_functions(scenario.definitions)):
         for body in Body.of(outer, ()):
             if any(value is scenario for value in body.variables.values()):
                 for name in PROPERTY_DECORATORS.intersection(body.code.co_names):

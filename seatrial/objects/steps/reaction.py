@@ -38,6 +38,7 @@ from seatrial.objects.steps.events import (
     Offer,
     ReceiveOnce,
     With,
+    call_of,
     without_choices,
 )
 from seatrial.objects.steps.fast_path import FastPath
@@ -239,7 +240,7 @@ class Reactions:
         elif type(result := results(states, event)) is dict:
             return self._branch(states, event, self._keep((states, event), result), owner)
         if is_message:
-            self._record_delivery(local, event, is_handled=result is not None)
+            system.record_delivery(local.place_, event.message.payload.method, is_handled=result is not None)
         if result is None:
             return None
         if type(result) is not StepEffect:
@@ -250,12 +251,6 @@ class Reactions:
         if sends and (system.anonymous_messages or system.records_messages):
             after, sends = self.sending(result)
         return self._passing(after, sends, owner) if len(after) > 1 else Outcome(after[0], sends, _DONE)
-
-    def _record_delivery(self, local: State, event: Any, *, is_handled: bool) -> None:
-        """Record whether a message's handler was enabled, to find those that never are."""
-        system = self._system
-        handlers = system.received if is_handled else system.postponed
-        handlers.add((system.classes[local.place_], event.message.payload.method))
 
     def _keep(self, key: tuple[StepStates, Event], results: Any) -> Any:
         """Cache a step's results for all sequences of `choose` results, which the engine will ask for next.
@@ -280,7 +275,7 @@ class Reactions:
         """
         process, keeps_idle = states[0].place_, type(event) is not Do
         if isinstance(event, Receive):
-            self._record_delivery(states[0], event, is_handled=bool(results))
+            self._system.record_delivery(process, call_of(event).method, is_handled=bool(results))
         branches = [
             self.branch_of(process, event, choices)
             for choices, result in results.items()

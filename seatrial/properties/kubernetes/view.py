@@ -1,7 +1,7 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
-from typing import Any, Self, cast
+from typing import Any, ClassVar, Self, cast
 
 from attrs import astuple, evolve, frozen
 
@@ -71,6 +71,8 @@ class KubernetesView(ClusterView):
         conditions: The failures in force that are no crash or cut. Each has the `name` of its parameter,
             such as ``"disk-stalls"``, and the `host` of its etcd member or ``""``.
     """
+
+    _choices: ClassVar = {"phase": PhaseLabel.values, "state": StateLabel.values, "api": ApiLabel.values}
 
     hosts: tuple[HostView, ...]
     etcd: EtcdView

@@ -265,6 +265,9 @@ class RaftView(NetworkView):
     _initial_voters: ClassVar[int | None] = None
     """The number of servers in the first configuration, or None for all."""
 
+    # A property may name servers that only a larger cluster has.
+    _choices: ClassVar = {"role": _Role.values, "leader": [f"n{number}" for number in range(1, 100)]}
+
     servers: tuple[ServerView, ...]
     cut_links: tuple[tuple[str, ...], ...] = Links()
     reads: tuple[ReadView, ...] = _Reads()
