@@ -3,7 +3,7 @@
 An unused helper is no mistake, and its name tells nothing. So a function that nothing mentions is tried as an
 invariant. It is suspect only if it takes the model's processes and is true at the start. Then it is refused
 if the model has no property at all. Otherwise it matters only if a short search refutes it. A helper such as
-``is_follower`` is refuted too, so that gives a remark, unless an assertion shows that it is a check.
+``is_idle`` is refuted too, so that gives a remark, unless an assertion shows that it is a check.
 """
 
 import ast

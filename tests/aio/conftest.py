@@ -23,12 +23,7 @@ def _frozen_heap():
 @pytest.fixture(autouse=True)
 def _methods_may_be_replaced(monkeypatch):
     """These tests vary a class by appending methods to its source."""
-    problems = _stray_checks._problems  # no setting allows it
-
-    def outside_classes(tree):
-        return [(owner, *rest) for owner, *rest in problems(tree) if owner is None]
-
-    monkeypatch.setattr(_stray_checks, "_problems", outside_classes)
+    monkeypatch.setattr(_stray_checks, "_replaced_methods", lambda *_: ())  # no setting allows it
 
 
 @pytest.fixture(scope="module", autouse=True)

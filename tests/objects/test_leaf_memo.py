@@ -372,7 +372,7 @@ def test_a_generator_leaves_the_rest_of_the_models_iterator(wrap, engine):
         @may
         def act(self):
             numbers = iter([1, 2, 3])
-            any(number == 1 for number in wrap(numbers) for _ in self.names)
+            assert any(number == 1 for number in wrap(numbers) for _ in self.names)
             self.result = list(numbers)
 
     def is_python(turns):
