@@ -13,7 +13,7 @@ from itertools import starmap, zip_longest
 from pathlib import Path
 from typing import Any, Literal
 
-from attrs import Factory, frozen
+from attrs import Factory, field, frozen
 from cattrs import BaseValidationError, Converter
 
 from seatrial.checker.narration.narrative import Moment, Narrative
@@ -21,6 +21,7 @@ from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
+from seatrial.stored.names import current_property
 from seatrial.support.files import decode_text, read_input
 from seatrial.teaching.course_errors import describe_invalid
 
@@ -69,7 +70,7 @@ class Task:
     """
 
     text: Bilingual
-    goal: str
+    goal: str = field(converter=current_property)  # a stored course may have its former name
     scenario: str
     mutant: str | None = None
     parameters: Mapping[str, Any] = Factory(dict)

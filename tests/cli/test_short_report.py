@@ -229,15 +229,10 @@ PETERSON = ("simulate", "seatrial.examples.peterson:peterson")
 
 
 @pytest.mark.parametrize("option", ["--runs", "--steps", "--seed", "--recovery-steps", "--max-delays"])
-def test_simulate_warns_of_an_option_without_effect(option, capsys):
+def test_simulate_refuses_an_option_without_effect(option, capsys):
     result = run_in_process(capsys, *PETERSON, "--strategy", "macro-steps", option, "2")
-    assert 20 == result.code
-    assert 1 == result.err.count("warning")
+    assert 2 == result.code
     assert f"{option} has no effect" in result.err
-    reason = "liveness properties are about infinite runs; see --recovery-steps"
-    if option == "--recovery-steps":
-        reason = "there was no random run"
-    assert f"not checked ({reason}): who-waits" in " ".join(result.out.split())
 
 
 def test_simulate_accepts_options_with_an_effect_silently(capsys):

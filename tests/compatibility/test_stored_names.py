@@ -2,6 +2,7 @@
 
 import json
 import re
+import shutil
 import subprocess
 import sys
 from pkgutil import resolve_name
@@ -19,6 +20,7 @@ from seatrial.registry.catalogue import find_property, recorded_property_name, s
 from seatrial.scenarios.raft.combined.properties import writes_apply_once
 from seatrial.scenarios.raft.figures import figure_7
 from seatrial.stored.names import PROPERTIES, current_reference, swap_names
+from seatrial.teaching.course import load_course
 
 OLD_NAMES = {new: old for old, new in PROPERTIES.items()}
 TRACE = json.loads((SHIPPED / "zoo" / "watch-skips-one.json").read_bytes())
@@ -115,3 +117,11 @@ def test_a_course_trace_replays_in_a_new_process(path, tmp_path):
     done = subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
     assert done.returncode in {0, 12}, done.stderr  # 12 is a violation
     assert done.stdout.startswith(f"{json.loads(path.read_bytes())['id']}: ")
+
+
+def test_a_copy_of_the_course_of_0_9_keeps_the_goal_of_its_exercise(tmp_path):
+    traces = shutil.copytree(SHIPPED, tmp_path / "traces")
+    file = traces / "course.toml"
+    file.write_text(file.read_text("utf-8").replace('"leader-deposed"', '"leader-unseated"'), "utf-8")
+    assert "leader-unseated" in file.read_text("utf-8")
+    assert "leader-deposed" in [lesson.task.goal for lesson in load_course(traces).lesson if lesson.task]

@@ -189,7 +189,7 @@ def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
 
 
 def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_path):
-    with pytest.warns(ModelWarning, match="A recovery beyond the bounds violates no-bare-pods"):
+    with pytest.warns(ModelWarning, match="no-bare-pods does not hold in a recovery"):
         text = fuzz(tmp_path, properties=[no_bare_pods], weights={"fail": 0})
     assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
     conditions = "quota-alarms, disk-stalls, expired-certificates"

@@ -26,7 +26,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
 from seatrial.checker.trace.replay import replay
-from seatrial.core.errors import CheckFailed, ModelWarning, WrongUsage
+from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -196,8 +196,8 @@ def test_time_budget_does_not_hide_an_exception(tmp_path: Path, monkeypatch: pyt
         TIME_BUDGET.reset(token)
 
 
-def test_a_name_near_a_newer_setting_only_warns(tmp_path: Path) -> None:
-    with pytest.warns(ModelWarning, match="did you mean reaches"):
+def test_a_name_near_a_setting_is_refused(tmp_path: Path) -> None:
+    with pytest.raises(WrongUsage, match="did you mean reaches"):
         fuzz(tmp_path, scenario=HONEST_TOKEN, settings=QUICK, reached=[])().test_keeps_its_properties()
 
 

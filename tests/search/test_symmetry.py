@@ -12,7 +12,7 @@ from seatrial.checker.check import check
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.symmetry import Renaming
 from seatrial.checker.search.engines import Engine
-from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import MutationTest
@@ -149,8 +149,7 @@ def test_a_renamed_named_tuple_keeps_its_class():
 
 
 @pytest.mark.parametrize("engine", [Engine(symmetric=True), Engine(workers=2)], ids=["symmetry", "workers"])
-def test_an_option_that_a_quotient_rules_out_gets_a_warning(engine):
+def test_an_option_that_a_quotient_rules_out_is_refused(engine):
     option = "--symmetry" if engine.symmetric else "--workers"
-    with pytest.warns(ModelWarning, match=f"^{option} has no effect"):
-        report = check("raft-partial", property="one-vote-per-term", engine=engine)
-    assert not report.as_json()["symmetry"]
+    with pytest.raises(WrongUsage, match=f"^{option} has no effect"):
+        check("raft-partial", property="one-vote-per-term", engine=engine)

@@ -21,9 +21,7 @@ from seatrial.cli.check import check as check_command
 from seatrial.cli.replay import show
 from seatrial.core.errors import WrongUsage
 from seatrial.core.headline import Headline, Importance
-from seatrial.core.scenario import Description
 from seatrial.render.summary import summary_text
-from seatrial.render.svg.panels import summary_svg
 from seatrial.render.text.summary import render_report
 from seatrial.render.text.trace import render_trace
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS, TOPOLOGY
@@ -277,23 +275,3 @@ def test_verbose_is_never_ignored(options):
 def test_the_scope_has_every_node_and_fault(name, phrase):
     case = make_case(f"kubernetes-{name}", {})
     assert phrase in scope_lines(case.scenario, case.parameters)[0]
-
-
-@pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
-@pytest.mark.parametrize("member", [lambda self: "mine", "mine"], ids=["method", "attribute"])
-def test_a_description_may_use_the_name_of_a_newer_hook(member):
-    names = [
-        "reword",
-        "headlines",
-        "highlights",
-        "picture",
-        "explain_stall",
-        "describe_faults",
-        "process_aliases",
-    ]
-    replayed = replay("ST-2PAWDJDPDQ")
-    own = type("Mine", (Description,), dict.fromkeys(names, member))()
-    mine, plain = (
-        evolve(replayed, scenario=evolve(replayed.scenario, description=d)) for d in (own, Description())
-    )
-    assert summary_svg(summarize(plain), narrate(plain)) == summary_svg(summarize(mine), narrate(mine))

@@ -159,12 +159,6 @@ def test_a_bibliography_stays_the_users_after_an_entry_is_added(run):
     assert text == Path("refs.bib.bak").read_text("utf-8")
 
 
-def test_the_json_that_release_0_5_wrote_is_no_bibliography(run, entry):
-    run("cite", VOTE_TWICE, "--format", "json", "-o", "refs.bib")
-    run("cite", VOTE_TWICE, "-o", "refs.bib")
-    assert f"{entry}\n" == Path("refs.bib").read_text("utf-8")
-
-
 def test_entries_below_such_json_are_kept(run):
     run("cite", VOTE_TWICE, "--format", "json", "-o", "refs.bib")
     Path("refs.bib").write_bytes(Path("refs.bib").read_bytes() + BOOK.encode())

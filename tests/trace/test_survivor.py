@@ -189,7 +189,7 @@ def test_deviation_without_a_violation(run: Run, write_mutant: WriteMutant) -> N
         "returned leader; the correct rule returns follower try raising"
     ) in output_of(result)
     expected: dict[str, Any] = {
-        "name": "role_in_adopted_term",
+        "name": "role_after_term_update",
         "asked": 2,
         "otherwise": 1,
         "first": {"arguments": {"role": "leader"}, "wrong": "leader", "right": "follower"},

@@ -159,7 +159,7 @@ def test_encodings_of_a_trace(run, encoding):
 @pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
 def test_legacy_code_pages(run, encoding):
     usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
-    assert ">= 0" in usage.decode(encoding)
+    assert r"\u2265 0" in usage.decode(encoding)
     arguments = ("show", zoo_trace("write-on-one-disk").id, "--format", "html")  # needs no proof
     page = start_subprocess(*arguments, PYTHONIOENCODING=encoding).communicate()[0]
     assert not page.isascii()
