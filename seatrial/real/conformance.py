@@ -96,7 +96,8 @@ def _panic_warning(responses: Mapping[str, Message]) -> Iterator[str]:
     if panics:
         request, panic = panics[0]
         times = "once" if len(panics) == 1 else f"{len(panics)} times"
-        yield f"Warning: the code panicked {times}, first with {panic!r}; the request was {truncate(request)}"
+        shown = truncate(request.strip())
+        yield f"Warning: the code panicked {times}, first with {panic!r}; the request was {shown}"
 
 
 def shuffled_requests(responses: Mapping[str, Message], seed: int) -> Iterator[str]:
@@ -124,5 +125,5 @@ def _check_same(line: str, before: Message, after: Message, circumstance: str) -
     if before != after:
         raise ConformanceError(
             f"A request got a different response {circumstance}: {first_difference(before, after)}; "
-            f"the request was {truncate(line)}"
+            f"the request was {truncate(line.strip())}"
         )

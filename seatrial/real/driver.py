@@ -114,7 +114,7 @@ class DriverClient:
         except ValueError:
             response = None
         if not isinstance(response, dict):
-            text = truncate(line.decode(errors="replace")) or "an empty line"
+            text = truncate(" ".join(line.decode(errors="replace").split())) or "an empty line"
             raise self._failure(request, f"returned {text}, but must return a JSON object on one line")
         return response
 
@@ -122,7 +122,7 @@ class DriverClient:
         if self._stdin is None:
             self._stdin = self._start()
         elif not self._output.empty() and (extra := self._read(request)):
-            text = truncate(extra.decode(errors="replace"))
+            text = truncate(" ".join(extra.decode(errors="replace").split()))
             raise self._failure(request, f"wrote extra output {text}, but must write one line per request")
         with suppress(OSError):  # the driver has exited, which reading reports
             self._stdin.write(request.encode() + b"\n")
@@ -177,7 +177,7 @@ class DriverClient:
 
     def _failure(self, request: str, problem: str) -> WrongUsage:
         return WrongUsage(
-            f"the driver {' '.join(self.command)!r} {problem}; the request was {truncate(request)}"
+            f"the driver {' '.join(self.command)!r} {problem}; the request was {truncate(request.strip())}"
         )
 
 

@@ -1,4 +1,4 @@
-"""``-o json``, a habit from kubectl, still writes a file, but says how to choose a format."""
+"""``-o json``, a habit from kubectl, is refused with the way to choose a format."""
 
 import pytest
 from console import run_in_process
@@ -10,7 +10,7 @@ def test_a_format_after_o_points_to_the_option(command, name, capsys, monkeypatc
     monkeypatch.chdir(tmp_path)
     result = run_in_process(capsys, *command.split(), "-o", name)
     assert 1 == result.err.count("use --format")
-    assert (0, True) == (result.code, (tmp_path / name).is_file())
+    assert (2, False) == (result.code, (tmp_path / name).is_file())
 
 
 @pytest.mark.parametrize("name", ["./json", "list.json"])

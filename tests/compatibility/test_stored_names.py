@@ -20,7 +20,7 @@ from seatrial.registry.catalogue import find_property, recorded_property_name, s
 from seatrial.scenarios.raft.combined.properties import writes_apply_once
 from seatrial.scenarios.raft.figures import figure_7
 from seatrial.stored.names import PROPERTIES, current_reference, swap_names
-from seatrial.teaching.course import load_course
+from seatrial.teaching.course import load_courses
 
 OLD_NAMES = {new: old for old, new in PROPERTIES.items()}
 TRACE = json.loads((SHIPPED / "zoo" / "watch-skips-one.json").read_bytes())
@@ -124,4 +124,4 @@ def test_a_copy_of_the_course_of_0_9_keeps_the_goal_of_its_exercise(tmp_path):
     file = traces / "course.toml"
     file.write_text(file.read_text("utf-8").replace('"leader-deposed"', '"leader-unseated"'), "utf-8")
     assert "leader-unseated" in file.read_text("utf-8")
-    assert "leader-deposed" in [lesson.task.goal for lesson in load_course(traces).lesson if lesson.task]
+    assert "leader-deposed" in [lesson.task.goal for lesson in load_courses(traces)[0].lesson if lesson.task]

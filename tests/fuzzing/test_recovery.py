@@ -53,7 +53,10 @@ def fuzz(directory, **members):
 
 def test_a_fair_loop_is_a_counterexample(tmp_path):
     fuzz(tmp_path, scenario=saga, recovery_steps=100)
-    assert "it-ends" in fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"])["not checked"]
+    assert (
+        "it-ends"
+        in fuzz(tmp_path, scenario=saga, mutant=Silent, never=["cancelled"], recovery_steps=0)["not checked"]
+    )
     with pytest.raises(Violated, match="it-ends"):
         fuzz(tmp_path, scenario=saga, mutant=Silent, recovery_steps=100)
     trace = load(next(tmp_path.iterdir()))

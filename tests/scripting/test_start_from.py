@@ -164,7 +164,7 @@ def test_a_cache_does_not_freeze_an_invariant(tmp_path):
 
 @pytest.mark.parametrize("method", [lacks_an_else, lacks_an_assert])
 def test_an_invariant_that_cannot_fail_is_refused(tmp_path, method):
-    with pytest.raises(WrongUsage, match="it returned None"):
+    with pytest.raises(WrongUsage, match=r"it returned None|put assert before it"):
         fuzz(tmp_path, mine=method)
 
 

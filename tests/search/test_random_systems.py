@@ -66,7 +66,7 @@ def assert_agrees_under_symmetry(case: Case, expected: Result, limits: Limits) -
     """Assert that symmetry reduction changes only the state count."""
     for workers in (1, 2):
         result = Engine(workers=workers, symmetric=True).search(case.system, case.checked, limits)
-        for field in ("verdict", "depth", "violated", "bounds_reached", "asked"):
+        for field in ("verdict", "depth", "violated", "bounds_reached", "evaluated"):
             assert getattr(expected, field) == getattr(result, field), field
         assert sorted(expected.witnesses) == sorted(result.witnesses)
         assert_replays(case, result.violation)

@@ -223,11 +223,13 @@ class MatchesFromMinusOne(Raft):
 
 
 def test_a_negative_index_that_is_never_looked_up_is_harmless():
-    assert report_of(MatchesFromMinusOne, servers=2, terms=1).trace is None
+    """Only a sampled run beyond these bounds looks it up."""
+    first, *_ = report_of(MatchesFromMinusOne, servers=2, terms=1).other_searches
+    assert not first.result.violated
 
 
 def test_server_that_campaigns_as_a_follower_is_never_elected():
-    assert "leader-elected" in report_of(StaysFollower, servers=2, terms=1).unexercised
+    assert "a-leader-is-elected" == report_of(StaysFollower, servers=2, terms=1).trace.property
 
 
 def test_role_of_a_feature_that_is_off_is_refused():
