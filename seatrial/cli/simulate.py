@@ -1,6 +1,6 @@
 """``seatrial simulate``: look for violations with random runs."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 from time import monotonic
@@ -153,19 +153,15 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     strategy = strategy or (stored["strategy"] if stored.get("strategy") in STRATEGIES else "failures")
     if recovery_steps is None and stored and not stored.get("recovery steps"):
         recovery_steps = 0
-    if max_delays is None and strategy != "failures":
+    if max_delays is not None:
+        case = build_case(CaseSettings(scenario, given, mutant, start_from=start_from, is_random=True))
+        if not any(kind.for_message for kind in case.system.kinds):
+            raise WrongUsage("--max-delays has no effect, because the model sends no messages; remove it")
+    elif strategy != "failures":
         max_delays = 1
     search_only = strategy == "macro-steps"
     if search_only:
-        _refuse_unused(
-            _RANDOM_RUN_OPTIONS, "--strategy macro-steps makes no random runs; remove one of the two"
-        )
-    if is_given("max_delays"):
-        system = build_case(
-            CaseSettings(scenario, given, mutant, start_from=start_from, is_random=True)
-        ).system
-        if not any(kind.for_message for kind in system.kinds):
-            _refuse_unused(["max_delays"], "the model sends no messages; remove it")
+        _refuse_options_of_random_runs()
     sampling = Strategy.KINDS if search_only else Strategy(strategy)
     plan = Plan(
         0 if search_only else runs,
@@ -201,11 +197,13 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     return report.exit_code
 
 
-def _refuse_unused(names: Collection[str], reason: str) -> None:
-    """Raise WrongUsage if one of these options was given."""
+def _refuse_options_of_random_runs() -> None:
     for option in click.get_current_context().command.params:
-        if option.name in names and is_given(option.name):
-            raise WrongUsage(f"{option.opts[0]} has no effect, because {reason}")
+        if option.name in _RANDOM_RUN_OPTIONS and is_given(option.name):
+            raise WrongUsage(
+                f"{option.opts[0]} has no effect, because --strategy macro-steps makes no random runs; "
+                "remove one of the two"
+            )
 
 
 def _stored_settings() -> Mapping[str, Any]:

@@ -296,8 +296,7 @@ def test_an_idle_worker_may_exit(load, wait):
 )
 def test_another_timeout_must_not_end_a_worker(load, wait, classes):
     test = load(WORKER.format(wait=wait, classes=classes))
-    title = "the background task work dies"
-    assert_fails_unless_declared(test, title, "add TimeoutError to tolerates", tolerates=[TimeoutError])
+    assert "the background task work dies" == run(test, *CALLS).failure.title
 
 
 # Locks behind timeouts

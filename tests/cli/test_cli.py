@@ -888,9 +888,8 @@ def test_user_mutant_may_take_varargs(run: Run, write_module: Callable[[str, str
         "class Sloppy(Raft):\n"
         "    def log_is_up_to_date(self, *whatever): return True\n",
     )
-    assert (
-        run("check", "raft-election", "--mutant", "sloppy_raft:Sloppy", "--no-deepen", *REFERENCE).code == 0
-    )
+    result = run("check", "raft-election", "--mutant", "sloppy_raft:Sloppy", "--no-deepen", *REFERENCE)
+    assert "VIOLATED: leader-completeness" in result.out
 
 
 BROKEN_SCENARIOS = """

@@ -9,7 +9,7 @@ from hypothesis import settings
 
 from seatrial import Fuzz, ModelWarning, check
 from seatrial.core import Scenario
-from seatrial.core._note import CAVEATS, FINDINGS, WARNINGS, Note, NoteKind
+from seatrial.core._note import CAVEATS, WARNINGS, Note, NoteKind
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.text._answer import LABELS
 from seatrial.render.text._check_answer import answer_of
@@ -32,7 +32,7 @@ warned = annotated(NoteKind.WARNING)
 
 
 def test_every_caveat_has_a_place_in_the_layout():
-    assert CAVEATS - FINDINGS == LABELS.keys()
+    assert CAVEATS - {NoteKind.LAPSE} == LABELS.keys()
 
 
 @pytest.mark.parametrize("kind", sorted(CAVEATS, key=str))

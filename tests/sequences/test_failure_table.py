@@ -20,7 +20,6 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import proxy_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.render.text.further import cut_short_notes
 from seatrial.scenarios.kubernetes.whole import timers
 from seatrial.scenarios.kubernetes.whole.settled_key import COARSE_FIELDS, coarse_key
 
@@ -340,7 +339,8 @@ def test_a_limit_that_suffices_for_one_placement_still_does():
     report = search(layout, limits=Limits(states=one.result.states + 1))
     assert "holds" == report.verdict
     assert "UNFINISHED" in str(report)
-    assert "differ only in names" in next(cut_short_notes(report)).text
+    assert "differ only in names" in report.other_searches[0].purpose
+    assert report.cut_short_by  # which makes a whole check incomplete
     assert search(layout).cut_short_by is None
 
 
