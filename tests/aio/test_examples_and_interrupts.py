@@ -157,12 +157,12 @@ def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
 @pytest.mark.parametrize(
     "function",
     [
-        "one_time.OneTimeSetup.explains",
+        "sharing.one_time.OneTimeSetup.explains",
         "sharing.verdict.SharedGlobals._find_causes",
-        "stale_results.StaleResults.judge",
+        "sharing.stale_results.StaleResults.judge",
         "sharing.verdict.SharedGlobals.note",
-        "report._save",
-        "module_state.ModuleState._write_totals",
+        "reporting.report._save",
+        "restoring.module_state.ModuleState._write_totals",
     ],
 )
 def test_ctrl_c_at_any_time_after_a_failure_keeps_it(monkeypatch, capsys, function):

@@ -56,6 +56,19 @@ class Worker(Process):
         self.done = True
 
 
+class Listener(Worker):
+    """It sends a message, so that the faults of links can occur."""
+
+    @will
+    def tell(self, other: "Listener"):
+        require(not self.done)
+        self.done = True
+        other.hear()
+
+    def hear(self):
+        pass
+
+
 class Lazy(Worker):
     finish = may(Worker.finish)
 
@@ -335,7 +348,9 @@ def test_a_limit_is_not_a_deadlock():
 @pytest.mark.parametrize(("cls", "code"), [(Worker, 0), (Lazy, 13)])
 def test_exhausted_fault_budget_does_not_affect_liveness(fault, cls, code):
     """A fault that exceeds its budget is not a fairness obligation."""
-    assert code == check_on_both_engines(eventually_done(options={fault: 1}, p=cls, q=Worker)).exit_code
+    assert (
+        code == check_on_both_engines(eventually_done(options={fault: 1}, p=cls, q=[Listener] * 2)).exit_code
+    )
 
 
 @pytest.mark.parametrize(("limits", "verdict"), [({}, "holds"), ({"p.done": 0}, "undetermined")])

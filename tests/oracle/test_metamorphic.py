@@ -95,6 +95,8 @@ def test_a_larger_fault_budget_hides_nothing(number, verdict):
         fault = FAULTS[(COUNTEREXAMPLES.index(verdict) * 2 + compared) % len(FAULTS)]
         larger = replace(program, options=program.options | {fault: program.options.get(fault, 0) + 1})
         after = run_seatrial(larger)
+        if after.verdict == "refused" and "cannot occur" in after.detail:  # such as a loss without messages
+            continue
         assert after.verdict in {verdict, "violated"}, larger
         assert before.length is None or after.length <= before.length, larger
         compared += 1

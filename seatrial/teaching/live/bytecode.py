@@ -31,8 +31,9 @@ python.pyimport("seatrial.teaching.live.bytecode").compile_imported("/site");
 
 
 UNUSED = (
-    *("_pyrepl", "doctest", "ftplib", "http/", "imaplib", "mailbox", "multiprocessing", "optparse", "pdb"),
-    *("encodings/cp", "encodings/iso", "encodings/mac", "pickletools", "pydoc", "smtplib", "tarfile", "xml"),
+    *("_pyrepl", "doctest", "ftplib", "imaplib", "mailbox", "multiprocessing", "optparse", "pdb"),
+    *("encodings/cp", "encodings/iso", "encodings/mac", "pickletools", "pydoc", "smtplib", "tarfile"),
+    *("http/cookie", "http/server", "xml/dom", "xmlrpc"),  # pictures need the rest of these packages
     *("_pydatetime", "_pyio", "bdb", "plistlib", "poplib", "pstats", "wave", "wsgiref"),
 )
 """Large parts of Python's library. Their modules are kept only if the pages import them at the start."""
