@@ -13,6 +13,7 @@ from math import ceil
 
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._sampling import can_sample, sampled_checks
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import scenarios
 from seatrial.support.collector import collecting_rarely
 
@@ -43,7 +44,7 @@ def main() -> None:
     parser.add_argument("names", nargs="*")
     parser.add_argument("--runs", type=int, default=10_000)
     options = parser.parse_args()
-    listed = [item.name for item in scenarios() if item.sampled_groups({})]
+    listed = [item.name for item in scenarios() if strategy_of(item).sampled_groups({})]
     names = options.names or [name for name in (*COMBINATIONS, *listed) if can_sample(make_case(name, {}))]
     alarms = 0
     for name in names:

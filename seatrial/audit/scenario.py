@@ -21,6 +21,7 @@ from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.stored.history import History, history_of
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
@@ -123,9 +124,16 @@ class _AuditDescription(Description):
 
 @frozen(repr=False)
 class _AuditScenario(Scenario):
+    """The scenario on which the traces of an audit replay."""
+
+
+@history_of.register(_AuditScenario)
+class _AuditHistory(History[_AuditScenario]):
+    """A trace of an audit holds its whole cluster, from which the system is built."""
+
     def for_trace(self, actions: Sequence[Json]) -> Scenario:
         begin, steps = _decode(actions)
-        return evolve(self, build=lambda _values, _protocol: _system(begin, steps))
+        return evolve(self.scenario, build=lambda _values, _protocol: _system(begin, steps))
 
     def reproduce_command(self) -> str:
         return "seatrial replay FILE"

@@ -39,6 +39,7 @@ from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
 from seatrial.registry.catalogue import (
@@ -52,6 +53,7 @@ from seatrial.registry.catalogue import (
 )
 from seatrial.registry.local import LocalName
 from seatrial.stored.corrections import as_in_model
+from seatrial.stored.history import history_of
 from seatrial.stored.names import stored_reference
 from seatrial.support.text import Identifier, as_typed, say
 
@@ -106,7 +108,7 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
     if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
         return settings
     scenario = resolve_scenario(settings.scenario)
-    candidates = scenario.scenarios_for(settings.mutant)
+    candidates = strategy_of(scenario).scenarios_for(settings.mutant)
     names = settings.selected_names()
     with_property = [other for other in candidates if all(map(other.named, names))]
     first, *others = with_property or candidates
@@ -216,7 +218,7 @@ class Case:
     @property
     def is_outdated(self) -> bool:
         """Whether the parameters select the model of an earlier release."""
-        return self.scenario.is_outdated(self.parameters)
+        return history_of(self.scenario).is_outdated(self.parameters)
 
     @property
     def has_own_bounds(self) -> bool:
@@ -319,7 +321,7 @@ class Case:
             captions = tuple(caption for caption in self.start.trace.captions if caption.start < length)
             story = as_typed(self.start.trace.title or self.start.trace.id)
             captions += (Caption(length, say("After {}", story)),)
-        parameters = self.scenario.to_stored(self.parameters)
+        parameters = history_of(self.scenario).to_stored(self.parameters)
         trace = make_trace(self.name, parameters, self.mutant, self.whole_system, violation, fair=fair)
         source = prop.source if prop else None
         trace = evolve(trace, captions=captions, property_source=source)
@@ -359,7 +361,7 @@ def build_case(settings: CaseSettings) -> Case:
     if settings.start_from is not None:
         return _continue_story(settings, found, name)
     unset = frozenset(parameter.name for parameter in found.parameters).difference(settings.given)
-    if settings.is_random and not found.is_outdated(settings.given):
+    if settings.is_random and not history_of(found).is_outdated(settings.given):
         settings = evolve(settings, given={**found.random_parameters, **settings.given})
     return evolve(_assemble(settings, found, name), unset=unset)
 
@@ -420,7 +422,7 @@ def recorded_case(trace: Trace) -> Case:
 
 def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
     """Return a trace's parameter values, including capacities that the user had set to their defaults."""
-    return Choices(trace.fixed).added_to(scenario.from_stored(trace.parameters), scenario)
+    return Choices(trace.fixed).added_to(history_of(scenario).from_stored(trace.parameters), scenario)
 
 
 @contextmanager

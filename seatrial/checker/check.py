@@ -45,6 +45,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 
 VACUITY_LIMITS = Limits(states=5_000)
 """Limits for the search in `confirm_vacuity`. It follows random runs, so it must stay short. The figure is
@@ -178,7 +179,7 @@ def _with_exposing_faults(settings: CaseSettings, *, has_checkpoint: bool) -> Ca
     )
     if is_specific or has_checkpoint or not isinstance(settings.mutant, str):
         return settings
-    exposure = resolve_scenario(settings.scenario).exposures().get(settings.mutant)
+    exposure = strategy_of(resolve_scenario(settings.scenario)).exposures().get(settings.mutant)
     return evolve(settings, given=exposure.parameters) if exposure and exposure.is_default else settings
 
 

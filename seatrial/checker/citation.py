@@ -32,6 +32,7 @@ from seatrial.checker.trace.trust import trust_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import is_from_plugin
+from seatrial.stored.history import history_of
 from seatrial.stored.migrations import is_former_wording
 from seatrial.support.printable import printable
 from seatrial.support.text import listed, plural
@@ -90,7 +91,11 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
         is_link(str(path)) or (is_shipped(trace.id) and not find_trace(trace.id)["steps"])
     ):
         steps_differ = ()  # links and long built-in traces store only their actions
-    released = steps_on(lambda scenario: scenario.with_released_states(), trace) if steps_differ else None
+    released = (
+        steps_on(lambda scenario: history_of(scenario).with_released_states(), trace)
+        if steps_differ
+        else None
+    )
     if released is not None and not any(_step_mismatches(replayed.scenario, trace.steps, released)):
         steps_differ = ()  # the same actions had other effects before the model was corrected
     for difference in (*steps_differ, *contradictions):
@@ -180,11 +185,13 @@ def _step_mismatches(scenario: Scenario, stored: Sequence[Step], replayed: Seque
     """Yield the differences between the stored and the replayed steps."""
     yield from mismatches("number of steps", len(stored), len(replayed))
     for number, (old, new) in enumerate(zip(stored, replayed, strict=False), start=1):
-        if scenario.is_stable_text(old.sentence) and not has_same_values(old.sentence, new.sentence):
+        if history_of(scenario).is_stable_text(old.sentence) and not has_same_values(
+            old.sentence, new.sentence
+        ):
             yield from mismatches(f"step {number}", old.sentence, new.sentence)
         for field, expected, actual in (("changes", old.changes, new.changes), ("sent", old.sent, new.sent)):
             text = _comparable(expected)
-            if scenario.is_stable_text(text) and not is_former_wording(text, _comparable(actual)):
+            if history_of(scenario).is_stable_text(text) and not is_former_wording(text, _comparable(actual)):
                 yield from mismatches(f"step {number}, {field}", text, _comparable(actual))
 
 

@@ -25,6 +25,7 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import as_typed, is_path, typed_reference
 from seatrial.registry.scripts import MAIN
+from seatrial.stored.history import history_of
 from seatrial.support.text import Identifier, say
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
@@ -52,7 +53,7 @@ def command_and_files(
     trace = replayed.trace
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
-    special = replayed.scenario.reproduce_command()
+    special = history_of(replayed.scenario).reproduce_command()
     if not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)
@@ -100,7 +101,7 @@ def _file_argument(trace: Trace, path: Path | None) -> str:
 
 def _as_search(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``check`` or ``zoo`` command that finds the trace, if there is one."""
-    parameters = scenario.from_stored(trace.parameters)
+    parameters = history_of(scenario).from_stored(trace.parameters)
     if (trace.id, trace.property) in search_results():
         test = scenario.find_mutation_test(trace.mutant)
         if test and not test.is_exhaustible:
@@ -136,7 +137,7 @@ def _is_found_by_search(trace: Trace, parameters: Mapping[str, Any]) -> bool:
 def _as_link(trace: Trace, scenario: Scenario) -> str | None:
     """Return the ``play --run`` command that takes the trace's steps, if that reports the same finding."""
     case = recorded_case(trace)
-    stored = scenario.to_stored(case.parameters)
+    stored = history_of(scenario).to_stored(case.parameters)
     if not trace.actions or trace.id != trace_id(case.name, stored, case.mutant, trace.actions):
         return None
     state = before = case.system.initial()

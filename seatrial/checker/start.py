@@ -24,6 +24,7 @@ from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.property import Property
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.stored.history import history_of
 
 
 @frozen
@@ -127,7 +128,8 @@ def recorded_run(value: Any) -> Replay:
 
 def warn_if_outdated(scenario: Scenario, start: Trace | None) -> None:
     """Warn that a test continues a run of an older model, since a test that passes shows no report."""
-    if start is not None and scenario.is_outdated(scenario.from_stored(start.parameters)):
+    history = history_of(scenario)
+    if start is not None and history.is_outdated(history.from_stored(start.parameters)):
         message = (
             f"runs that start from {start.id} use the older model of {scenario.name}, which has known "
             "errors; record that run again"

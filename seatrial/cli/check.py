@@ -1,23 +1,20 @@
 """``seatrial check``: search every reachable state of a scenario."""
 
 from collections.abc import Mapping
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 import click
-from attrs import evolve
 
 from seatrial.checker._phases import run_check
 from seatrial.checker._phases.question import Listener
 from seatrial.checker._phases.request import question_of
 from seatrial.checker.case import CaseSettings
-from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import INTERRUPTED, Limits, Result
-from seatrial.cli._review import review_document
+from seatrial.cli.check_report import publish_report
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.forecast import is_routine, quicker_commands, refuse_oversized, with_forecast
@@ -34,17 +31,13 @@ from seatrial.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.cli.output import publish, require_text, verbose_report_option
+from seatrial.cli.output import require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
-from seatrial.render import TRACE_FORMATS
-from seatrial.render.language import ENGLISH, localize
-from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.summary import render_report, summarize
 from seatrial.support.platform import cpu_count
 from seatrial.support.shrinking import keeping_failure
 
@@ -202,8 +195,6 @@ def check(  # noqa: PLR0917  # click passes every option by name
         _check_event_options(engine, should_deepen=bool(should_deepen))
     if question.chooses_mode and not question.asks_for_all_states and workers > 1:
         print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
-    if not (mutant or start_from) and (weakness := model.design_warning(given)):
-        print_error(localize(weakness, language or ENGLISH))
     has_limit = max_states or max_depth or time_limit
     is_planned = (
         has_limit
@@ -232,41 +223,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
         )
         report = run_check(question, listener)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
-    answer = answer_of(report, is_saved=output is not None)
-    if can_resume:  # a notice says how
-        answer = evolve(answer, next_step=None)
-    chosen = language or ENGLISH
-    text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
-    summary = None if verbose or coverage else partial(summarize, report, language=chosen, answer=answer)
-    document = review_document(report, answer, form, language)
-    publish(
-        report.as_json(),
-        text,
-        form,
-        output,
-        report.trace,
-        language=language,
-        summary=summary,
-        document=document,
-    )
-    is_bare_trace = form in TRACE_FORMATS and output is None
-    _print_notices(report, workers, is_bare_trace=is_bare_trace, can_resume=can_resume)
+    publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code
-
-
-def _print_notices(report: Report, workers: int, *, is_bare_trace: bool, can_resume: bool) -> None:
-    if is_bare_trace and report.violated_without_mutant:
-        print_error(
-            f"the mutant {report.case.mutant} always agreed with the correct rule, "
-            "so it did not cause this trace"
-        )
-    if workers > 1 and report.result.method and not report.other_searches:
-        print_error(f"the {report.result.engine} search uses one CPU; --workers applies to --engine compiled")
-    if can_resume:
-        print_error(
-            "to continue, run the same command with --resume DIR in place of --checkpoint DIR, and raise "
-            "any limit that stopped the search; a --time-limit must also cover re-verifying the checkpoint"
-        )
 
 
 def _search_options() -> dict[str, Any]:

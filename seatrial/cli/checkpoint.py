@@ -17,6 +17,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario, scenario_name
 from seatrial.render.lines import paragraph
+from seatrial.stored.history import history_of
 from seatrial.support.printable import printable
 from seatrial.support.text import plural
 
@@ -51,11 +52,13 @@ def with_resumed_model(name: str, given: Mapping[str, object]) -> Mapping[str, o
     if path is None or not (path / HEADER_FILE).is_file():
         return given
     scenario = find_scenario(scenario_name(name))
-    older = scenario.from_stored({})
-    if not older or not scenario.is_outdated(scenario.from_stored(read_header(path)["of"])):
+    older = history_of(scenario).from_stored({})
+    if not older or not history_of(scenario).is_outdated(
+        history_of(scenario).from_stored(read_header(path)["of"])
+    ):
         return given
     values = {**older, **given}
-    if not scenario.is_outdated(values):
+    if not history_of(scenario).is_outdated(values):
         raise WrongUsage(
             f"invalid --resume: {path} was started with an older model. Repeat the command that started it, "
             "or start again with --checkpoint."

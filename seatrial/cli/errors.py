@@ -15,6 +15,7 @@ import click
 
 from seatrial.cli._unknown_options import describe_unknown_option, takes_only_options
 from seatrial.core.errors import WrongUsage
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario
 
 TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
@@ -74,7 +75,7 @@ def mentioning_mutant(scenario: str, mutant: str | None) -> Iterator[None]:
         raise
     except Exception as error:
         if mutant is not None:
-            first = find_scenario(scenario).scenarios_for(mutant)[0]
+            first = strategy_of(find_scenario(scenario)).scenarios_for(mutant)[0]
             rules = find_mutant(first, mutant)[0].rules
             error.add_note(f"the active mutant is {mutant}, which overrides {' and '.join(rules)}")
         raise

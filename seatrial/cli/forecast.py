@@ -13,6 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.parameter import is_lower
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.render.text.next_step import MAX_QUICK_EVENTS, format_options
 
 PATIENCE = 5.0
@@ -115,7 +116,7 @@ def _values(scenario: Scenario, given: Mapping[str, object]) -> dict[str, Any] |
 
 def _is_reduced(scenario: Scenario, given: Mapping[str, object]) -> bool:
     values = _values(scenario, given)
-    searches = scenario.reduced_searches(values) if values else ()
+    searches = strategy_of(scenario).reduced_searches(values) if values else ()
     return any(search.purpose and search.reduction and search.reduction.is_main for search in searches)
 
 

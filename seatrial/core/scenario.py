@@ -7,10 +7,8 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
-from seatrial.core._exposure import Exposure
 from seatrial.core._note import Note, ReportContext
 from seatrial.core.console import Console
-from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.headline import Headline
@@ -23,7 +21,7 @@ from seatrial.core.recovery import Recovery
 from seatrial.core.reduction import Reduction
 from seatrial.core.renamed import refuse_former_names
 from seatrial.core.rule import Mutant, mutant_of
-from seatrial.core.system import Action, System
+from seatrial.core.system import System
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
 
@@ -427,14 +425,6 @@ class Scenario:
         tests = (test for test in self.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))
         return next(tests, None)
 
-    def scenarios_for(self, mutant: type | str) -> "Sequence[Scenario]":
-        """Return the scenarios in which a check of this one tries a mutant, in order."""
-        return (self,)
-
-    def exposures(self) -> Mapping[str, Exposure]:
-        """Return, by name, how random runs find some mutants. Those of other scenarios are listed too."""
-        return {}
-
     def parameter_hint(self, name: str) -> str | None:
         """Return a remedy for a parameter that the scenario does not have, if there is a specific one."""
         return None
@@ -449,26 +439,6 @@ class Scenario:
         """Return the scenario's own recovery check for a system that it has built, if it has one."""
         return None
 
-    def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
-        """Return parameter values for the random runs whose `recovery` tests a user's mutant for progress."""
-        return ()
-
-    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
-        """Return the parameters of each cluster size for sampled runs, except those the user has `given`."""
-        return ()
-
-    def describe_groups(self, groups: Sequence[Mapping[str, int]]) -> str | None:
-        """Return a phrase for the sizes among some `sampled_groups`, if they have any."""
-        return None
-
-    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
-        """Return the searches with a `reduction` that suit these parameter values."""
-        return ()
-
-    def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
-        """Return parameter changes for smaller clusters, smallest first, if this one may be too large."""
-        return ()
-
     def settled_goals(self) -> Sequence[Property]:
         """Return the goals that a trace can leave unmet in its last state. A goal may have several forms."""
         model = self.failure_model()
@@ -478,57 +448,6 @@ class Scenario:
         """Return the model for a search over sequences of failures, if the scenario has one."""
         return None
 
-    def earlier_model(self) -> "Scenario | None":
-        """Return the scenario as it was before a correction, for the traces that only replay there."""
-        return None
-
-    def with_released_states(self) -> "Scenario":
-        """Return the scenario with the states that release 0.1 gave it, to compare a trace's stored steps."""
-        return self.earlier_model() or self
-
-    def as_released(self, system: System, action: Action) -> Action:
-        """Return an action of `system` in the form that older traces record."""
-        return action
-
-    def to_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return parameter values as a trace records them; see `OptionalParameter.stored_default`."""
-        stored = dict(values)
-        for parameter in self._with_changed_defaults():
-            full = self.with_defaults(values)
-            stored[parameter.name] = full[parameter.name]
-            if stored[parameter.name] == parameter.omitted_value(full):
-                del stored[parameter.name]
-        return stored
-
-    def from_stored(self, values: Mapping[str, Any]) -> Mapping[str, Any]:
-        """Return the values that recorded ones stand for. An absent parameter may differ from its default."""
-        for parameter in self._with_changed_defaults():
-            values = {parameter.name: parameter.omitted_value(self.with_defaults(values)), **values}
-        return values
-
-    def _with_changed_defaults(self) -> list[OptionalParameter]:
-        optional = (parameter for parameter in self.parameters if isinstance(parameter, OptionalParameter))
-        return [parameter for parameter in optional if parameter.stored_default is not None]
-
-    def former_readings(self, stored: Mapping[str, Any]) -> Mapping[str, int]:
-        """Return the parameters that a stored trace omits ambiguously, with their possible former values."""
-        return {}
-
-    def is_outdated(self, values: Mapping[str, Any]) -> bool:
-        """Return whether parameter values select the model of an earlier release."""
-        return False
-
-    def stored_payload(self, message: Json) -> Json:
-        """Return the payload of a message in a stored trace, or None if nothing in it can be renamed.
-
-        Raises WrongUsage if the destination is known to have no handler for it.
-        """
-        return message.get("payload") if isinstance(message, dict) else None
-
-    def design_warning(self, given: Mapping[str, object]) -> str | None:
-        """Return a weakness that follows from the user's parameters alone. ``check`` prints it first."""
-        return None
-
     def report_notes(self, context: ReportContext) -> Iterable[Note]:
         """Return the scenario's notes for a report, such as its model and its omissions, after a search."""
         return ()
@@ -536,10 +455,6 @@ class Scenario:
     def impossible(self, parameters: Mapping[str, Any]) -> frozenset[str]:
         """Return the witnesses, properties and action kinds that cannot occur at this size."""
         return frozenset()
-
-    def liveness_command(self) -> str | None:
-        """Return a command that checks the liveness of the same protocol, if there is one."""
-        return None
 
     def never_received(self, system: System) -> Sequence[str]:
         """Return the names of the message handlers that a search of `system` never ran, if known."""
@@ -560,18 +475,6 @@ class Scenario:
     def ignores(self, system: System, parameter: str) -> bool:
         """Return whether a parameter is known to have no effect, so that no report claims or suggests it."""
         return False
-
-    def for_trace(self, actions: Sequence[Json]) -> "Scenario":
-        """Return the scenario on which to replay these stored actions."""
-        return self
-
-    def reproduce_command(self) -> str | None:
-        """Return the command that reproduces a trace, if ``seatrial check`` cannot."""
-        return None
-
-    def is_stable_text(self, text: str) -> bool:
-        """Return whether a replay must reproduce the values in this text of a stored trace."""
-        return True
 
     def prepare_for(self, added: Sequence[object]) -> None:
         """Learn of added properties before the system is built. Called on the result of `at`."""

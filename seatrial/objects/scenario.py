@@ -48,6 +48,7 @@ from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, 
 from seatrial.objects.view import ProcessesView
 from seatrial.registry.catalogue import property_name
 from seatrial.stored import python_models
+from seatrial.stored.history import History, history_of
 from seatrial.stored.migrations import mentions_instance
 from seatrial.support.annotations import class_annotations, signature
 from seatrial.support.text import Identifier, say
@@ -402,35 +403,6 @@ class _Compiled(CoreScenario):
             decorator = Identifier(f"@{getattr(self.source.make, '__name__', 'SCENARIO')}.always")
             yield Note(NoteKind.CONCLUSION, say("To declare a property, put {} above a function.", decorator))
 
-    def stored_payload(self, message: Json) -> Json:
-        match message:
-            case {"destination": str(to), "payload": {"method": str(method), "arguments": list(arguments)}}:
-                pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
-                given = {str(name): value for name, value in pairs}
-                cls = self.classes.get(to, Process)
-                if method not in handler_names(cls) or given.keys() - {
-                    *handler_of(cls, method).signature.parameters,
-                    *UNBOUND,
-                }:
-                    raise WrongUsage(f"{to} has no handler {method}({', '.join(given)})")
-                return given.get("message") if method == "receive" else None  # see Process.send
-        return None
-
-    def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
-        return self.with_released_states() if python_models.has_sequence_numbers(actions) else self
-
-    def with_released_states(self) -> CoreScenario:
-        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
-            return python_models.compile_with_sequence_numbers(self.source.system(given, mutant, self.scope))
-
-        return evolve(self, build=build) if self.is_ordered else self
-
-    def as_released(self, system: core.System, action: core.Action) -> core.Action:
-        return python_models.with_released_snapshots(action, _objects_of(system).references)
-
-    def is_stable_text(self, text: str) -> bool:
-        return not mentions_instance(text)
-
     def never_received(self, system: core.System) -> Sequence[str]:
         objects = _objects_of(system)
         classes = {cls for cls in objects.classes.values() if issubclass(cls, Process)}
@@ -479,6 +451,42 @@ class _Compiled(CoreScenario):
                 "it overrides nothing; override a method or a field of its base class, or add an action"
             )
         return Mutant(name, description_of(protocol), "", protocol, rule=changed[0])
+
+
+@history_of.register(_Compiled)
+class _CompiledHistory(History[_Compiled]):
+    """Release 0.1 numbered the messages of ordered links, and took other snapshots of arguments."""
+
+    def stored_payload(self, message: Json) -> Json:
+        match message:
+            case {"destination": str(to), "payload": {"method": str(method), "arguments": list(arguments)}}:
+                pairs = (pair for pair in arguments if isinstance(pair, list) and len(pair) == 2)
+                given = {str(name): value for name, value in pairs}
+                cls = self.scenario.classes.get(to, Process)
+                if method not in handler_names(cls) or given.keys() - {
+                    *handler_of(cls, method).signature.parameters,
+                    *UNBOUND,
+                }:
+                    raise WrongUsage(f"{to} has no handler {method}({', '.join(given)})")
+                return given.get("message") if method == "receive" else None  # see Process.send
+        return None
+
+    def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
+        return self.with_released_states() if python_models.has_sequence_numbers(actions) else self.scenario
+
+    def with_released_states(self) -> CoreScenario:
+        def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
+            return python_models.compile_with_sequence_numbers(
+                self.scenario.source.system(given, mutant, self.scenario.scope)
+            )
+
+        return evolve(self.scenario, build=build) if self.scenario.is_ordered else self.scenario
+
+    def as_released(self, system: core.System, action: core.Action) -> core.Action:
+        return python_models.with_released_snapshots(action, _objects_of(system).references)
+
+    def is_stable_text(self, text: str) -> bool:
+        return not mentions_instance(text)
 
 
 @frozen

@@ -42,6 +42,7 @@ from seatrial.real.view import real_view
 from seatrial.registry.catalogue import find_scenario
 from seatrial.registry.modules import is_reference
 from seatrial.scenarios.raft.parameters import make_membership_bounds, with_defaults
+from seatrial.stored.history import History, history_of
 from seatrial.support.text import say
 
 
@@ -105,13 +106,6 @@ class RealScenario(Scenario):
         description.cluster_view = real_view(values.get("members"))
         return evolve(self, description=description)
 
-    def as_released(self, system: System, action: Action) -> Action:
-        """Return an action without its message's `match_index_`, as traces of earlier releases record it."""
-        sent = action.message
-        return (
-            evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
-        )
-
     def report_notes(self, context: ReportContext) -> Iterator[Note]:
         for text in self._describe_driver(context.parameters):
             yield Note(NoteKind.REMARK, text)
@@ -136,6 +130,18 @@ class RealScenario(Scenario):
             *([f"not tried: {untried}"] if untried else []),
             *([f"not compared: {uncompared}"] if self.independent_properties else []),
             f"real code: {driver.about()}; {states}, {requests}",
+        )
+
+
+@history_of.register(RealScenario)
+class _RealHistory(History[RealScenario]):
+    """Earlier releases recorded fewer fields of a message."""
+
+    def as_released(self, system: System, action: Action) -> Action:
+        """Return an action without its message's `match_index_`, as traces of earlier releases record it."""
+        sent = action.message
+        return (
+            evolve(action, message=evolve(sent, match_index_=0)) if isinstance(sent, RealMessage) else action
         )
 
 

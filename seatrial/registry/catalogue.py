@@ -25,6 +25,7 @@ from attrs import evolve
 from seatrial.core.errors import WrongUsage, closest_match, not_found, unknown_name
 from seatrial.core.rule import Mutant
 from seatrial.core.scenario import AnyProperty, MutationTest, Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import is_path, is_reference, prefer_current_directory, split_reference
@@ -464,7 +465,7 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
 def mutant_names(scenario: Scenario) -> list[str]:
     """Return the names of a scenario's own mutants, and of those that it lists from other scenarios."""
     own = [test.mutant.name for test in scenario.mutation_tests]
-    return [*own, *(name for name in scenario.exposures() if name not in own)]
+    return [*own, *(name for name in strategy_of(scenario).exposures() if name not in own)]
 
 
 def _users_mutant(scenario: Scenario, name: str) -> Mutant:

@@ -1,8 +1,9 @@
 """What seatrial needs to open the traces, links and checkpoints of every release.
 
 A trace's id is a hash of its names and actions, so stored data is never rewritten. The readers and writers
-call these modules, which import no other package:
+call these modules, which import no package but `core`:
 
+- `history` tells how the stored parameters, actions and model of each scenario differ from today's.
 - `names` translates the names of modules and properties that trace ids hash.
 - `migrations` compares today's actions and messages with their encoding and wording in old traces.
 - `corrections` selects the earlier model on which an old trace or link plays.

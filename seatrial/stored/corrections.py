@@ -3,23 +3,14 @@
 A model's number is the count of the `CORRECTIONS` that it has. Links store that number.
 """
 
-from operator import methodcaller
 from typing import Any
 
-
-def _with_append_time_changes(scenario: Any) -> Any:
-    """Return the variant of a scenario in which a membership change takes effect as soon as it is appended.
-
-    Runs stored by release 0.7 need that variant. Return None if the scenario has none. The scenario builds
-    it, because the engines import this module, which therefore must not import a model.
-    """
-    undo = getattr(scenario, "with_append_time_changes", None)
-    return undo() if undo else None
-
+from seatrial.stored.history import history_of
 
 CORRECTIONS: list[Any] = [
-    methodcaller("earlier_model"),  # all corrections up to release 0.7
-    _with_append_time_changes,  # etcd adopts a configuration when it applies the entry
+    lambda scenario: history_of(scenario).earlier_model(),  # all corrections up to release 0.7
+    # etcd adopts a configuration when it applies the entry
+    lambda scenario: history_of(scenario).with_append_time_changes(),
 ]
 """For each correction, oldest first, a function that undoes it. Only ever append to this list.
 

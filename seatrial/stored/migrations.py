@@ -8,12 +8,14 @@ import re
 from collections.abc import Callable
 from typing import Any
 
+from seatrial.stored.history import history_of
+
 Json = Any
 
 
 def released_encoding(scenario: Any, system: Any, encode: Callable[[Any], Json]) -> Callable[[Any], Json]:
     """Return a function that encodes an action as earlier releases did, to find it in their traces."""
-    return lambda action: to_format_v1(encode(scenario.as_released(system, action)))
+    return lambda action: to_format_v1(encode(history_of(scenario).as_released(system, action)))
 
 
 def is_former_wording(stored: str, finding: str | None) -> bool:

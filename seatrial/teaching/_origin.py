@@ -19,6 +19,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import text_pair
 from seatrial.stored.corrections import current_model
+from seatrial.stored.history import history_of
 from seatrial.support.text import as_typed, joined, say
 from seatrial.teaching.story import Story, console_of, given_parameters, require_console
 
@@ -43,7 +44,7 @@ def is_cluster_trace(replayed: Replay) -> bool:
     It must be a loop-free trace of a whole cluster that a story can repeat. Traces of the first revision of
     that model cannot be played, because it has no verbs.
     """
-    if replayed.scenario.is_outdated(replayed.parameters):
+    if history_of(replayed.scenario).is_outdated(replayed.parameters):
         return False
     if replayed.trace.scenario not in {STACKED, EXTERNAL} or replayed.trace.loop is not None:
         return False

@@ -22,6 +22,7 @@ from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import given_parameters
 from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core.strategy import strategy_of
 from seatrial.testing.counterexample import explain_finding
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.models import Model, Models
@@ -41,7 +42,7 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     if not coverage.sizes:
         return
     model = models.select(max(coverage.sizes, key=weight))
-    if models.sizes.scenario.sampled_groups({}):
+    if strategy_of(models.sizes.scenario).sampled_groups({}):
         sizes = reversed(models.sizes.with_largest_budgets())
         largest = next(_valid_models(models, sizes), model)
         _sample_faults(models, largest, coverage, effort)

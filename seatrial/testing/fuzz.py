@@ -66,6 +66,7 @@ from seatrial.checker.trace.library import TRACES
 from seatrial.core.encoding import Json
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.core.system import Action
 from seatrial.support._caches import clear_state_caches
 from seatrial.support._frames import call_with_roomy_stack
@@ -465,7 +466,7 @@ class _Runner:
         sizes = self._models.sizes
         model = self._models.current
         values = sizes.scenario.with_defaults(model.case.parameters if model else {})
-        searches = () if sizes.start else sizes.scenario.reduced_searches(values)
+        searches = () if sizes.start else strategy_of(sizes.scenario).reduced_searches(values)
         return any(search.reduction and not search.reduction.is_main for search in searches)
 
     def _can_widen(self) -> bool:

@@ -28,6 +28,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, refuse_without_events
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import reference_name
+from seatrial.stored.history import history_of
 
 Size = tuple[tuple[str, Any], ...]
 """Pairs of a drawn parameter's name, as the user spelt it, and its value, in the scenario's order."""
@@ -120,7 +121,7 @@ class Sizes:
             except WrongUsage as error:
                 if self.strategy is None or self.start is None:
                     raise
-                recorded = self.scenario.from_stored(self.start.parameters)
+                recorded = history_of(self.scenario).from_stored(self.start.parameters)
                 self.build({**recorded, **values}, None)  # or else the start is not the cause
                 raise InvalidCombination(str(error)) from None
 
@@ -140,8 +141,8 @@ class Sizes:
         tests = (t for t in self.scenario.mutation_tests if mutant in {t.mutant.name, t.mutant.protocol})
         defaults: Mapping[str, Any] = next((test.parameters for test in tests), {})
         if self.start is not None:
-            defaults = self.scenario.from_stored(self.start.parameters)
-        if not self.scenario.is_outdated({**defaults, **values}):
+            defaults = history_of(self.scenario).from_stored(self.start.parameters)
+        if not history_of(self.scenario).is_outdated({**defaults, **values}):
             defaults = {**self.scenario.random_parameters, **defaults}
         try:
             self.scenario.complete({**defaults, **values})

@@ -266,9 +266,9 @@ def test_a_search_option_keeps_the_search_of_every_state(run, options, verdict, 
 @pytest.mark.parametrize(
     ("planes", "members", "host"), [(2, 0, "cp1"), (1, 3, "cp1"), (3, 2, "db1"), (3, 0, None), (2, 3, None)]
 )
-def test_a_single_point_of_failure_comes_first(run, planes, members, host):
-    error = run(f"check kubernetes --control-planes {planes} --members {members} --max-states 1").err
+def test_a_single_point_of_failure_is_reported(run, planes, members, host):
+    report = run(f"check kubernetes --control-planes {planes} --members {members} --max-states 1").out
     if host:
-        assert error.startswith(f"seatrial: one failure stops this cluster: without {host},")
+        assert f"One failure stops this cluster: without {host}," in report
     else:
-        assert "one failure" not in error
+        assert "One failure" not in report

@@ -19,6 +19,7 @@ from seatrial.checker.trace.recent import remember
 from seatrial.core.parameter import OptionalParameter
 from seatrial.registry import catalogue
 from seatrial.registry.catalogue import find_scenario
+from seatrial.stored.history import history_of
 from seatrial.teaching.story import Story
 
 from released_defaults import RECORDING
@@ -42,7 +43,7 @@ def changes(scenario):
         given = {name: int(value)} if setting else {}
         released = {**recorded[""], **changed, **given}
         in_a_file = {name: released[name] for name in released if name in required or name in given}
-        stored = scenario.with_defaults(scenario.from_stored(in_a_file))
+        stored = scenario.with_defaults(history_of(scenario).from_stored(in_a_file))
         new = scenario.with_defaults(given)
         for name, expected in released.items():
             if stored[name] != expected:

@@ -12,6 +12,7 @@ from console import run_in_process
 from seatrial import replay
 from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.replay import steps_on
+from seatrial.stored.history import history_of
 
 WALKS = (Path(__file__).with_name("traces") / "0.1.0-controllers.jsonl").read_text(encoding="utf-8")
 
@@ -21,7 +22,7 @@ def test_a_run_of_the_earlier_controllers_replays_with_its_changes(trace):
     stored, replayed = read(trace, "trace"), replay(trace).trace
     assert stored.id == replayed.id
     assert [step.changes for step in stored.steps] == [step.changes for step in replayed.steps]
-    assert replayed.steps == steps_on(lambda scenario: scenario.with_released_states(), stored)
+    assert replayed.steps == steps_on(lambda scenario: history_of(scenario).with_released_states(), stored)
 
 
 @pytest.mark.parametrize("identifier", ["ST-RE4TIZSAQD", "ST-UXXMTONNKQ"])

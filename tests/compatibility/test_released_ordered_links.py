@@ -11,6 +11,7 @@ from attrs import evolve
 from console import run_in_process
 from seatrial import Cluster, Process, System, may, replay, scenario
 from seatrial.checker.trace.replay import steps_on
+from seatrial.stored.history import history_of
 
 HERE = Path(__file__).parent
 TRACE = HERE / "traces" / "0.1.0-ordered-words.json"
@@ -61,4 +62,4 @@ def test_the_released_model_refuses_an_unnumbered_message_under_either_name_of_a
     cluster.deliver()
     trace = evolve(cluster.trace, property=name)
     assert trace.steps == replay(trace).trace.steps
-    assert steps_on(lambda model: model.with_released_states(), trace) is None
+    assert steps_on(lambda model: history_of(model).with_released_states(), trace) is None

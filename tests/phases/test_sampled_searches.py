@@ -20,6 +20,7 @@ from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.trace.recent import remember
+from seatrial.core.strategy import strategy_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, Durable, Entry, Server
 from seatrial.model.raft.variants.membership import SingleChange
@@ -184,8 +185,8 @@ def test_a_chosen_size_is_kept():
 
 def test_a_users_build_function_keeps_its_size():
     own = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
-    assert RAFT.sampled_groups({})
-    assert not own.sampled_groups({})
+    assert strategy_of(RAFT).sampled_groups({})
+    assert not strategy_of(own).sampled_groups({})
 
 
 def test_the_report_keeps_samples_apart():

@@ -10,6 +10,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
 from seatrial.core._exposure import RUNS
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
 
@@ -112,7 +113,7 @@ def test_a_search_without_the_fault_names_the_command_that_has_it(capsys, search
 @pytest.mark.usefixtures("brief_shortening")
 def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
-    exposure = scenario.exposures()[name]
+    exposure = strategy_of(scenario).exposures()[name]
     checked = run_in_process(capsys, "check", topology, "--mutant", name, "--max-states", 1)
     report = unwrapped(checked.out)
     blame = f"the mutated rule {MUTANTS[name].rule} "

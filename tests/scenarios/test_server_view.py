@@ -8,6 +8,7 @@ from console import run_in_process
 
 from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, check
 from seatrial.checker.case import make_case
+from seatrial.core.strategy import strategy_of
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
@@ -193,7 +194,7 @@ def test_a_bug_that_needs_a_heartbeat_to_a_lagging_follower_is_found(bases):
             return super().follower_commit_index(commit_index, leader_commit, last_new_index)
 
     assert "raft-heartbeats" in [
-        other.name for other in find_scenario("raft").scenarios_for(HeartbeatCommitsTail)
+        other.name for other in strategy_of(find_scenario("raft")).scenarios_for(HeartbeatCommitsTail)
     ]
     with pytest.raises(CheckFailed, match="VIOLATED"):
         check("raft-heartbeats", mutant=HeartbeatCommitsTail)

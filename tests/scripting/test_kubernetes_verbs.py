@@ -20,6 +20,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render import TRACE_FORMATS
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
+from seatrial.stored.history import history_of
 
 EXAMPLES = Path(__file__).parents[2] / "examples"
 STORIES = runpy.run_path(str(EXAMPLES / "test_kubernetes_stories.py"))
@@ -305,7 +306,7 @@ def test_an_impossible_verb_says_why_and_takes_no_step(scenario, script, message
 def test_optional_parameters_are_stored_only_if_they_differ_from_the_default(capsys):
     scenario = find_scenario("kubernetes-external")
     released = {"terms": 12, "batches": 100, "deaths": 4, "returns": 4, "cuts": 4, "failures": 1}
-    assert released == scenario.to_stored(scenario.complete({"revision": 1}))
+    assert released == history_of(scenario).to_stored(scenario.complete({"revision": 1}))
     stored = {**released, "writes": 3, "pods": 8, "revision": 2}
     assert stored == scenario.complete({}) == scenario.complete({"members": 3, "user-pods": 0})
     assert {**stored, "members": 5} == scenario.complete({"members": 5})

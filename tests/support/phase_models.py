@@ -106,9 +106,6 @@ class Described(Scenario):
         yield Note(NoteKind.REMARK, "The servers have no disks.")
         yield Note(NoteKind.CONCLUSION, "One term is very few.")
 
-    def design_warning(self, given):
-        return "three servers tolerate one failure"
-
 
 described = Described("described", "An election.", ELECTION.parameters, ELECTION.build, ELECTION.properties)
 described = evolve(described, never=ELECTION.never, description=ELECTION.description)

@@ -30,7 +30,6 @@ from seatrial.checker._phases import (
     further,
     further_samples,
     modes,
-    progress,
     readings,
     related,
     sampled,
@@ -84,12 +83,8 @@ PHASES = (
     related.check,
     # For a mutant of the user's: more random runs in all of those scenarios, with rarer events.
     further_samples.sample,
-    # If deepening will use up a time limit: the check of progress below.
-    progress.check_early,
     # Searches with growing bounds, on request or for a mutant of the user's.
     deepened.search,
-    # For a scenario without sampled runs: a few recoveries, in case the user's mutant makes no progress.
-    progress.check,
 )
 
 EARLY_PHASES = (

@@ -13,6 +13,7 @@ from seatrial.checker.case import resolve_scenario
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.support.text import say
 
 LARGE_STATES = 500_000
@@ -56,7 +57,9 @@ def search(question: Question, known: Known) -> Known:
         doubt = known.report.result.doubt
         if doubt is None or known.report.result.violated:
             return _with_symmetry_counts(known, plain)
-    if question.given and (scenario.further_searches(scenario) or scenario.smaller_groups(values)):
+    if question.given and (
+        scenario.further_searches(scenario) or strategy_of(scenario).smaller_groups(values)
+    ):
         known = _run_or_postpone(known, plain, LARGE_STATES)
         return known.with_report(with_doubt(known.report, doubt))
     return known.with_report(with_doubt(searches.run(plain), doubt))
@@ -67,7 +70,7 @@ def _main_reduction(question: Question, scenario: Scenario, values: Mapping[str,
     given = question.given
     if "in-flight" in given:
         return None
-    for main in scenario.reduced_searches(values):
+    for main in strategy_of(scenario).reduced_searches(values):
         agrees = all(values[name] == value for name, value in main.parameters.items() if name in given)
         if (
             main.reduction

@@ -17,6 +17,7 @@ from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.budget import Budget, ending_early
 from seatrial.checker.search.verdict import not_started
+from seatrial.core.strategy import strategy_of
 
 CITED_STATES = 10_000_000
 """If another search finds a violation, each search of the engine still gets this many states. Its trace has
@@ -49,7 +50,7 @@ def search_until_halfway(question: Question, known: Known) -> Known:
     first = known.report
     if not seconds or question.extent is Extent.ONE_SEARCH or not leaves_room(first):
         return known
-    if not first.case.scenario.sampled_groups({}):
+    if not strategy_of(first.case.scenario).sampled_groups({}):
         return known
     with ending_early(seconds * SHARE_FOR_SAMPLES):
         reserved = seconds * (0.5 - SHARE_FOR_SAMPLES)

@@ -14,6 +14,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, is_lower
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.support.text import say
 
 MAX_STATES = 50_000
@@ -96,7 +97,9 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
     case = first.case
     scenario = case.scenario
     offered: Sequence[FurtherSearch] = (
-        scenario.reduced_searches(case.parameters) if may_reduce and "in-flight" not in given else ()
+        strategy_of(scenario).reduced_searches(case.parameters)
+        if may_reduce and "in-flight" not in given
+        else ()
     )
     reduced = [further for further in offered if further.reduction and not further.reduction.is_main]
     declared = scenario.further_searches(scenario)

@@ -39,7 +39,9 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_listed
+from seatrial.stored.history import history_of
 from seatrial.support.text import Identifier, say
 
 UNCHANGED_SHARE = 0.1
@@ -57,7 +59,7 @@ def can_choose(scenario: Scenario, given: Mapping[str, object]) -> bool:
     """
     if scenario.failure_model() is None:
         return False
-    return bool(find_listed(scenario.name)) and not scenario.is_outdated(given)
+    return bool(find_listed(scenario.name)) and not history_of(scenario).is_outdated(given)
 
 
 def _division(question: Question) -> Division:
@@ -175,7 +177,7 @@ def sample(question: Question, known: Known) -> Known:
 
     settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
     case = build_case(settings)
-    if exposure := case.scenario.exposures().get(case.mutant or ""):
+    if exposure := strategy_of(case.scenario).exposures().get(case.mutant or ""):
         # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
         with suppress(WrongUsage):
             case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))

@@ -16,6 +16,7 @@ from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.checker.start import given_parameters
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.modules import is_reference
 
 RUNS = 600
@@ -53,7 +54,7 @@ def sample_early(question: Question, known: Known) -> Known:
     """Make random runs before a large first search by the engine, within a share of the time limit."""
     report = known.report
     case = report.case
-    if report.result.method or not case.scenario.smaller_groups(case.parameters):
+    if report.result.method or not strategy_of(case.scenario).smaller_groups(case.parameters):
         return known
     if case.added and not question.is_restricted and (found := _sample_added_properties(question, case)):
         return known.with_report(found_after(report, found))
@@ -73,7 +74,9 @@ def run_samples(question: Question, known: Known, share: float) -> Known:
     """Begin or continue the sampled searches, with a share of the time that is left."""
     case = known.report.case
     earlier = known.samples
-    if not case.scenario.sampled_groups({}) or (earlier and not (earlier.stop and Budget().seconds_left)):
+    if not strategy_of(case.scenario).sampled_groups({}) or (
+        earlier and not (earlier.stop and Budget().seconds_left)
+    ):
         return known
     from seatrial.checker.fuzzing import _sampling  # noqa: PLC0415
 

@@ -8,6 +8,7 @@ from seatrial.checker._phases.question import Question
 from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.report import SearchSummary
 from seatrial.core.errors import WrongUsage
+from seatrial.core.strategy import strategy_of
 from seatrial.support.text import say
 
 MAX_STATES = 10_000_000
@@ -24,7 +25,7 @@ def search(_: Question, known: Known) -> Known:
     case = known.report.case
     largest = None
     notice = None
-    for change in case.scenario.smaller_groups(case.parameters):
+    for change in strategy_of(case.scenario).smaller_groups(case.parameters):
         run = SearchRun({**first.given, **change}, first.limits, first.reduction)
         try:
             report = known.searches.run_early(

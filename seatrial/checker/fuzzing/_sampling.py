@@ -23,6 +23,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import ENDLESS_STEPS
+from seatrial.core.strategy import strategy_of
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import keeping_failure
 
@@ -111,7 +112,11 @@ def has_users_rules(case: Case) -> bool:
 
 
 def can_sample(case: Case) -> bool:
-    return not case.has_own_bounds and bool(case.scenario.sampled_groups({})) and case.recovery() is not None
+    return (
+        not case.has_own_bounds
+        and bool(strategy_of(case.scenario).sampled_groups({}))
+        and case.recovery() is not None
+    )
 
 
 def sampled_checks(
@@ -121,7 +126,7 @@ def sampled_checks(
     names = {prop.name for prop in case.without_secondary().checked if not prop.is_witness} - {*case.added}
     assert case.origin is not None
     settings = evolve(case.origin, property=None, properties=(), coverage=False, is_random=False)
-    for group in case.scenario.sampled_groups(given):
+    for group in strategy_of(case.scenario).sampled_groups(given):
         try:
             sized = build_case(evolve(settings, given={**given, **group}))
             sized = sized.rebuilt(wide_values(sized, given))

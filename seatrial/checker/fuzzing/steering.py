@@ -11,6 +11,7 @@ from typing import Any, NamedTuple
 
 from seatrial.checker.case import Case
 from seatrial.core.reduction import Exploration, Reduction, Suspicion
+from seatrial.core.strategy import strategy_of
 from seatrial.core.system import Action
 
 CHEAP_SHARE = 0.06
@@ -73,7 +74,7 @@ def _searches(case: Case, drawn: Collection[str]) -> list[tuple[Reduction, dict[
     cluster = {name: value for name, value in case.parameters.items() if name not in bounds}
     fixed = {name: value for name, value in cluster.items() if name not in drawn}
     searches: list[tuple[Reduction, dict[str, Any]]] = []
-    for search in scenario.reduced_searches(scenario.with_defaults(fixed)):
+    for search in strategy_of(scenario).reduced_searches(scenario.with_defaults(fixed)):
         reduction = search.reduction
         assert reduction is not None
         values = scenario.with_defaults({**fixed, **search.parameters})

@@ -15,6 +15,7 @@ from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant
 
 FAULT_BUDGET = 3
@@ -49,7 +50,9 @@ def fault_values(case: Case, given: Collection[str]) -> dict[str, int]:
     user has added a property.
     """
     scenario = case.scenario
-    if not scenario.sampled_groups({}) or (scenario.find_mutation_test(case.mutant) and not case.added):
+    if not strategy_of(scenario).sampled_groups({}) or (
+        scenario.find_mutation_test(case.mutant) and not case.added
+    ):
         return {}
     budgets = {
         name: value + FAULT_BUDGET  # a starting run may have used up the budget

@@ -29,6 +29,7 @@ from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.registry.catalogue import find_mutant
+from seatrial.stored.history import history_of
 from seatrial.support.text import say
 
 
@@ -74,7 +75,7 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
         id=trace.id,
         scenario=trace.scenario,
         scenario_summary=scenario.summary,
-        parameters=scenario.display_values(scenario.to_stored(parameters)),
+        parameters=scenario.display_values(history_of(scenario).to_stored(parameters)),
         property=trace.property,
         property_description=prop.description
         if prop

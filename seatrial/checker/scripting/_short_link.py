@@ -32,6 +32,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.catalogue import recorded_scenario
 from seatrial.stored.corrections import current_model, earlier_models
+from seatrial.stored.history import history_of
 
 VERBS = ("settle", "write")
 
@@ -95,7 +96,7 @@ def expand(content: Json) -> Json:
     """
     try:
         name = content["scenario"]
-        parameters = recorded_scenario(name).from_stored(content["parameters"])
+        parameters = history_of(recorded_scenario(name)).from_stored(content["parameters"])
         case = make_case(name, parameters, content["mutant"])
         if len(content["actions"]) > MAX_ITEMS:
             raise damaged_link()

@@ -11,6 +11,7 @@ from seatrial.checker.search.budget import time_limit
 from seatrial.checker.trace.file import Trace
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Scenario
+from seatrial.stored.history import history_of
 
 MAX_EVENTS = 2
 MAX_SECONDS = 60.0
@@ -43,8 +44,8 @@ def _event_settings(trace: Trace, scenario: Scenario) -> Iterator[tuple[dict[str
     Each pair has the parameters that the user must give, without the needless ones, and then that number.
     """
     model = scenario.failure_model()
-    stored = scenario.with_defaults(scenario.from_stored(trace.parameters))
-    if model is None or scenario.is_outdated(stored):
+    stored = scenario.with_defaults(history_of(scenario).from_stored(trace.parameters))
+    if model is None or history_of(scenario).is_outdated(stored):
         return
 
     def leads_to_trace(given: Mapping[str, Any], events: int) -> bool:

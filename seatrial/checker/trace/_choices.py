@@ -7,6 +7,7 @@ from attrs import evolve, frozen
 
 from seatrial.checker.trace.file import Trace
 from seatrial.core.scenario import Scenario
+from seatrial.stored.history import history_of
 
 
 @frozen
@@ -30,13 +31,15 @@ class Choices:
     def read(cls, trace: Trace, scenario: Scenario, given: Collection[str] = ()) -> "Choices":
         """Return the `Choices` that a trace stores. A parameter that is now `given` is not ambiguous."""
         known = {*trace.fixed, *trace.defaults, *given}
-        readings = scenario.former_readings(trace.parameters).items()
+        readings = history_of(scenario).former_readings(trace.parameters).items()
         return cls(trace.fixed, tuple(item for item in readings if item[0] not in known))
 
     def written_to(self, trace: Trace, scenario: Scenario) -> Trace:
         """Return a copy of a trace whose fields `fixed` and `defaults` store this object for `read`."""
         others = {*self.fixed, *dict(self.ambiguous)}
-        defaults = tuple(name for name in scenario.former_readings(trace.parameters) if name not in others)
+        defaults = tuple(
+            name for name in history_of(scenario).former_readings(trace.parameters) if name not in others
+        )
         return evolve(trace, fixed=self.fixed, defaults=defaults)
 
     def added_to(self, values: Mapping[str, Any], scenario: Scenario) -> Mapping[str, Any]:

@@ -42,6 +42,7 @@ from seatrial.registry.catalogue import (
 )
 from seatrial.registry.components import COMPONENTS
 from seatrial.stored.corrections import as_in_model, current_model, earlier_models
+from seatrial.stored.history import history_of
 from seatrial.stored.migrations import is_former_wording, released_encoding
 from seatrial.support.text import as_typed, say
 
@@ -93,7 +94,7 @@ class Replay:
     @property
     def parameters(self) -> dict[str, int | None]:
         """The parameter values of the run, including those that an older trace only implies."""
-        return self.scenario.complete(self.scenario.from_stored(self.trace.parameters))
+        return self.scenario.complete(history_of(self.scenario).from_stored(self.trace.parameters))
 
     @property
     def kind(self) -> PropertyKind | None:
@@ -263,7 +264,7 @@ def replay_on(name: str, trace: Trace) -> tuple[int | None, str | None]:
             f"{trace.id}: {prop.name} is a liveness property; use the trace of a safety property"
         )
     known = {parameter.name for parameter in scenario.parameters}
-    stored = scenario.from_stored(trace.parameters)
+    stored = history_of(scenario).from_stored(trace.parameters)
     values = {parameter: value for parameter, value in stored.items() if parameter in known}
     system = scenario.build(scenario.complete(values), None)
     states = [system.initial()]
@@ -292,9 +293,9 @@ def _replay(trace: Trace, variant: Callable[[Scenario], Scenario] | None = None)
     """
     scenario = recorded_scenario(trace.scenario)
     mutant = find_mutant(scenario, trace.mutant)[0] if trace.mutant is not None else None
-    parameters = scenario.complete(scenario.from_stored(trace.parameters))
+    parameters = scenario.complete(history_of(scenario).from_stored(trace.parameters))
     model = scenario.at(parameters)
-    model = variant(model) if variant else model.for_trace(trace.actions)
+    model = variant(model) if variant else history_of(model).for_trace(trace.actions)
     scenario = evolve(model, mutation_tests=scenario.mutation_tests)
     if trace.property_source is not None:
         prepare_scenario(scenario, [recorded_property(trace.property_source)])
@@ -342,7 +343,9 @@ def stated_goal(trace: Trace, scenario: Scenario, system: System) -> Property:
     The property is violated in every state. The replay then runs the recovery again to see whether the goal
     is met. Raises WrongUsage if the scenario has no such goal.
     """
-    recovery = scenario.recovery(scenario.complete(scenario.from_stored(trace.parameters)), system)
+    recovery = scenario.recovery(
+        scenario.complete(history_of(scenario).from_stored(trace.parameters)), system
+    )
     goal = recovery.procedure.statements.get(trace.property) if recovery else None
     if goal is None:
         raise WrongUsage(f"it sets settled, but {trace.property} is not a goal of {trace.scenario}")
@@ -401,7 +404,7 @@ def _replay_system(
         others = [other for other in scenario.properties if other.name != prop.name]
         scenario = evolve(scenario, properties=(*others, prop))
     steps = steps_of(system, run, abridge=trace.abridged)
-    is_outdated = scenario.is_outdated(scenario.from_stored(trace.parameters))
+    is_outdated = history_of(scenario).is_outdated(history_of(scenario).from_stored(trace.parameters))
     replayed = Replay(
         evolve(trace, steps=steps), scenario, system, run, None, None, is_earlier_model=is_outdated
     )
@@ -539,7 +542,7 @@ def differences(stored: Trace, replayed: Replay) -> Iterator[str]:
         is_stable = stored.property != SCRIPTED and stored.property_source is None  # the user's own text
         if (
             is_stable
-            and replayed.scenario.is_stable_text(stored.finding)
+            and history_of(replayed.scenario).is_stable_text(stored.finding)
             and not has_same_values(stored.finding, replayed.finding)
         ):
             yield from mismatches("finding", stored.finding, replayed.finding)

@@ -18,6 +18,7 @@ from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.stored.history import history_of
 
 SEARCH_LIMITS = Limits(states=10_000)
 """The limit of the search that checks whether the model ever sends a message."""
@@ -37,7 +38,7 @@ def check_known(scenario: Scenario, system: System, actions: Sequence[Mapping[st
         prefix = f"step {number} is not enabled ({kind})"
         if message:
             try:
-                payload = scenario.stored_payload(message)
+                payload = history_of(scenario).stored_payload(message)
             except WrongUsage as error:
                 raise WrongUsage(f"{prefix}: {error}") from error
             if _shape(payload) is not None and not _is_record(payload):
@@ -88,7 +89,7 @@ def _discard_sent(unmatched: dict[str, str], scenario: Scenario, system: System)
     """Search the model, removing from `unmatched` each message shape that it sends."""
 
     def check(message: Message) -> str | None:
-        unmatched.pop(canonical(_shape(scenario.stored_payload(encode(message)))), None)
+        unmatched.pop(canonical(_shape(history_of(scenario).stored_payload(encode(message)))), None)
         return None if unmatched else "all are sent"
 
     search(

@@ -9,6 +9,7 @@ from seatrial.checker.case import Case
 from seatrial.core._note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
+from seatrial.core.strategy import strategy_of
 from seatrial.render.language import localize
 from seatrial.render.lines import HAN, Line, coloured, paragraph
 from seatrial.support.text import Identifier, say
@@ -101,9 +102,10 @@ def story_caveat(case: Case) -> Iterator[Note]:
 
 def liveness_caveat(case: Case) -> Note:
     text = say("liveness, that is, whether anything must eventually happen")
-    command = None if case.mutant else case.scenario.liveness_command()
-    if command is None:
+    other = None if case.mutant else strategy_of(case.scenario).liveness_scenario()
+    if other is None:
         return Note(NoteKind.LIVENESS, text)
+    command = f"seatrial check {other}"
     return Note(NoteKind.LIVENESS, say("{}. For that, run:", text), suggest_command(command, Promise.SUCCESS))
 
 

@@ -172,7 +172,8 @@ def _sampled_searches(report: Report) -> Iterator[str]:
     text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
     if options := only_sampled(report):
         text = say("{}, with {}", text, options)
-    yield clauses(text, report.case.scenario.describe_groups([search.group for search in samples.searches]))
+    sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
+    yield clauses(text, say("with up to {} servers", max(sizes)) if sizes else None)
     if samples.faulty:
         faults = listed(map(Identifier, samples.faulty.group))
         yield say("{} of those runs kept your size and bounds, and added {}", samples.faulty.runs, faults)

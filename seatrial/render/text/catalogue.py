@@ -9,6 +9,7 @@ from typing import Any, TypeVar
 from seatrial.core.encoding import Json
 from seatrial.core.rule import rules_of
 from seatrial.core.scenario import MutationTest, Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.registry import catalogue
 from seatrial.render.lines import cited, format_parameters, paragraph, terminal_width
 from seatrial.support.text import listed
@@ -91,7 +92,7 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
 def _mutation_tests(scenarios: Mapping[str, Scenario]) -> list[tuple[MutationTest, list[str]]]:
     """Return the tests of all the scenarios' mutants, each with the scenarios in which it runs."""
     tests = _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
-    adopted = {name for scenario in scenarios.values() for name in scenario.exposures()}
+    adopted = {name for scenario in scenarios.values() for name in strategy_of(scenario).exposures()}
     adopted -= {test.mutant.name for test, _ in tests}
     if adopted:  # loading every scenario is slow
         tests += [pair for pair in _mutation_tests(_scenarios(None)) if pair[0].mutant.name in adopted]

@@ -5,6 +5,7 @@ from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.reproduction import command_line, options_of
 from seatrial.core._exposure import RUNS
 from seatrial.core._suggestion import Promise, suggest_command
+from seatrial.core.strategy import strategy_of
 from seatrial.render.phrases import describe_deviation
 from seatrial.support.text import Identifier, joined, say
 
@@ -31,7 +32,7 @@ def describe_survivor(calls: RuleCalls) -> str:
 
 def describe_exposure(case: Case) -> str | None:
     """Name a command that finds the case's mutant, or say why there is none, if the scenario knows."""
-    exposure = case.scenario.exposures().get(case.mutant or "")
+    exposure = strategy_of(case.scenario).exposures().get(case.mutant or "")
     if exposure is None:
         return None
     if exposure.obstacle is not None:

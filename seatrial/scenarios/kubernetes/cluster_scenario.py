@@ -1,10 +1,10 @@
 """The class of the scenarios that are built from a `Spec`."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Iterator
 
 from attrs import field, frozen
 
-from seatrial.core._note import Note, ReportContext
+from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
@@ -24,22 +24,22 @@ class ClusterScenario(Scenario):
         default=further_searches, eq=False, kw_only=True
     )
 
-    def design_warning(self, given: Mapping[str, object]) -> str | None:
-        if self.name != "kubernetes":  # the others are not presented as highly available
-            return None
-        topology = self.spec(self.with_defaults(self.complete(given))).topology
-        if topology.tolerated:
-            return None
-        host = next(host for host in topology.hosts if not topology.is_manageable(frozenset({host})))
-        return say(
-            "one failure stops this cluster: without {}, it accepts no writes and starts no new pods. "
-            "The search below does not check availability; for that, run {}",
-            Identifier(host),
-            Identifier(_events_command(topology)),
-        )
-
     def report_notes(self, context: ReportContext) -> Iterable[Note]:
-        return [*super().report_notes(context), *self._scope_notes(context)]
+        return [*super().report_notes(context), *self._weaknesses(context), *self._scope_notes(context)]
+
+    def _weaknesses(self, context: ReportContext) -> Iterator[Note]:
+        """Yield a remark if the user's parameters alone leave a single point of failure."""
+        if self.name != "kubernetes" or context.mutant:  # the others are not presented as highly available
+            return
+        topology = self.spec(self.with_defaults(context.parameters)).topology
+        if topology.tolerated:
+            return
+        host = next(host for host in topology.hosts if not topology.is_manageable(frozenset({host})))
+        text = say(
+            "One failure stops this cluster: without {}, it accepts no writes and starts no new pods.",
+            Identifier(host),
+        )
+        yield Note(NoteKind.REMARK, text)
 
     def _scope_notes(self, context: ReportContext) -> list[Note]:
         spec = self.spec(self.with_defaults(context.parameters))

@@ -13,6 +13,7 @@ from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario, mutation_test
+from seatrial.core.strategy import Strategy, strategy_of
 from seatrial.core.system import System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -42,6 +43,7 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     validate,
 )
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS, recovery_of
+from seatrial.stored.history import History, history_of
 
 OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "abandon", "exit", "heal-link")
 """The action kinds that need a mutant, or a fault at the right moment."""
@@ -57,17 +59,17 @@ MUTATION_TESTS = (
 
 @frozen(repr=False)
 class WholeClusterScenario(ClusterScenario):
-    """A whole cluster. The parameter ``revision`` selects its model. Old files lack it, and mean 1."""
+    """A whole cluster, whose failures a check tries in sequences."""
 
     def at(self, values: Values) -> Scenario:
-        if not self.is_outdated(values):
+        if not history_of(self).is_outdated(values):
             return self
         from seatrial.stored.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
         return evolve(first_revision(self), recovery_steps=0)
 
     def _scope_notes(self, context: ReportContext) -> list[Note]:
-        if self.is_outdated(context.parameters):
+        if history_of(self).is_outdated(context.parameters):
             return super()._scope_notes(context)
         values = self.with_defaults(context.parameters)
         layout = layout_of({**values, "spare-hosts": 0})
@@ -102,52 +104,8 @@ class WholeClusterScenario(ClusterScenario):
                 parameter.warn_if_ambiguous(given)
         return values
 
-    def is_outdated(self, values: Values) -> bool:
-        return values.get("revision") == 1
-
-    def earlier_model(self) -> Scenario | None:
-        from seatrial.stored.kubernetes.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
-
-        return as_in_release_0_6(self)
-
-    def with_append_time_changes(self) -> Scenario:
-        """Return this scenario with the changes of members that it had up to release 0.7."""
-        from seatrial.stored.kubernetes.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
-
-        return with_append_time_members(self)
-
-    def to_stored(self, values: Values) -> Values:
-        if not self.is_outdated(values):
-            return super().to_stored(values)
-        return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
-
-    def from_stored(self, values: Values) -> Values:
-        values = {"revision": 1, **values}
-        return values if self.is_outdated(values) else super().from_stored(values)
-
-    def former_readings(self, stored: Values) -> Mapping[str, int]:
-        """Return the parameters that a stored trace omits ambiguously, with their values up to release 0.6.
-
-        In those releases, an omitted ``capacity`` was never raised above its default, and an omitted
-        ``health-check`` meant ``readyz``. The result is empty if the trace selects the outdated first
-        revision of the model.
-        """
-        values = self.with_defaults(self.from_stored(stored))
-        readings = {"capacity": values["capacity"]}
-        if not uses_readyz(values):
-            readings["health-check"] = HEALTH_CHECKS.index("readyz")
-        omitted = {name: value for name, value in readings.items() if name not in stored}
-        return {} if self.is_outdated(values) else omitted
-
-    @property
-    def _is_stacked(self) -> bool:
-        return all(parameter.name != "members" for parameter in self.parameters)
-
-    def exposures(self) -> Mapping[str, Exposure]:
-        return _exposures.STACKED if self._is_stacked else _exposures.EXTERNAL
-
     def parameter_hint(self, name: str) -> str | None:
-        if self._is_stacked and name in {"members", "etcd-members", "member-zones"}:
+        if _is_stacked(self) and name in {"members", "etcd-members", "member-zones"}:
             option = "--control-plane-zones" if name == "member-zones" else "--control-planes"
             return (
                 f"each control-plane node has one member, so use {option}; "
@@ -181,10 +139,62 @@ class WholeClusterScenario(ClusterScenario):
         )
 
     def recovery(self, values: Values, system: System) -> Recovery | None:
-        return None if self.is_outdated(values) else recovery_of(self.with_defaults(values))
+        return None if history_of(self).is_outdated(values) else recovery_of(self.with_defaults(values))
 
     def adopt_mutant(self, protocol: type) -> type | None:
         return _adopt(protocol) if Kubernetes in protocol.__mro__ else None
+
+
+@strategy_of.register(WholeClusterScenario)
+class _WholeClusterStrategy(Strategy):
+    def exposures(self) -> Mapping[str, Exposure]:
+        return _exposures.STACKED if _is_stacked(self.scenario) else _exposures.EXTERNAL
+
+
+def _is_stacked(scenario: Scenario) -> bool:
+    return all(parameter.name != "members" for parameter in scenario.parameters)
+
+
+@history_of.register(WholeClusterScenario)
+class _WholeClusterHistory(History[WholeClusterScenario]):
+    """The parameter ``revision`` selects the model. Old files lack it, and mean 1."""
+
+    def is_outdated(self, values: Values) -> bool:
+        return values.get("revision") == 1
+
+    def earlier_model(self) -> Scenario | None:
+        from seatrial.stored.kubernetes.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
+
+        return as_in_release_0_6(self.scenario)
+
+    def with_append_time_changes(self) -> Scenario:
+        """Return this scenario with the changes of members that it had up to release 0.7."""
+        from seatrial.stored.kubernetes.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
+
+        return with_append_time_members(self.scenario)
+
+    def to_stored(self, values: Values) -> Values:
+        if not self.is_outdated(values):
+            return super().to_stored(values)
+        return {name: value for name, value in values.items() if name in FIRST_REVISION_PARAMETERS}
+
+    def from_stored(self, values: Values) -> Values:
+        values = {"revision": 1, **values}
+        return values if self.is_outdated(values) else super().from_stored(values)
+
+    def former_readings(self, stored: Values) -> Mapping[str, int]:
+        """Return the parameters that a stored trace omits ambiguously, with their values up to release 0.6.
+
+        In those releases, an omitted ``capacity`` was never raised above its default, and an omitted
+        ``health-check`` meant ``readyz``. The result is empty if the trace selects the outdated first
+        revision of the model.
+        """
+        values = self.scenario.with_defaults(self.from_stored(stored))
+        readings = {"capacity": values["capacity"]}
+        if not uses_readyz(values):
+            readings["health-check"] = HEALTH_CHECKS.index("readyz")
+        omitted = {name: value for name, value in readings.items() if name not in stored}
+        return {} if self.is_outdated(values) else omitted
 
 
 @cache

@@ -12,12 +12,13 @@ from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import overridden, rules_of
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
-from seatrial.model.raft.quorum import VoteResult, majority, tolerated
+from seatrial.model.raft.quorum import VoteResult, majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.timing import subsets
@@ -26,7 +27,7 @@ from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
-from seatrial.registry.catalogue import find_listed, find_protocol, find_scenario
+from seatrial.registry.catalogue import find_listed, find_protocol
 from seatrial.registry.modules import is_reference
 from seatrial.scenarios.raft._mutant_features import (
     declared_features,
@@ -34,15 +35,13 @@ from seatrial.scenarios.raft._mutant_features import (
     is_variant,
     listed_features,
     own_rules,
-    suitable_scenarios,
 )
-from seatrial.scenarios.raft._sampling import recovery_parameters, sampled_groups, takes_any_parameters
+from seatrial.scenarios.raft._sampling import recovery_parameters, takes_any_parameters
 from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.scenarios.raft.strategy import GENERAL_NAMES, RaftStrategy
+from seatrial.stored.history import History, history_of
 from seatrial.stored.removed_leaders import with_removed_leaders
 from seatrial.support.text import Identifier, say
-
-GENERAL_NAMES = frozenset({"raft", "raft-faults", "raft-partition"})
-"""The scenarios from whose names a user expects that any mutant is tested thoroughly."""
 
 _CHECK_QUORUM_RULES = frozenset(
     {"quorum_active", "vote_after_quorum_loss", "leader_after_timeout", "overrides_lease"}
@@ -109,15 +108,9 @@ class RaftScenario(Scenario):
             return None
         return _adopt(protocol, self.protocol)
 
-    def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
-        # The user may have derived a scenario from a listed one, and kept its name.
-        if self.name not in GENERAL_NAMES or find_scenario(self.name) != self:
-            return (self,)
-        return suitable_scenarios(self, mutant) or (self,)
-
     def report_notes(self, context: ReportContext) -> Iterator[Note]:
         yield from super().report_notes(context)
-        if not self._has_membership:
+        if not self.has_membership:
             for text in size_lesson(_members(context.parameters)):
                 yield Note(NoteKind.CONCLUSION, text)
         if context.mutant and is_reference(context.mutant):
@@ -162,13 +155,6 @@ class RaftScenario(Scenario):
             name for needed, names in _SERVERS_NEEDED.items() if servers < needed for name in names
         )
 
-    def liveness_command(self) -> str | None:
-        return (
-            Identifier("seatrial check raft-progress")
-            if self.protocol is Raft and not self.liveness
-            else None
-        )
-
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
         from seatrial.scenarios.raft.recovery import recovery_of  # noqa: PLC0415  # only random runs need it
 
@@ -186,42 +172,27 @@ class RaftScenario(Scenario):
             may_cut_off="crashes" in values and takes_any_parameters(self),
         )
 
-    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
-        return sampled_groups(self, given)
-
-    def describe_groups(self, groups: Sequence[Mapping[str, int]]) -> str | None:
-        sizes = [group["servers"] for group in groups if "servers" in group]
-        return say("with up to {} servers", max(sizes)) if sizes else None
-
-    def progress_checks(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, Any]]:
-        """Return parameters with a crash and lost messages, and others with a minority down at first."""
-        voters = _members(values)
-        sizes = {"terms": 4, "entries": 3, "requests": 3, "in-flight": None}
-        faults = ({"down": 0, "crashes": 1, "losses": 2}, {"down": tolerated(voters), "crashes": 0})
-        wanted = ({**values, **sizes, **changes} for changes in faults)
-        return [{name: each[name] for name in values} for each in wanted]
-
-    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
-        from seatrial.scenarios.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it
-
-        return term_searches(self, values)
-
-    def smaller_groups(self, values: Mapping[str, Any]) -> Sequence[Mapping[str, int]]:
-        servers = values.get("servers", 0)
-        return [{"servers": size} for size in range(3, servers)] if servers >= 5 else ()
-
-    def earlier_model(self) -> Scenario | None:
-        return with_removed_leaders(self) if self._has_membership else None
-
     @property
-    def _has_membership(self) -> bool:
+    def has_membership(self) -> bool:
+        """Whether the protocol can change its set of voters."""
         return issubclass(self.protocol or Raft, Membership)
 
     def _count_voters(self, values: Mapping[str, Any]) -> int | None:
         """Return the number of initial voters, if a parameter or the built system states it."""
-        if "members" in values or not (self._has_membership or commit_property(3) in self.properties):
+        if "members" in values or not (self.has_membership or commit_property(3) in self.properties):
             return _members(values)
         return self.build(values, None).constants.get("voters")
+
+
+strategy_of.register(RaftScenario, RaftStrategy)
+
+
+@history_of.register(RaftScenario)
+class RaftHistory(History[RaftScenario]):
+    """Up to release 0.3, a leader kept leading after it had committed its own removal."""
+
+    def earlier_model(self) -> Scenario | None:
+        return with_removed_leaders(self.scenario) if self.scenario.has_membership else None
 
 
 def _members(values: Mapping[str, Any]) -> int:

@@ -12,6 +12,7 @@ from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
+from seatrial.stored.history import History, history_of
 from seatrial.stored.kubernetes.controllers import ReleasedControllers
 from seatrial.stored.migrations import to_format_v1
 
@@ -33,8 +34,15 @@ class ClusterScenarioWithFallback(ClusterScenario):
         differs = spec.elects or not CORRECTED_ROLES.isdisjoint(spec.components)
         return evolve(self, is_corrected=differs and spec.variant is None)
 
+
+@history_of.register(ClusterScenarioWithFallback)
+class _ControllersHistory(History[ClusterScenarioWithFallback]):
+    """Traces of release 0.1 may need the controllers that it had."""
+
     def with_released_states(self) -> Scenario:
-        return evolve(self, build=self._build_released) if self.is_corrected else self
+        return (
+            evolve(self.scenario, build=self._build_released) if self.scenario.is_corrected else self.scenario
+        )
 
     def for_trace(self, actions: Sequence[Json]) -> Scenario:
         """Use the released controllers only for a trace that the current ones cannot produce.
@@ -46,16 +54,21 @@ class ClusterScenarioWithFallback(ClusterScenario):
 
         def build(values: Mapping[str, Any], protocol: type | None = None) -> System:
             if not chosen:
-                builders = (self.build, self._build_released)
+                builders = (self.scenario.build, self._build_released)
                 chosen.append(
-                    next((way for way in builders if _can_run(way(values, protocol), actions)), self.build)
+                    next(
+                        (way for way in builders if _can_run(way(values, protocol), actions)),
+                        self.scenario.build,
+                    )
                 )
             return chosen[0](values, protocol)
 
-        return evolve(self, build=build) if self.is_corrected else self
+        return evolve(self.scenario, build=build) if self.scenario.is_corrected else self.scenario
 
     def _build_released(self, values: Mapping[str, Any], protocol: type | None = None) -> System:
-        return cluster(evolve(self.spec(values), variant=ReleasedControllers), protocol or Kubernetes)
+        return cluster(
+            evolve(self.scenario.spec(values), variant=ReleasedControllers), protocol or Kubernetes
+        )
 
 
 def _can_run(system: System, actions: Sequence[Json]) -> bool:

@@ -21,11 +21,12 @@ from seatrial.scenarios.raft.combined.parameters import idle_features, parameter
 from seatrial.scenarios.raft.combined.properties import properties_for
 from seatrial.scenarios.raft.combined.searches import further_searches
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
-from seatrial.scenarios.raft.raft_scenario import RaftScenario
+from seatrial.scenarios.raft.raft_scenario import RaftHistory, RaftScenario
 from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
 from seatrial.scenarios.raft.transfer.description import TransferDescription
+from seatrial.stored.history import history_of
 from seatrial.support.text import say
 
 CENTRAL_WITNESSES = frozenset(
@@ -122,17 +123,6 @@ class _CombinedScenario(RaftScenario):
         recovery = super().recovery(values, system)
         return recovery and evolve(recovery, interval=RECOVERY_INTERVAL)
 
-    def with_append_time_changes(self) -> Scenario | None:
-        """Return the variant of this scenario that replays runs of release 0.7, or None if none is needed.
-
-        Only scenarios with etcd's membership changes have one. In it, a change takes effect as soon as it is
-        appended to the log.
-        """
-        from seatrial.stored.append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
-
-        earlier: Scenario | None = with_append_time_changes(self)
-        return earlier
-
     def report_notes(self, context: ReportContext) -> Iterator[Note]:
         yield from super().report_notes(context)
         features = features_of(self.name)
@@ -142,6 +132,20 @@ class _CombinedScenario(RaftScenario):
             note = Note(NoteKind.SCOPE, say("these features, in the first search: {}", listed_features(idle)))
             line = say("features that these parameters leave unused: {}", listed_features(idle))
             yield from with_line(note, line)
+
+
+@history_of.register(_CombinedScenario)
+class _CombinedHistory(RaftHistory):
+    def with_append_time_changes(self) -> Scenario | None:
+        """Return the variant of this scenario that replays runs of release 0.7, or None if none is needed.
+
+        Only scenarios with etcd's membership changes have one. In it, a change takes effect as soon as it is
+        appended to the log.
+        """
+        from seatrial.stored.append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
+
+        earlier: Scenario | None = with_append_time_changes(self.scenario)
+        return earlier
 
 
 @cache
