@@ -36,10 +36,7 @@ DRAINS = {
 
 
 def headline(findings: Findings) -> str:
-    """Return the verdict line. It ends in "with assumptions" if a list of assumptions follows it.
-
-    Programs parse this line, so its form must not change.
-    """
+    """Return the title of the page. It ends in "with assumptions" if a list of assumptions follows it."""
     line = say("{}: {}", Identifier(findings.verdict.name), _result(findings))
     if findings.passes_only_in_part:
         line = say("{} (but the dump looks partial)", line)
@@ -133,11 +130,6 @@ def writes(case: Case) -> str:
 def settled(answer: Answer) -> str:
     """Return the ready pods once the cluster has settled, such as ``2-3 of 3``."""
     return say("{ready} of {wanted}", ready=_ready(answer), wanted=answer.wanted)
-
-
-def settled_fraction(answer: Answer) -> str:
-    """Return the ready and wanted pods in the form that programs read, such as ``2-3/3``."""
-    return f"{_ready(answer)}/{answer.wanted}"
 
 
 def _ready(answer: Answer) -> str:

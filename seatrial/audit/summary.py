@@ -68,7 +68,7 @@ def _qualifications(findings: Findings, impact: Impact) -> Iterator[str]:
 
 
 def assumptions(findings: Findings) -> list[str]:
-    """Return the assumptions to show in a terminal.
+    """Return the assumptions for the text report.
 
     One is reworded for clarity here, because the JSON report must keep its released wording.
     """

@@ -27,15 +27,9 @@ _HEADINGS = {
 }
 
 
-def render_text(
-    findings: Findings, *, is_complete: bool = False, is_terminal: bool = False, language: str = ENGLISH
-) -> str:
-    """Return the report as text.
-
-    Long lists are shortened to fit a screen unless `is_complete` is true. If `is_terminal` is false, a
-    program may be reading the output, so the report keeps the verdict line and labels of earlier releases.
-    """
-    sections = map("\n".join, _Report(findings, language, is_complete, is_terminal).sections())
+def render_text(findings: Findings, *, is_complete: bool = False, language: str = ENGLISH) -> str:
+    """Return the report as text. Long lists are shortened to fit a screen unless `is_complete` is true."""
+    sections = map("\n".join, _Report(findings, language, is_complete).sections())
     return "\n\n".join(filter(None, sections))
 
 
@@ -44,7 +38,6 @@ class _Report:
     findings: Findings
     language: str
     is_complete: bool
-    is_terminal: bool
 
     def sections(self) -> Iterator[Iterable[str]]:
         findings = self.findings
@@ -65,21 +58,16 @@ class _Report:
                 yield self._order(order)
         yield self._wrap(*_interruptions(cases), *findings.notes())
         yield [
-            *self._list(say("not checked:"), summary.not_checked(findings)),
-            *self._list(say("next:"), summary.next_steps(findings, is_complete=self.is_complete)),
+            *self._list(say("Not checked:"), summary.not_checked(findings)),
+            *self._list(say("Next:"), summary.next_steps(findings, is_complete=self.is_complete)),
         ]
 
     def _verdict(self) -> Iterator[str]:
         first, *others = summary.answer(self.findings)
-        if self.is_terminal:
-            yield from self._wrap(say("{}. {}", Identifier(self.findings.verdict.name), first))
-            yield from self._wrap(*others, indent="  ")
-            if assumptions := summary.assumptions(self.findings):
-                yield from self._list(say("This result assumes that:"), assumptions)
-        else:
-            yield self._shown(phrases.headline(self.findings))  # a pipeline may show this line alone
-            yield from self._wrap(*phrases.stated_assumptions(self.findings), indent="  - ")
-            yield from self._wrap(first, *others)
+        yield from self._wrap(say("{}. {}", Identifier(self.findings.verdict.name), first))
+        yield from self._wrap(*others, indent="  ")
+        if assumptions := summary.assumptions(self.findings):
+            yield from self._list(say("This result assumes that:"), assumptions)
 
     def _groups(self, all_groups: Sequence[CauseGroup], impact: Impact) -> Iterator[str]:
         groups = [group for group in all_groups if group.impact is impact]
@@ -90,22 +78,18 @@ class _Report:
             yield from self._wrap(say("Cause: {}.", group.summary), indent="  ")
             if group.workloads:
                 yield from self._fitted("Affects: {}", group.workloads)
-            yield from self._fitted(
-                "In these failures: {}" if self.is_terminal else "After: {}", [*group.cases]
-            )
+            yield from self._fitted("In these failures: {}", [*group.cases])
             yield from self._remedy(group.remedy)
         yield from self._omitted(len(groups) - len(shown), "{} more cause")
 
     def _case(self, case: Case) -> Iterator[str]:
-        writes = phrases.writes(case)
-        outcomes = [say("control-plane {}", writes) if self.is_terminal else writes]
+        outcomes = [say("control-plane {}", phrases.writes(case))]
         if case.drain:
             outcomes.append(say(phrases.DRAINS[case.drain]))
         yield from self._wrap(say("{}: {}", case.name, joined("; ", outcomes)))
         answers = case.affected if self.is_complete else case.affected[:_MAX_ROWS]
-        settled = phrases.settled if self.is_terminal else phrases.settled_fraction
         rows = [
-            (Identifier(answer.name), phrases.lost(answer), settled(answer), phrases.recovery(answer))
+            (Identifier(answer.name), phrases.lost(answer), phrases.settled(answer), phrases.recovery(answer))
             for answer in answers
         ]
         if rows:

@@ -202,7 +202,7 @@ def how_to_repeat(
     words = [*options_of(case.scenario, given, always=given)]
     words += [word for name, value in options if value is not None for word in (name, str(value))]
     command = Identifier(command_line(verb, case.name, case.mutant, *words))
-    return [Note(NoteKind.REMARK, say("To repeat this finding:"), command)]
+    return [Note(NoteKind.REMARK, say("To repeat this failure:"), command)]
 
 
 def options_of(

@@ -1,7 +1,6 @@
-"""Write the report of ``check`` on a whole cluster as a document."""
+"""Write a report that has no trace, or that is about the design of a cluster, as a document."""
 
 import shlex
-from collections.abc import Sequence
 from itertools import pairwise
 
 import click
@@ -15,41 +14,42 @@ from seatrial.render.text._answer import Answer
 OUTPUT_OPTIONS = ("-o", "--output")
 
 
-def review_document(report: Report, answer: Answer, form: str | None, language: str | None) -> str | None:
-    """Return the report as a document for a design review, in the `form` "markdown" or "html".
+def review_document(
+    answer: Answer, form: str | None, language: str | None, report: Report | None = None
+) -> str | None:
+    """Return an answer as a document, or None unless the `form` is "markdown" or "html".
 
-    Return None for any other form, or unless `_is_about_design` accepts the report.
+    With the `report` of a check of a whole cluster, the document is a design review.
     """
-    if form not in {"markdown", "html"} or not _is_about_design(report):
+    if form not in {"markdown", "html"}:
         return None
     from seatrial.render._review import review_markdown, review_of  # noqa: PLC0415  # slow to import
 
-    command = _command(click.get_current_context().meta[ARGUMENTS])
-    review = review_of(report, answer, command, f"seatrial {version()}")
+    design = report if report and _is_about_design(report) else None
+    review = review_of(design, answer, _command(click.get_current_context()), f"seatrial {version()}")
     if form == "markdown":
         return review_markdown(review, language or ENGLISH)
     from seatrial.render.html._review import review_html  # noqa: PLC0415  # Jinja is slow to import
 
-    return review_html(review, report, language)
+    return review_html(review, design, language)
+
+
+def suits_document(report: Report) -> bool:
+    """Return whether a report has no trace, or one that only shows an outage of a cluster's design."""
+    is_outage = _is_about_design(report) and report.survival is not None and report.case.mutant is None
+    return report.trace is None or is_outage
 
 
 def _is_about_design(report: Report) -> bool:
-    """Return whether a report suits a design review.
-
-    It must be about a whole cluster, with parameters that do not select the model of an earlier release.
-    If it has a trace, that must come from a search of failure sequences without a mutant.
-    """
-    case = report.case
-    if case.scenario.failure_model() is None or case.is_outdated:
-        return False
-    return report.trace is None or (report.survival is not None and case.mutant is None)
+    """Return whether a report is about a whole cluster, and not on the model of an earlier release."""
+    return report.case.scenario.failure_model() is not None and not report.case.is_outdated
 
 
-def _command(arguments: Sequence[str]) -> str:
+def _command(context: click.Context) -> str:
     """Return the command as it was typed, but without ``--output``, whose path only its author has."""
     kept = [
         word
-        for before, word in pairwise(["", *arguments])
+        for before, word in pairwise(["", *context.meta[ARGUMENTS]])
         if before not in OUTPUT_OPTIONS and not word.startswith(OUTPUT_OPTIONS)
     ]
-    return shlex.join(["seatrial", "check", *kept])
+    return shlex.join(["seatrial", str(context.command.name), *kept])

@@ -30,18 +30,10 @@ def show_failure(
     steps: tuple[int, int | None] | None,
     *,
     verbose: bool,
-    is_inferred: bool = False,
 ) -> int:
-    """Print the stored timeline. This runs no code of the test.
-
-    `is_inferred` says that the suffix of `output` has selected the format.
-    """
+    """Print the stored timeline. This runs no code of the test."""
     if form not in {None, "text", "json", "svg"}:
-        if not is_inferred:
-            raise WrongUsage(
-                f"the failure of an asyncio test cannot be written as {form}; use text, json or svg"
-            )
-        form = None
+        raise WrongUsage(f"the failure of an asyncio test cannot be written as {form}; use text, json or svg")
     if steps is not None and (form == "json" or (form is None and output is not None)):
         raise WrongUsage("JSON has every event; add --format text or svg, or remove --steps")
     document = None
@@ -50,9 +42,8 @@ def show_failure(
 
         document = failure_svg(saved, steps)
     text = render_timeline(saved, steps, verbose=verbose)
-    return publish(
-        saved.as_json(), lambda _: text, form, output, document=document, embeds_report=is_inferred
-    )
+    content = saved.as_json()
+    return publish(content, lambda _: text, form, output, document=document, embedded=content)
 
 
 def replay_saved(saved: SavedFailure, source: Path, form: str | None, output: Path | None) -> int:

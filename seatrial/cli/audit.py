@@ -26,8 +26,8 @@ from seatrial.support.text import plural
 MAX_TRACES = 200
 """Each trace holds its whole problem, and a large cluster has a bad order for many workloads and cases."""
 
-_REPORT = re.compile(rb'\{\s*"format_version"|<!doctype html>|(HOLDS|VIOLATED|UNDETERMINED)(:|\xef\xbc\x9a)')
-"""The start of a report. In Chinese, the colon is a full-width one."""
+_REPORT = re.compile(r'\{\s*"format_version"|<!doctype html>|(HOLDS|VIOLATED|UNDETERMINED)(\.|。)'.encode())
+"""The start of a report, in either language."""
 
 SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
 
@@ -138,7 +138,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
         )
     language = language or ENGLISH
     on_screen = "text" if output else form or "text"
-    in_file = form or ("html" if output and output.suffix.lower() == ".html" else "json")
+    in_file = form or "json"
     if language != ENGLISH and (on_screen != "text" or in_file == "html"):
         raise WrongUsage(
             f"the {in_file.upper()} report is in English only; remove --lang, or use --format text"
@@ -163,8 +163,8 @@ def audit(  # noqa: PLR0917  # click passes every option by name
             on_progress=lambda done, total: show(f"{done:,} of {total:,} failures"),
         ).findings
     render = partial(_render, findings, language=language, is_complete=is_complete)
-    print_result(render(on_screen, is_terminal=sys.stdout.isatty()), is_document=on_screen == "html")
-    if output and save(output, render(in_file, is_terminal=False) + "\n"):
+    print_result(render(on_screen), is_document=on_screen == "html")
+    if output and save(output, render(in_file) + "\n"):
         print_result("\n" + localize(describe_saved(findings, output, in_file), language))
     if traces:
         _save_traces(findings, traces)
@@ -181,7 +181,7 @@ def _is_read(file: Path, source: Path) -> bool:
         return not _REPORT.match(content.read(100))
 
 
-def _render(findings: Findings, form: str, *, language: str, is_complete: bool, is_terminal: bool) -> str:
+def _render(findings: Findings, form: str, *, language: str, is_complete: bool) -> str:
     if form == "html":
         from seatrial.audit.html import render_html  # noqa: PLC0415  # slow to import
 
@@ -189,7 +189,7 @@ def _render(findings: Findings, form: str, *, language: str, is_complete: bool, 
     if form == "json":  # indenting is several times slower, and a large report is not for reading
         is_large = len(findings.cases) * len(findings.cluster.workloads) > 10_000
         return json.dumps(findings.as_json(), indent=None if is_large else 2)
-    return render_text(findings, is_complete=is_complete, is_terminal=is_terminal, language=language)
+    return render_text(findings, is_complete=is_complete, language=language)
 
 
 def _save_traces(findings: Findings, directory: Path) -> None:

@@ -6,13 +6,13 @@ from pathlib import Path
 from attrs import evolve
 
 from seatrial.checker.report import Report
-from seatrial.cli._review import review_document
-from seatrial.cli.output import publish
+from seatrial.cli._review import review_document, suits_document
+from seatrial.cli.output import opens_as_trace, publish
 from seatrial.cli.streams import print_error
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH
 from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.summary import render_report, summarize
+from seatrial.render.text.summary import report_lines
 
 
 def publish_report(
@@ -22,27 +22,16 @@ def publish_report(
     language: str | None,
     *,
     verbose: bool,
-    coverage: bool,
+    coverage: bool,  # noqa: ARG001
     can_resume: bool,
 ) -> None:
     """Write a report in the format `form` to `output`, or print it. Notices go to standard error."""
-    answer = answer_of(report, is_saved=output is not None)
+    answer = answer_of(report, is_saved=opens_as_trace(form, output))
     if can_resume:  # a notice says how
         answer = evolve(answer, next_step=None)
-    chosen = language or ENGLISH
-    text = partial(render_report, report, language=chosen, verbose=verbose, answer=answer)
-    summary = None if verbose or coverage else partial(summarize, report, language=chosen, answer=answer)
-    document = review_document(report, answer, form, language)
-    publish(
-        report.as_json(),
-        text,
-        form,
-        output,
-        report.trace,
-        language=language,
-        summary=summary,
-        document=document,
-    )
+    text = partial(report_lines, report, language=language or ENGLISH, verbose=verbose, answer=answer)
+    document = review_document(answer, form, language, report) if suits_document(report) else None
+    publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
     is_bare_trace = form in TRACE_FORMATS and output is None
     _print_notices(report, is_bare_trace=is_bare_trace, can_resume=can_resume)
 

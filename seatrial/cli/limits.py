@@ -7,6 +7,7 @@ import click
 from seatrial.checker.search.budget import MIB, Budget, LimitReached, time_limit
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.cli.help import GroupedCommand
+from seatrial.cli.options import ALL_FORMATS, format_for
 from seatrial.cli.output import publish
 from seatrial.cli.scenario_command import ScenarioCommand
 
@@ -38,7 +39,8 @@ class LimitedCommand(ScenarioCommand, GroupedCommand):
         except LimitReached as error:
             reason = error.stop.while_building().text
             report = {"verdict": Verdict.INCOMPLETE.value, "stopped_by": reason, "trace": None}
-            publish(report, lambda _: f"INCOMPLETE ({reason}).", early.get("form"), early.get("output"))
+            form = early.get("form") or format_for(early.get("output"), ALL_FORMATS.choices)
+            publish(report, lambda _: f"INCOMPLETE ({reason}).", form, early.get("output"))
             ctx.exit(Verdict.INCOMPLETE.exit_code)
         ctx.with_resource(deadline)
         return rest

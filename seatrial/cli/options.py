@@ -1,9 +1,10 @@
 """Command-line options and value types that several commands share."""
 
 import os
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 from contextlib import suppress
 from fractions import Fraction
+from functools import wraps
 from math import inf
 from pathlib import Path
 from typing import Any, TypeVar
@@ -99,6 +100,21 @@ ALL_FORMATS = click.Choice(["text", "json", *TRACE_FORMATS], case_sensitive=Fals
 """The formats of commands that can produce a trace."""
 
 
+SUFFIXES = {
+    ".txt": "text",
+    ".json": "json",
+    **dict.fromkeys((".md", ".markdown"), "markdown"),
+    **dict.fromkeys((".html", ".htm"), "html"),
+    **dict.fromkeys((".svg", *IMAGE_SUFFIXES), "svg"),
+    **dict.fromkeys((".dot", ".gv"), "dot"),
+    ".mmd": "mermaid",
+    ".itf.json": "itf",
+    ".py": "pytest",
+    ".bib": "bibtex",
+    ".smt2": "smt2",
+}
+"""The format that each ending of a file's name selects."""
+
 FORMAT_NAMES = frozenset({*ALL_FORMATS.choices, "bibtex", "smt2", "yaml", "wide"})
 """The words that users of kubectl type after ``-o``, where seatrial expects a file."""
 
@@ -178,20 +194,44 @@ trace_drivers = click.option(
 )
 
 
-def report_options(forms: click.Choice[str] = ALL_FORMATS) -> Callable[[Command], Command]:
-    """Return a decorator that adds ``--format`` and ``--output``."""
-    trace_note = (
-        " Formats other than text and json contain only the trace. -o FILE.svg, .pdf or .png draws it."
-    )
-    note = trace_note if forms is ALL_FORMATS else ""
+def format_for(output: Path | None, forms: Collection[str]) -> str | None:
+    """Return the format among `forms` that the suffix of a file selects, or None if there is no suffix.
+
+    Raises WrongUsage for any other suffix.
+    """
+    if output is None or not output.suffix:
+        return None
+    known = [suffix for suffix, form in SUFFIXES.items() if form in forms]
+    if matching := [suffix for suffix in known if output.name.lower().endswith(suffix)]:
+        return SUFFIXES[max(matching, key=len)]
+    remedy = f"end the name in {', '.join(known)}" + (", or add --format" if len(forms) > 1 else "")
+    raise WrongUsage(f"{output} was not written: this command has no format for {output.suffix}; {remedy}")
+
+
+def output_options(forms: click.Choice[str]) -> Callable[[Command], Command]:
+    """Return a decorator that adds ``--format`` and ``--output``, for a command that calls `format_for`."""
+    note = " Formats other than text and json contain only the trace." if forms is ALL_FORMATS else ""
     format_option = click.option("--format", "form", type=forms, help=f"Output format.{note} [default: text]")
     output_option = click.option(
         "-o",
         "--output",
         type=Output(),
-        help="Save the report to FILE (as JSON unless --format is given), and print it as text.",
+        help="Save the report to FILE, and print it as text. Without --format, its suffix is the format.",
     )
     return lambda command: format_option(output_option(command))
+
+
+def report_options(forms: click.Choice[str] = ALL_FORMATS) -> Callable[[Command], Command]:
+    """Return a decorator that adds ``--format`` and ``--output``. The file's suffix is the default format."""
+
+    def decorate(command: Command) -> Command:
+        @wraps(command)
+        def with_format(*, form: str | None, output: Path | None, **options: Any) -> Any:
+            return command(form=form or format_for(output, forms.choices), output=output, **options)
+
+        return output_options(forms)(with_format)
+
+    return decorate
 
 
 class _Language(click.Choice[str]):

@@ -1,8 +1,7 @@
 """Print a report in the requested format, and save it to a file."""
 
-import shlex
-import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Sequence
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -14,6 +13,7 @@ from seatrial.checker.trace.recent import remember
 from seatrial.cli._bibliography import with_entry
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
+from seatrial.cli.options import is_given
 from seatrial.cli.screen import dump, print_coloured, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -21,6 +21,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
+from seatrial.render.lines import Line, as_text
 from seatrial.render.text.saved import describe_other_figure, describe_saved
 from seatrial.support._backup import back_up, is_unedited
 from seatrial.support.atomic import has_trace, is_stream, overwrite, write_file
@@ -30,20 +31,15 @@ from seatrial.support.printable import printable, printable_json
 if TYPE_CHECKING:
     from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.bilingual import Caption
-    from seatrial.render.lines import Line
 
-
-KNOWN_SUFFIXES = (
-    *(".bib", ".csv", ".docx", ".dot", ".htm", ".html", ".md", ".mmd", ".pptx", ".py", ".rst", ".tex"),
-    *(".eps", ".gif", ".jpeg", ".jpg", ".pdf", ".png", ".svg", ".webp", ".xml"),
-)
-"""The suffixes of files in which nobody expects JSON."""
 
 verbose_option = click.option(
     "--verbose", is_flag=True, help="List every step and change of a trace whose text is abridged."
 )
 verbose_report_option = click.option(
-    "--verbose", is_flag=True, help="Add action counts and other statistics, and every step of a trace."
+    "--verbose",
+    is_flag=True,
+    help="Also list the properties, parameters and searches, and every step of a trace.",
 )
 
 
@@ -53,9 +49,15 @@ def require_text(form: str | None, output: Path | None, *, verbose: bool) -> Non
         raise WrongUsage(f"--verbose applies to text, and {form} has every step anyway; remove --verbose")
 
 
+def opens_as_trace(form: str | None, output: Path | None) -> bool:
+    """Return whether `publish` writes a file from which its trace can be replayed."""
+    is_embedded = form in EMBEDDING_FORMATS and not is_given("form")
+    return output is not None and (form in {None, "json"} or is_embedded)
+
+
 def publish(  # noqa: C901  # one branch per format and destination
     report: Json,
-    text: "Callable[[Narrative | None], str]",
+    text: "Callable[[Narrative | None], str | Sequence[Line]]",
     form: str | None,
     output: Path | None,
     trace: Trace | None = None,
@@ -64,36 +66,38 @@ def publish(  # noqa: C901  # one branch per format and destination
     claim: "Caption | None" = None,
     is_document: bool = False,
     document: str | None = None,
-    summary: "Callable[[Narrative | None], list[Line]] | None" = None,
-    embeds_report: bool = False,
+    embedded: Json = None,
 ) -> int:
     """Print a report or, with `output`, save it and print its text version.
 
     Args:
         report: The report as JSON.
-        text: Renders the report as text, given the narrative of its trace.
-        form: The ``--format`` value. Defaults to text on the screen and JSON in a file, but see `format_of`.
+        text: Renders the report as text or as coloured lines, given the narrative of its trace.
+        form: The format. Defaults to text on the screen and JSON in a file.
         output: The ``--output`` path.
         trace: The report's trace. The formats in `TRACE_FORMATS` contain nothing else.
         language: The language of Markdown and SVG, and the initial language of an HTML page.
         claim: The claim that the trace supports or refutes, shown at the top of an HTML page.
         is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
         document: The trace in the requested format, if the caller has already rendered it.
-        summary: Renders the coloured lines that replace the text on a terminal.
-        embeds_report: Whether the report is a trace that must open from the file, whatever its format.
+        embedded: The failure of an asyncio test, which a file must hold in place of a trace.
 
     Returns:
         0, or 2 if writing failed. A command may return its verdict's code instead: see `final_exit_code`.
     """
-    if trace is not None or (isinstance(report, dict) and "verdict" in report):
-        form = format_of(form, output)
     remember([report, trace and trace.as_json()])
+    language_of_text = language or ENGLISH
 
-    def render(form: str, *, is_file: bool) -> str | None:
+    @cache
+    def lines() -> Sequence[Line]:
+        rendered = text(None if trace is None else _narrative(trace))
+        return [(rendered, None)] if isinstance(rendered, str) else rendered
+
+    def render(form: str) -> str | None:
         if form == "json":
-            return printable_json(report, indent=2) if is_file else dump(report)
+            return printable_json(report, indent=2) if output else dump(report)
         if form not in TRACE_FORMATS:
-            return text(None if trace is None else _narrative(trace))
+            return as_text(lines())
         if trace is None or document is not None:
             return document
         # Imported late to keep start-up fast.
@@ -102,82 +106,38 @@ def publish(  # noqa: C901  # one branch per format and destination
 
         replayed = replay(trace)
         if form == "svg" and trace.captions:
-            (figure,) = render_summary(replayed, [form], language or ENGLISH, for_paper=is_for_paper(output))
+            (figure,) = render_summary(replayed, [form], language_of_text, for_paper=is_for_paper(output))
             return figure
         return render_in_format(replayed, form, language, claim)
 
-    on_screen: str | None = ""
-    if summary and sys.stdout.isatty() and (output or form in {None, "text"}):
-        is_written = print_coloured(summary(None if trace is None else _narrative(trace)))
-    else:
-        on_screen = render("text" if output else form or "text", is_file=False)
-        is_written = on_screen is None or print_result(
-            on_screen, is_document=output is None and (is_document or form in TRACE_FORMATS)
-        )
-    in_file = render(form or "json", is_file=True) if output else on_screen
-    if output:
-        _warn_about_suffix(output, form, trace)
-    if in_file is None:
+    is_written = print_coloured(lines()) if output else True
+    form = form or ("json" if output else "text")
+    content = render(form)
+    if content is None:
         unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
         print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
     elif output:
-        if embeds_report and form is not None and form in EMBEDDING_FORMATS:
-            in_file = embed_trace(in_file, form, report)
-        is_written &= save(output, f"{in_file}\n", bibtex_key=report["id"] if form == "bibtex" else None)
+        is_replayable = opens_as_trace(form, output) and not (is_document and form != "json")
+        if is_replayable and form != "json" and (stored := embedded or (trace and trace.as_json())):
+            content = embed_trace(content, form, stored)
+        is_written &= save(output, f"{content}\n", bibtex_key=report["id"] if form == "bibtex" else None)
         if is_written:
-            hinted = trace if form in {None, "json"} else None
-            print_result(f"\n{describe_saved(output, hinted, language or ENGLISH, form)}")
+            print_result(
+                f"\n{describe_saved(output, trace if is_replayable else None, language_of_text, form)}"
+            )
             if form == "svg" and trace is not None and document is None:
-                for line in describe_other_figure(output, trace, language or ENGLISH):
+                for line in describe_other_figure(output, trace, language_of_text):
                     print_result(line)
+    elif form == "text" and not is_document:
+        is_written = print_coloured(lines())
+    else:
+        is_written = print_result(content, is_document=is_document or form in TRACE_FORMATS)
     return 0 if is_written else WRONG_USAGE
-
-
-def _warn_about_suffix(output: Path, form: str | None, trace: Trace | None) -> None:
-    """Warn if the name of a file suggests another format than it will have."""
-    suffix = output.suffix.lower()
-    if suffix in {".jpg", ".jpeg", ".eps"}:
-        remedy = "for a picture, write an .svg, .pdf or .png file"
-        print_error(f"warning: {output} will contain {(form or 'json').upper()}; {remedy}")
-    elif form is None and suffix == ".html" and trace is not None:
-        command = [
-            "seatrial",
-            "show",
-            str(output),
-            "--format",
-            "html",
-            "-o",
-            str(output.with_suffix(".page.html")),
-        ]
-        remedy = f"for a page, add --format html, or run {shlex.join(command)}"
-        print_error(f"warning: {output} will contain JSON; {remedy}")
-    elif form is None and suffix in {*KNOWN_SUFFIXES, ".txt"}.difference(IMAGE_SUFFIXES):
-        print_error(f"warning: {output} will contain JSON; add --format to choose another format")
-
-
-def format_of(form: str | None, output: Path | None) -> str | None:
-    """Return the requested format of a trace. An SVG, PDF or PNG file implies a figure."""
-    is_figure = output is not None and output.suffix.lower() in {".svg", *IMAGE_SUFFIXES}
-    return "svg" if form is None and is_figure else form
 
 
 def is_for_paper(output: Path | None) -> bool:
     """Return whether a summary figure should be laid out for print."""
     return output is not None and output.suffix.lower() == ".pdf"
-
-
-def format_for(output: Path | None, formats: Mapping[str, str]) -> str | None:
-    """Return the format for the suffix of a file, or None if it has no known one.
-
-    Raises WrongUsage for a suffix that stands for none of the command's `formats`.
-    """
-    name = "" if output is None else output.name.lower()
-    for suffix in sorted(formats, key=len, reverse=True):
-        if name.endswith(suffix):
-            return formats[suffix]
-    if name.endswith(KNOWN_SUFFIXES):
-        raise WrongUsage(f"this command cannot write {output}; end its name in {', '.join(formats)}")
-    return None
 
 
 def _narrative(trace: Trace) -> "Narrative | None":

@@ -22,8 +22,8 @@ from seatrial.checker.trace.link import FIELDS, decode_link, encode_link, is_lin
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import trust_options
 from seatrial.cli.errors import mentioning_mutant
-from seatrial.cli.options import COUNT, Output, language_option, mutant_option
-from seatrial.cli.output import format_for, write_text
+from seatrial.cli.options import COUNT, Output, format_for, language_option, mutant_option
+from seatrial.cli.output import write_text
 from seatrial.cli.scenario_command import ScenarioCommand, refuse_events_parameters
 from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
@@ -98,6 +98,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
     cluster that runs by itself.
     """
     refuse_events_parameters(given)
+    format_for(output, ["html" if run is None else "json"])  # refuses the suffix of another format
     html_language = HTML_LANGUAGES.get(language or "")
     has_logs = is_figure or logs is not None
     if logs is not None and (scenario != "raft" or given or run is not None):
@@ -153,7 +154,7 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
             raise WrongUsage(
                 "--play -o records only traces of Raft; use seatrial show TRACE -o page.html" + options
             )
-        format_for(output, {".html": "html", ".htm": "html"})  # refuses the suffix of another format
+        format_for(output, ["html"])  # refuses the suffix of another format
         write_text(output, recording_from(Setup.playing(replayed)))
         print_result(f"Wrote the page to {output}")
         return 0

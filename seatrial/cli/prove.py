@@ -152,7 +152,7 @@ def prove(
         lines: list[Line] = [(text, None)]
         lines += lemma_caveats(language) if name and proofs else []
         lines += step_after_proof(results[0]) if name and results else []
-        publish(report, lambda _: text, form, output, language=language, summary=lambda _: lines)
+        publish(report, lambda _: lines, form, output, language=language)
     return WRONG_USAGE if refused else _exit_code(proofs, results)
 
 

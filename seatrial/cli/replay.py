@@ -1,6 +1,5 @@
 """``seatrial replay``, ``seatrial show`` and ``seatrial cite``: the commands that read a trace."""
 
-from contextlib import suppress
 from pathlib import Path
 
 import click
@@ -16,12 +15,14 @@ from seatrial.checker.trace.replay import Replay, describe_no_violation, replay,
 from seatrial.cli.options import (
     FORMATS,
     STEP_RANGE,
+    format_for,
     language_option,
+    output_options,
     report_options,
     trace_drivers,
     trace_modules,
 )
-from seatrial.cli.output import format_for, is_for_paper, publish, require_text, verbose_option
+from seatrial.cli.output import is_for_paper, publish, require_text, verbose_option
 from seatrial.cli.screen import print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.encoding import Json
@@ -32,22 +33,6 @@ from seatrial.render.lines import paragraph
 from seatrial.render.text.saved import MAX_SLIDE_STEPS
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import plural, say
-
-SHOW_SUFFIXES = {
-    ".dot": "dot",
-    ".gv": "dot",
-    ".htm": "html",
-    ".html": "html",
-    ".itf.json": "itf",
-    ".json": "json",
-    ".markdown": "markdown",
-    ".md": "markdown",
-    ".mmd": "mermaid",
-    ".py": "pytest",
-    ".txt": "text",
-    **dict.fromkeys((".svg", ".pdf", ".png"), "svg"),
-}
-CITE_SUFFIXES = {".bib": "bibtex", ".json": "json", ".txt": "text"}
 
 _trace_argument = click.argument("trace", type=click.Path(path_type=Path))
 
@@ -67,7 +52,7 @@ _trace_argument = click.argument("trace", type=click.Path(path_type=Path))
 )
 @trace_modules
 @trace_drivers
-@report_options(FORMATS)
+@output_options(FORMATS)
 def replay_command(
     trace: Path,
     drivers: tuple[str, ...],
@@ -81,6 +66,8 @@ def replay_command(
 
     Exits with the code that `seatrial check` gave if it does, and with 0 if the violation is gone.
     """
+    if not interactive:
+        form = form or format_for(output, FORMATS.choices)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
 
@@ -199,18 +186,13 @@ def show(
     A run of a lesson also opens by its name, such as figure-7 or figure-8.
     The failure of an asyncio test is shown as it was recorded, as text, json or svg.
     """
-    is_inferred = form is None  # scripts rely on replaying a file that was saved without --format
-    with suppress(WrongUsage):  # another suffix gets JSON and a warning
-        form = form or format_for(output, SHOW_SUFFIXES)
     require_text(form, output, verbose=verbose)
     if is_asyncio_failure(content := load_json(trace)):
         from seatrial.cli import asyncio_failure  # noqa: PLC0415  # it imports asyncio
 
         unusable = {"--summary": summary, "--lang": language not in {None, ENGLISH}, "--driver": drivers}
         saved = asyncio_failure.read(content, trace, unusable)
-        return asyncio_failure.show_failure(
-            saved, form, output, steps, verbose=verbose, is_inferred=is_inferred
-        )
+        return asyncio_failure.show_failure(saved, form, output, steps, verbose=verbose)
     form = _trace_format(form, output, steps, summary=summary, verbose=verbose)
     replayed, document = replay_stored(read(content, str(trace), drivers), str(trace)), None
     if summary:
@@ -241,7 +223,6 @@ def show(
         replayed.trace,
         language=language,
         document=document,
-        embeds_report=is_inferred,
     )
     if code == 0 and output and form == "svg" and steps is None and len(replayed.run) > MAX_SLIDE_STEPS:
         hint = say("It covers {} steps. For panels that fit a slide, add --summary.", len(replayed.run))
@@ -291,8 +272,6 @@ def cite(
     The trace is replayed first. An edited file is rejected, and the first difference is shown.
     With -o refs.bib, the entry is added to that bibliography, or updated there. Your own fields are kept.
     """
-    with suppress(WrongUsage):  # another suffix gets JSON and a warning
-        form = form or format_for(output, CITE_SUFFIXES)
     cited = load(trace, drivers)
     citation = make_citation(cited, trace, url)
     whole = cited if cited.steps else replay(cited).trace  # a link has only the actions

@@ -43,7 +43,7 @@ def print_result(text: str, *, is_document: bool = False) -> bool:
 
 def print_coloured(lines: Iterable[Line]) -> bool:
     """Like `print_result`, for lines with their colours on a terminal. Respects ``NO_COLOR``."""
-    has_colour = not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
+    has_colour = sys.stdout.isatty() and not os.environ.get("NO_COLOR") and os.environ.get("TERM") != "dumb"
     styled = (
         click.style(printable(line), fg=colour) if colour and has_colour else printable(line)
         for line, colour in lines

@@ -11,6 +11,7 @@ from attrs import evolve
 
 from seatrial.checker.case import CaseSettings, build_case
 from seatrial.checker.search.checkpoint import HEADER_FILE, CheckpointOpener, read_header
+from seatrial.cli._review import review_document
 from seatrial.cli.checkpoint import checkpoint_options, with_resumed_model
 from seatrial.cli.errors import mentioning_mutant
 from seatrial.cli.limits import LimitedCommand
@@ -29,7 +30,7 @@ from seatrial.cli.options import (
     never_option,
     report_options,
 )
-from seatrial.cli.output import publish, require_text, verbose_report_option
+from seatrial.cli.output import opens_as_trace, publish, require_text, verbose_report_option
 from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import format_simulation_progress, progress_line
 from seatrial.cli.streams import print_error
@@ -129,7 +130,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.fuzzing._related_runs import simulate_with_related  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415
-    from seatrial.render.text.simulation import render_simulation, summarize_simulation  # noqa: PLC0415
+    from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
 
     started = monotonic()
     require_text(form, output, verbose=verbose)
@@ -189,11 +190,10 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             memory=max_memory and max_memory * 2**20,
         )
     report = evolve(report, total_seconds=monotonic() - started)
-    answer = answer_of(report, is_saved=output is not None)
-    chosen = language or ENGLISH
-    text = partial(render_simulation, report, verbose=verbose, language=chosen, answer=answer)
-    summary = None if verbose else partial(summarize_simulation, report, answer=answer, language=chosen)
-    publish(report.as_json(), text, form, output, report.trace, language=language, summary=summary)
+    answer = answer_of(report, is_saved=opens_as_trace(form, output))
+    text = partial(render_simulation, report, verbose=verbose, language=language or ENGLISH, answer=answer)
+    document = None if report.trace else review_document(answer, form, language)
+    publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
     return report.exit_code
 
 

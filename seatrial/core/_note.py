@@ -10,7 +10,7 @@ from collections.abc import Iterable, Mapping
 from enum import Enum, Flag, auto
 from typing import Any
 
-from attrs import evolve, field, frozen
+from attrs import field, frozen
 
 from seatrial.support.text import say
 
@@ -80,16 +80,16 @@ STRICT_HINT = say("To fail for this, pass --strict, or set strict=True in Python
 class Output(Flag):
     """The places where a note may appear."""
 
-    TERMINAL = auto()
-    PIPE = auto()
+    BRIEF = auto()
+    """The text report without ``--verbose``."""
+    VERBOSE = auto()
     JSON = auto()
     WARNING = auto()
     SUMMARY = auto()
     """The summary that pytest prints after `Fuzz` tests."""
-    LINE = auto()
-    """The block of ``label: text`` lines that a pipe has for programs."""
 
-    REPORT = TERMINAL | PIPE | JSON
+    DETAIL = VERBOSE | JSON
+    REPORT = BRIEF | DETAIL
     USUAL = REPORT | WARNING | SUMMARY
 
 
@@ -101,7 +101,7 @@ class Note:
         kind: Its subject.
         text: The statement.
         remedy: A command that shows or checks the subject, or the option that changes an assumption.
-        outputs: Where the note may appear. Leave out an output only if another note says the same there.
+        outputs: Where the note may appear. It belongs in the brief report if it could change a decision.
     """
 
     kind: NoteKind
@@ -138,12 +138,3 @@ def select(notes: Iterable[Note], output: Output, kinds: Iterable[NoteKind] = No
 def texts_of(notes: Iterable[Note]) -> list[str]:
     """Return a flat list with the text of each note and then, as a separate item, its remedy if any."""
     return [text for note in notes for text in (note.text, note.remedy) if text]
-
-
-def with_line(note: Note, line: str) -> list[Note]:
-    """Return two copies of a note, so that piped output can word it differently.
-
-    The first appears in a terminal and in JSON. The second has the text `line`, such as "not checked: ...",
-    and appears only in `Output.LINE`.
-    """
-    return [evolve(note, outputs=Output.TERMINAL | Output.JSON), evolve(note, text=line, outputs=Output.LINE)]

@@ -52,6 +52,8 @@ class Parameter:
             ``simulate`` also try, unless the user sets the parameter. It may be None for no limit, or a
             function of all values. A value up to the default has no effect.
         is_fault: Whether the parameter allows a fault. Summaries of random runs list those that are 0.
+        count: Puts a value into words, such as "3 servers". If some parameters of a scenario have this, a
+            report without ``--verbose`` leaves out the others while they have their defaults.
 
     Example:
         >>> quorum = Parameter("quorum", "votes needed", lambda before: before["servers"] // 2 + 1)
@@ -69,6 +71,7 @@ class Parameter:
     label: str | None = field(default=None, kw_only=True)
     wide: int | Callable[[Values], int | None] | None = field(default=0, kw_only=True)
     is_fault: bool = field(default=False, kw_only=True)
+    count: Callable[[int], str] | None = field(default=None, kw_only=True, eq=False, repr=False)
 
     def __init_subclass__(cls) -> None:
         refuse_former_names(cls)

@@ -1,4 +1,4 @@
-"""The report on a whole cluster as a document for a design review: its content, and its Markdown."""
+"""A report as a document, such as the design review of a whole cluster: its content, and its Markdown."""
 
 from collections.abc import Iterator, Sequence
 
@@ -9,10 +9,9 @@ from seatrial.checker.report import Report
 from seatrial.checker.survival import Row
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
-from seatrial.core._note import REMARKS, Note, NoteKind, Output, select, texts_of
-from seatrial.core.incidents import ExplainedNote
+from seatrial.core._note import REMARKS, NoteKind, Output, select, texts_of
 from seatrial.render.markdown import code, escaped, fenced
-from seatrial.render.text._answer import LABELS, NOT_CHECKED, Answer
+from seatrial.render.text._answer import ASSUMED, LABELS, NOT_CHECKED, Answer, statements
 from seatrial.render.text.survival import brief_story, table_headings
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
@@ -36,9 +35,10 @@ class Section:
 
 @frozen(kw_only=True)
 class Review:
-    """The content of a whole cluster's design review, which Markdown and HTML both show.
+    """The content of a document, which Markdown and HTML both show.
 
     Attributes:
+        title: Its title.
         headline: The verdict line.
         colour: Its colour, as in `Answer`.
         findings: The answer in sentences. For an outage, they include its cause and its remedy.
@@ -50,6 +50,7 @@ class Review:
         story: The trace's id and its main events, if there is a trace.
     """
 
+    title: str
     headline: str
     colour: str
     findings: Sequence[str]
@@ -61,37 +62,33 @@ class Review:
     story: Section | None
 
 
-def review_of(report: Report, answer: Answer, command: str, version: str) -> Review:
-    """Build the content of a design review from a report and its answer."""
-    layout = report.survival.layout if report.survival else ()
+def review_of(design: Report | None, answer: Answer, command: str, version: str) -> Review:
+    """Build the content of a document from an answer, and from any report on a cluster's `design`."""
+    survival = design and design.survival
+    layout = survival.layout if survival else ()
     sentences = texts_of(select(answer.notes, Output.JSON, REMARKS))
     caveats = [note for note in select(answer.notes, Output.JSON, LABELS) if note.text not in sentences]
 
     def labelled(label: str | None) -> list[str]:
-        return [item for note in caveats if LABELS[note.kind] is label for item in _statements(note)]
+        return [item for note in caveats if LABELS[note.kind] is label for item in statements(note)]
 
     scope = [
-        Section(say("Assumptions"), labelled(LABELS[NoteKind.ASSUMPTION])),
+        Section(say("Assumptions"), labelled(ASSUMED)),
         Section(NOT_CHECKED, labelled(NOT_CHECKED)),
         Section(say("Checked"), answer.checked),
     ]
     return Review(
+        title=TITLE if design else say("Report of seatrial"),
         headline=answer.headline,
         colour=answer.colour,
         findings=[*(text for text in sentences if text not in layout), *labelled(None)],
         layout=[*texts_of(select(answer.notes, Output.JSON, [NoteKind.MODEL])), *layout],
-        table=report.survival.table if report.survival else (),
+        table=survival.table if survival else (),
         scope=[section for section in scope if section.items],
         version=version,
         command=command,
-        story=None if report.trace is None else _story(report.trace),
+        story=_story(design.trace) if design and design.trace else None,
     )
-
-
-def _statements(note: Note) -> Sequence[str]:
-    if isinstance(note, ExplainedNote):
-        return note.details
-    return [say("{} ({})", note.text, note.remedy) if note.remedy else note.text]
 
 
 def _story(trace: Trace) -> Section:
@@ -118,11 +115,12 @@ def _blocks(review: Review, language: str) -> Iterator[str]:
     def bullets(items: Sequence[str]) -> str:
         return "\n".join(f"- {escaped(item, language)}" for item in items)
 
-    yield f"# {escaped(TITLE, language)}"
+    yield f"# {escaped(review.title, language)}"
     yield f"**{escaped(review.headline, language)}**"
     if review.findings:
         yield bullets(review.findings)
-    yield from (heading(LAYOUT), bullets(review.layout))
+    if review.layout:
+        yield from (heading(LAYOUT), bullets(review.layout))
     if review.table:
         yield from (heading(TABLE), _table(review.table, language), escaped(TABLE_CAPTION, language))
     for section in review.scope:

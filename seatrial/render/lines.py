@@ -11,6 +11,7 @@ from shutil import get_terminal_size
 from textwrap import wrap
 from typing import TYPE_CHECKING
 
+from seatrial.core._suggestion import suggestions_in
 from seatrial.core.scenario import Scenario
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import FAILURE_WIDTH, printable
@@ -24,6 +25,11 @@ Line = tuple[str, str | None]
 
 WIDTH = 100
 """The maximum line width. A narrower terminal lowers it, and long words are never split."""
+
+LABEL_WIDTH = 13
+
+_GLUE = "\ufdd0"
+"""A noncharacter that stands for the spaces of a command while a line is wrapped."""
 
 _width: ContextVar[int | None] = ContextVar("width", default=None)
 
@@ -92,25 +98,49 @@ def meanings_of(scenario: Scenario) -> dict[str, str]:
 def paragraph(
     text: str, first: str, rest: str | None = None, *, language: str = ENGLISH, width: int | None = None
 ) -> list[str]:
-    """Translate and wrap text, indenting the first line with `first` and the others with `rest`."""
-    text = printable(localize(text, language))
+    """Translate and wrap text, indenting the first line with `first` and the others with `rest`.
+
+    A suggested command or option stays on one line, so that it can be copied.
+    """
+    shown = printable(localize(text, language))
+    for suggestion in suggestions_in(text):
+        shown = shown.replace(suggestion.words, suggestion.words.replace(" ", _GLUE))
     width = width or line_width()
     rest = f"{first}  " if rest is None else rest
-    if re.search(HAN, text):
-        return wrap_chinese(text, width, first, rest)
-    return wrap(
-        text,
-        width,
-        initial_indent=first,
-        subsequent_indent=rest,
-        break_long_words=False,
-        break_on_hyphens=False,
-    )
+    if re.search(HAN, shown):
+        lines = wrap_chinese(shown, width, first, rest)
+    else:
+        lines = wrap(
+            shown,
+            width,
+            initial_indent=first,
+            subsequent_indent=rest,
+            break_long_words=False,
+            break_on_hyphens=False,
+        )
+    return [line.replace(_GLUE, " ") for line in lines]
+
+
+def row_lines(label: str, texts: Sequence[str], language: str) -> list[str]:
+    """Return a label with its texts beside it. If there are several, each has a hanging indent."""
+    margin = " " * (2 + LABEL_WIDTH)
+    label = localize(label, language)
+    start = f"  {label.ljust(LABEL_WIDTH - len(re.findall(HAN, label)))}"
+    rest = f"{margin}  " if len(texts) > 1 else margin
+    lines: list[str] = []
+    for text in texts:
+        lines += paragraph(text, margin if lines else start, rest, language=language)
+    return lines
 
 
 def coloured(lines: Iterable[str], colour: str | None = None) -> list[Line]:
     """Pair each line with a colour. None is the terminal's own."""
     return [(line, colour) for line in lines]
+
+
+def as_text(lines: Iterable[Line]) -> str:
+    """Join lines without their colours."""
+    return "\n".join(line for line, _ in lines)
 
 
 def wrap_chinese(text: str, width: int, first: str = "", rest: str = "") -> list[str]:

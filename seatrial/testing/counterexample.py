@@ -58,7 +58,7 @@ def explain(failure: Failure, models: Models, model: Model, tried: Sequence[Size
         notes.append(f"Drawn parameters: {describe(model.size)}{origin}")
     if models.is_wide and case.parameters != models.sizes.case(model.size).parameters:
         bounds = format_bounds(labelled(case, size_bounds(case)))
-        notes.append(f"Found with wide values for the unset bounds: {bounds}")
+        notes.append(f"Found with larger values for the unset bounds: {bounds}")
     with until_interrupted(), defer_sigint(), fitting_failure():
         notes.append(repetition + _describe_run(model, failure, Path(models.fuzz.traces)))
     failure.__notes__ = [*map(printable, notes)]
@@ -87,7 +87,7 @@ def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None
         trace = finding.trace
         run = render_unmet(finding) if trace is None else _attach_trace(case, failure, trace, directory)
     where = f" of {case.name}, which the mutant selected" if case.origin and case.origin.asked else ""
-    failure.__notes__ = [f"Found by a sampled search{where}, with {bounds}", printable(run)]
+    failure.__notes__ = [f"Found by an extra random run{where}, with {bounds}", printable(run)]
     _begin_with_story(failure, case, [finding.violation.actions])
 
 

@@ -100,7 +100,7 @@ class Coverage:
         return self.first.sizes + self.wide.sizes + self.steered.sizes + self.sequences.sizes
 
     def progress(self, series: Series, planned: int) -> str:
-        """Return a progress text, such as ``run 3 of 16 (wide bounds), 900 steps``.
+        """Return a progress text, such as ``run 3 of 16 (larger bounds), 900 steps``.
 
         `planned` is the number of runs in the series, or 0 if it runs for a time. Beyond that number, the
         text counts all runs of the test instead.
@@ -108,7 +108,7 @@ class Coverage:
         done = series.sizes.total()
         # Stored examples and those that Hypothesis abandons are extra, so a series can exceed its plan.
         runs = f"run {done:,} of {planned:,}" if done <= planned else plural(self.sizes.total(), "run")
-        stage = " (wide bounds)" if series in (self.wide, self.steered) else ""
+        stage = " (larger bounds)" if series in (self.wide, self.steered) else ""
         return f"{runs}{stage}, {plural(self._steps, 'step')}"
 
     def add(self, model: Model, run: Run, series: Series) -> None:

@@ -6,7 +6,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Path, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of, worst_in_row
 from seatrial.checker.survival import Finding, Row, Survival, in_order
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core._note import Note, NoteKind
 from seatrial.support.text import Identifier, joined, say
 
 
@@ -34,9 +34,8 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
     remarks = list(model.remarks(values, causes)) if outage is None else []
     caveats = list(model.caveats(values, is_new=is_new))
     if skipped := [*map(Identifier, sorted(graph.skipped_categories))]:
-        text = say("failures in other categories ({})", skipped)
-        remarks.append(say("NOT CHECKED: {}; see {}", text, Identifier("--categories")))
-        caveats.append(Note(NoteKind.SCOPE, text, outputs=Output.JSON))
+        text = say("the failures that --categories leaves out ({})", skipped)
+        caveats.append(Note(NoteKind.SCOPE, text))
     table = table_of(graph) if covered else ()
     return Survival(
         covered,

@@ -593,7 +593,7 @@ def describe_outcome(name: str, kind: PropertyKind | None, loop: int | None) -> 
     if name == SCRIPTED:
         return say("violates no safety property")
     if kind is PropertyKind.SOMETIMES:
-        return say("reaches the witness {}", name)
+        return say("reaches {}", name)
     if kind is PropertyKind.LIVENESS:
         if loop is None:
             return say("leaves undetermined the liveness property {}", name)

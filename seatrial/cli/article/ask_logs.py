@@ -8,7 +8,7 @@ from seatrial.article.render.logs import logs_page
 from seatrial.article.render.page import on_screen
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.exit_codes import INCOMPLETE
-from seatrial.cli.output import format_of, publish
+from seatrial.cli.output import publish
 from seatrial.core.errors import WrongUsage
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.formats import render_summary
@@ -26,7 +26,7 @@ def ask_logs(
     entry = None if overwrite is None else _find_entry(question, overwrite)
     report: dict[str, Any] = {"logs": question.logs, "term": question.term, "leader": question.leader}
     is_document = form == "markdown"
-    form = "text" if is_document else format_of(form, output)
+    form = "text" if is_document else form
     trace = None
     try:
         answers = Answers(question)

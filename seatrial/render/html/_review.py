@@ -15,17 +15,17 @@ from seatrial.render.pictures.strip import picture_series
 from seatrial.render.text.survival import table_headings
 
 
-def review_html(review: _review.Review, report: Report, language: str | None) -> str:
+def review_html(review: _review.Review, design: Report | None, language: str | None) -> str:
     """Return a design review as an HTML page. Without a `language`, it opens in that of the browser."""
     return render(
         "review.html.jinja",
-        to_bilingual(_review.TITLE),
+        to_bilingual(review.title),
         language=language and HTML_LANGUAGES[language],
         assets=["review.css"],
         review=review,
         words=_review,
         headings=table_headings(review.table) if review.table else (),
-        figures=_figures(report),
+        figures=_figures(design) if design else [],
     )
 
 

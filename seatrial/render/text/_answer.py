@@ -1,25 +1,34 @@
 """The record behind every report of ``check`` and ``simulate``, and its layout."""
 
-import re
 from collections.abc import Iterator, Sequence
+from itertools import groupby
+from shlex import quote
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.trust import trust_options
 from seatrial.core._note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
+from seatrial.core.incidents import ExplainedNote
 from seatrial.core.strategy import strategy_of
 from seatrial.render.language import localize
-from seatrial.render.lines import HAN, Line, coloured, paragraph
-from seatrial.support.text import Identifier, say
+from seatrial.render.lines import Line, coloured, paragraph, row_lines
+from seatrial.support.text import Identifier, joined, say
 
-LABEL_WIDTH = 13
+Row = tuple[str, str]
+"""A label, such as "Random runs", and its text."""
 
+ASSUMED = say("Assumed")
 NOT_CHECKED = say("Not checked")
+RANDOM_RUNS = say("Random runs")
+NEXT = say("Next")
 
 LABELS = {
-    NoteKind.ASSUMPTION: say("Assumed"),
+    NoteKind.ASSUMPTION: ASSUMED,
+    NoteKind.FAIRNESS: ASSUMED,
     NoteKind.INAPPLICABLE: say("Impossible"),
     NoteKind.SCOPE: NOT_CHECKED,
     NoteKind.LIVENESS: NOT_CHECKED,
@@ -36,40 +45,44 @@ LABELS = {
     NoteKind.IGNORED: None,
     NoteKind.NO_PROPERTY: None,
     NoteKind.METHOD: None,
-    NoteKind.FAIRNESS: None,
     NoteKind.COLLISION: None,
     NoteKind.SET_ORDERS: None,
     NoteKind.RECOVERY: None,
 }
-"""The row of each kind of caveat. Those without one stand alone, below the rows."""
+"""The row of each kind of caveat. Those without one are whole statements, under "Note"."""
 
 
 @frozen(kw_only=True)
 class Answer:
-    """The content of a report, apart from its layout. Terminals, pipes, failed tests and JSON all show it.
+    """The content of a report, apart from its layout. Text, documents, failed tests and JSON all show it.
 
     Attributes:
         headline: The verdict line.
         colour: Green for a complete pass, red for a failure, and otherwise yellow.
         notes: Everything that qualifies the verdict.
-        checked: What was searched.
-        briefly_checked: The same for a pipe, without the bounds that its statistics have.
+        coverage: What was searched.
         seconds: The time of all searches.
         next_step: What to try next.
+        replay: The command that replays the trace.
     """
 
     headline: str
     colour: str
     notes: Sequence[Note]
-    checked: Sequence[str]
+    coverage: Sequence[Row]
     seconds: float
     next_step: str | None
-    briefly_checked: Sequence[str] = ()
+    replay: str | None = None
+
+    @property
+    def checked(self) -> list[str]:
+        """The rows of `coverage` as sentences."""
+        return [say("{}: {}", label, text) for label, text in self.coverage]
 
     @property
     def suggestions(self) -> list[Suggestion]:
         """The options and commands that the report advises, each with what it promises."""
-        sentences = (*texts_of(select(self.notes, Output.JSON | Output.LINE)), self.next_step)
+        sentences = (*texts_of(select(self.notes, Output.JSON)), self.next_step)
         return list(dict.fromkeys(found for sentence in sentences for found in suggestions_in(sentence)))
 
     def as_json(self) -> Json:
@@ -78,7 +91,7 @@ class Answer:
             "headline": self.headline,
             "findings": texts_of(select(self.notes, Output.JSON, REMARKS)),
             "model": next(iter(texts_of(select(self.notes, Output.JSON, [NoteKind.MODEL]))), None),
-            "checked": list(self.checked),
+            "checked": self.checked,
             "caveats": [
                 {"kind": caveat.kind.value, "text": caveat.text, "remedy": caveat.remedy}
                 for caveat in select(self.notes, Output.JSON, CAVEATS)
@@ -94,52 +107,66 @@ def story_caveat(case: Case) -> Iterator[Note]:
         # The check of a fresh cluster passes even if the story has weakened it. No whole command is given,
         # because the story may exist only in the user's program.
         text = say(
-            "availability after the starting trace; to check it, use check --events 1 with your "
-            "--start-from, mutant and cluster options"
+            "availability after the starting trace (use check --events 1 with your "
+            "--start-from, mutant and cluster options)"
         )
         yield Note(NoteKind.SCOPE, text)
 
 
 def liveness_caveat(case: Case) -> Note:
-    text = say("liveness, that is, whether anything must eventually happen")
     other = None if case.mutant else strategy_of(case.scenario).liveness_scenario()
-    if other is None:
-        return Note(NoteKind.LIVENESS, text)
-    command = f"seatrial check {other}"
-    return Note(NoteKind.LIVENESS, say("{}. For that, run:", text), suggest_command(command, Promise.SUCCESS))
+    command = other and suggest_command(f"seatrial check {other}", Promise.SUCCESS)
+    return Note(NoteKind.LIVENESS, say("liveness, that is, eventual progress"), command)
 
 
-def lay_out(answer: Answer, exhibits: Sequence[str], statistics: Sequence[str], language: str) -> list[Line]:
+def never_occurred(kind: NoteKind, names: Sequence[str]) -> Iterator[Note]:
+    """Yield a note that lists the witnesses or actions that no run had. A brief report names only one."""
+    if len(names) > 1:
+        subject = say("{} kinds of step" if kind is NoteKind.ACTIONS else "{} cases", len(names))
+        text = say("{} that never occurred, such as “{}”", subject, names[0])
+        yield Note(kind, text, outputs=Output.BRIEF)
+    if names:
+        text = say("{}, which never occurred", names)
+        yield Note(kind, text, outputs=Output.DETAIL if len(names) > 1 else Output.REPORT)
+
+
+def replay_command(trace: Trace, source: str) -> str:
+    """Return the command that replays a trace from its `source`, which is its id or a file."""
+    options = trust_options(trace.scenario, trace.mutant, trace.property_source)
+    return Identifier(f"seatrial replay {quote(source)}{options}")
+
+
+def statements(note: Note) -> Sequence[str]:
+    """Return a note at full length, with its remedy."""
+    if isinstance(note, ExplainedNote):
+        return note.details
+    return [say("{} ({})", note.text, note.remedy) if note.remedy else note.text]
+
+
+def lay_out(
+    answer: Answer, exhibits: Sequence[str], details: Sequence[str], language: str, *, verbose: bool
+) -> list[Line]:
     """Return the lines of a report, each with its colour.
 
-    The `exhibits`, such as a trace, and the `statistics` are already wrapped and translated. Without
-    statistics, the result is the short form for a terminal.
+    The `exhibits`, such as a trace, precede the rows, and the `details` follow them. Both are already wrapped
+    and translated.
     """
     lines = coloured(paragraph(answer.headline, "", "  ", language=language), answer.colour)
-    notes = select(answer.notes, Output.PIPE if statistics else Output.TERMINAL)
+    notes = select(answer.notes, Output.VERBOSE if verbose else Output.BRIEF)
     for text in texts_of(note for note in notes if note.kind in REMARKS):
         lines += coloured(sentence_lines(text, language))
     lines += coloured([*exhibits, ""])
-    if statistics and (labelled := texts_of(select(answer.notes, Output.LINE))):
-        for text in labelled:
-            lines += coloured(sentence_lines(text, language))
-        lines.append(("", None))
-    if statistics and answer.briefly_checked:
-        answer = evolve(answer, checked=answer.briefly_checked)
-    lines += _rows(answer, notes, language)
-    for text in texts_of(note for note in notes if note.kind in LABELS and LABELS[note.kind] is None):
-        lines += coloured(sentence_lines(text, language), "yellow")
-    if statistics:
-        lines += coloured(["", localize(say("Statistics:"), language), *statistics])
+    for label, rows in groupby(_rows(answer, notes, verbose=verbose), key=lambda row: row[0]):
+        texts = [text for _, text in rows]
+        lines += coloured(row_lines(label, texts, language), "yellow" if label is NOT_CHECKED else None)
+    if details:
+        lines += coloured([*details, ""] if answer.next_step or answer.replay else details)
     if answer.next_step:
-        lines += coloured(sentence_lines(say("next: {}", answer.next_step), language), "cyan")
-    if not statistics:
-        lines += coloured(sentence_lines(say("--verbose shows the full report"), language))
+        lines += coloured(row_lines(NEXT, [answer.next_step], language), "cyan")
+    if answer.replay:
+        # It is inserted after translation, which adjusts the spaces around Chinese characters.
+        lines.append((localize(say("To replay it: {}", "{}"), language).format(answer.replay), "cyan"))
     return lines
-
-
-def as_text(lines: Sequence[Line]) -> str:
-    return "\n".join(line for line, _ in lines)
 
 
 def sentence_lines(text: str, language: str) -> list[str]:
@@ -147,31 +174,18 @@ def sentence_lines(text: str, language: str) -> list[str]:
     return [f"    {text}"] if isinstance(text, Identifier) else paragraph(text, "  ", language=language)
 
 
-def _rows(answer: Answer, notes: Sequence[Note], language: str) -> Iterator[Line]:
-    yield from _row(
-        say("Model"), [note.text for note in notes if note.kind is NoteKind.MODEL], None, language
-    )
-    yield from _row(say("Checked"), answer.checked, None, language)
-    for label in dict.fromkeys(filter(None, LABELS.values())):
-        items = []
-        for note in notes:
-            if LABELS.get(note.kind) is label:
-                items.append(note.text)
-                if isinstance(note.remedy, Identifier):
-                    items.append(note.remedy)
-        yield from _row(label, items, "yellow" if label is NOT_CHECKED else None, language)
-    yield from _row(say("Time"), [say("{} s", f"{answer.seconds:.2f}")], None, language)
+def _rows(answer: Answer, notes: Sequence[Note], *, verbose: bool) -> Iterator[Row]:
+    yield from ((say("Model"), note.text) for note in notes if note.kind is NoteKind.MODEL)
+    yield from answer.coverage
+    for label in dict.fromkeys(LABELS.values()):
+        own = [note for note in notes if note.kind in LABELS and LABELS[note.kind] is label]
+        if verbose or label is None:
+            yield from ((label or say("Note"), text) for note in own for text in statements(note))
+        elif own:
+            yield label, joined("; ", map(_with_command, own))
+    yield say("Time"), say("{} s", f"{max(answer.seconds, 0.1):.1f}")
 
 
-def _row(label: str, items: Sequence[str], colour: str | None, language: str) -> Iterator[Line]:
-    """Yield a label with its items. Each begins a line, and its continuation is indented further."""
-    margin = " " * (2 + LABEL_WIDTH)
-    label = localize(label, language)
-    wide_characters = len(re.findall(HAN, label))
-    start = f"  {label.ljust(LABEL_WIDTH - wide_characters)}"
-    for item in items:
-        if isinstance(item, Identifier):
-            yield f"{start}  {item}", colour
-        else:
-            yield from coloured(paragraph(item, start, f"{margin}  ", language=language), colour)
-        start = margin
+def _with_command(note: Note) -> str:
+    """Return a note with its remedy if that is a command or an option, and not a sentence."""
+    return say("{} ({})", note.text, note.remedy) if isinstance(note.remedy, Identifier) else note.text

@@ -1,55 +1,43 @@
 """Build the `Answer` of a check."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
 from attrs import evolve
 
 from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search._orders import describe_sampled_orders
-from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core._note import STRICT_CODES, STRICT_HINT, Note, NoteKind, Output
 from seatrial.core._suggestion import suggest_options
-from seatrial.render.lines import format_parameters, names_of
+from seatrial.core.incidents import ExplainedNote
+from seatrial.render.lines import names_of
 from seatrial.render.text import report as sentences
-from seatrial.render.text._answer import Answer, liveness_caveat, story_caveat
-from seatrial.render.text.further import (
-    NETWORK_PARAMETERS,
-    all_searches,
-    bounds_in_words,
-    count_unfinished,
-    doubt_line,
-    first_search,
-    format_bounds,
-    highest_bounds,
-    labelled,
-    method_lines,
-    real_bounds,
+from seatrial.render.text._answer import (
+    Answer,
+    liveness_caveat,
+    never_occurred,
+    replay_command,
+    story_caveat,
 )
+from seatrial.render.text._coverage import coverage_rows
+from seatrial.render.text.further import all_searches, count_unfinished
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_notes, unfinished_lines
-from seatrial.support.text import Identifier, clauses, joined, listed, say
-
-MAX_NAMES = 3
-"""More properties than this are counted instead of named."""
+from seatrial.support.text import Identifier, joined, say
 
 
 def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
-    """Build the `Answer` for a check's report. If `is_saved`, it does not suggest saving the trace."""
+    """Build the `Answer` of a check. If `is_saved`, the caller says how to replay the trace."""
     notes = list(_notes(report))
     return Answer(
         headline=sentences.headline(report),
         colour=_colour(report, notes),
         notes=notes,
-        checked=[
-            _main_search(report),
-            *_explored(report),
-            *_other_searches(report),
-            *_sampled_searches(report),
-        ],
-        briefly_checked=[_size(report), *_sampled_searches(report)] if _has_other_models(report) else (),
+        coverage=[*coverage_rows(report)],
         seconds=report.total_seconds or report.result.seconds,
-        next_step=_next_step(report, is_saved=is_saved),
+        next_step=_next_step(report),
+        replay=None if is_saved or report.trace is None else replay_command(report.trace, report.trace.id),
     )
 
 
@@ -63,13 +51,9 @@ def _notes(report: Report) -> Iterator[Note]:
         context = evolve(context, parameters={**case.parameters, **faults})
     own = [*case.all_notes(context)]
     yield from _first_notes(report)
-    for note in own:
-        if note.kind is NoteKind.MODEL and note.outputs & Output.REPORT and _has_other_models(report):
-            yield evolve(note, text=say("{} (in the first search)", note.text))
-        elif _applies(note, report):
-            yield note
+    yield from (note for note in own if _applies(note, report))
     if report.survival:
-        yield from survival_notes(report, report.survival)
+        yield from survival_notes(report.survival, sentences.headline(report))
     yield from _coverage_warnings(report)
     if result.verdict is Verdict.VACUOUS:
         yield Note(
@@ -89,10 +73,6 @@ def _first_notes(report: Report) -> Iterator[Note]:
         yield Note(NoteKind.REMARK, finding.sentence)
     if answers := sentences.separate_answers(report):
         yield Note(NoteKind.REMARK, answers)
-
-
-def _has_other_models(report: Report) -> bool:
-    return bool(report.other_searches and not report.trace and not report.survival)
 
 
 def _applies(note: Note, report: Report) -> bool:
@@ -124,106 +104,36 @@ def _coverage_warnings(report: Report) -> Iterator[Note]:
         yield Note(NoteKind.WARNING, text, outputs=Output.WARNING)
 
 
-def _properties(names: Sequence[str]) -> str:
-    return names_of(names) if len(names) <= MAX_NAMES else say("{} properties", len(names))
-
-
-def _size(report: Report) -> str:
-    count = report.result.states
-    size = say("{} state" if count == 1 else "{} states", f"{count:,}")
-    if holding := _properties(sentences.with_status(report, "holds")):
-        size = say("{properties} in {states}", properties=holding, states=size)
-    if report.survival:
-        return say("{}, with sequences of events up to length {}", size, report.survival.events)
-    return size
-
-
-def _main_search(report: Report) -> str:
-    size = _size(report)
-    if report.survival:
-        return size
-    bounds = format_bounds(bounds_in_words(report.case, first_search(report)))
-    if report.case.scenario.failure_model():  # it has dozens of parameters, so omit those left unset
-        bounds = format_parameters(report.case.scenario, report.case.parameters)
-    return say("{}, with {}", size, bounds) if bounds else size
-
-
-def _explored(report: Report) -> Iterator[str]:
-    if report.explored is not None:
-        yield say("not exhaustive: the first {} states of all interleavings", f"{report.explored.states:,}")
-
-
-def _other_searches(report: Report) -> Iterator[str]:
-    if report.trace is not None:
-        return
-    finished = [search for search in report.other_searches if not search.result.stopped_by]
-    if finished:
-        count = say("{} further search" if len(finished) == 1 else "{} further searches", len(finished))
-        yield _with_extremes(count, report, [real_bounds(report.case, search) for search in finished])
-    if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
-        yield _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
-
-
-def _sampled_searches(report: Report) -> Iterator[str]:
-    samples = report.samples
-    if samples is None or not samples.runs or report.trace is not None:
-        return
-    runs = say("{} run" if samples.runs == 1 else "{} runs", f"{samples.runs:,}")
-    text = say("sampled, not exhaustive: {} ({} with a recovery)", runs, samples.recoveries)
-    if options := only_sampled(report):
-        text = say("{}, with {}", text, options)
-    sizes = [search.group["servers"] for search in samples.searches if "servers" in search.group]
-    yield clauses(text, say("with up to {} servers", max(sizes)) if sizes else None)
-    if samples.faulty:
-        faults = listed(map(Identifier, samples.faulty.group))
-        yield say("{} of those runs kept your size and bounds, and added {}", samples.faulty.runs, faults)
-
-
-def _with_extremes(subject: str, report: Report, searches: Sequence[Mapping[str, int | str | None]]) -> str:
-    """Return `subject`, with the highest value of each bound that `searches` raise above the first's."""
-    highest = highest_bounds(real_bounds(report.case, first_search(report)), searches)
-    network = ""
-    if all(highest.get(name, 0) is None for name in NETWORK_PARAMETERS):
-        highest = {name: value for name, value in highest.items() if name not in NETWORK_PARAMETERS}
-        network = say("{} {}", say("network faults"), say("any"))
-    extremes = clauses(format_bounds(labelled(report.case, highest)), network)
-    if not extremes:
-        return subject
-    return say("{}, reaching {}, but not all bounds at once", subject, extremes)
-
-
 def _omissions(report: Report) -> Iterator[Note]:
     if report.trace is None and report.finding is None:
         yield from _unsearched(report)
         if report.result.verdict is not Verdict.INCOMPLETE:  # otherwise they may still occur
-            for note in _unexercised(report):
-                # The statistics of a pipe list these, but do not say which are impossible.
-                is_listed = note.kind is not NoteKind.INAPPLICABLE
-                yield evolve(note, outputs=Output.TERMINAL | Output.JSON) if is_listed else note
+            yield from _unexercised(report)
     elif report.case.witness is None and (report.survival is None or report.survival.violation):
-        text = say("whether there are other bugs, because the search stops at the first")
-        yield Note(NoteKind.OTHER_BUGS, text)
+        yield Note(NoteKind.OTHER_BUGS, say("other bugs, because the search stops at the first"))
 
 
 def _unsearched(report: Report) -> Iterator[Note]:
     if report.survival is None:
+        yield Note(NoteKind.BOUNDS, say("larger bounds"))
         yield from story_caveat(report.case)
         if not report.result.liveness:
             yield liveness_caveat(report.case)
-        yield Note(NoteKind.BOUNDS, say("runs beyond these bounds"))
     if count := count_unfinished(report):
         text = say(
             "the rest of {} UNFINISHED search" if count == 1 else "the rest of {} UNFINISHED searches", count
         )
         yield Note(NoteKind.UNFINISHED, text)
     if count := sum(search.omits_added and not search.result.stopped_by for search in report.other_searches):
-        yield Note(NoteKind.PROPERTIES, say("your properties in {} of the further searches", count))
+        yield Note(NoteKind.PROPERTIES, say("your properties in {} of the extra searches", count))
     if report.samples and report.samples.stopped_by:
-        yield Note(NoteKind.UNFINISHED, say("the sampled runs that a limit has prevented"))
+        yield Note(NoteKind.UNFINISHED, say("the random runs that a limit has prevented"))
     if report.samples and report.case.added and not report.samples.has_added:
-        yield Note(NoteKind.PROPERTIES, say("your properties in the sampled runs"))
+        yield Note(NoteKind.PROPERTIES, say("your properties in the random runs"))
     if report.skipped_searches:
-        yield Note(NoteKind.SKIPPED_SEARCHES, say("searches that your settings rule out"))
+        text = say("extra searches that your settings rule out")
+        details = say("{}: {}", text, joined("; ", report.skipped_searches))
+        yield ExplainedNote(NoteKind.SKIPPED_SEARCHES, text, details=(details,))
     if untriggered := report.result.untriggered:
         text = say("{} (its condition never occurred)", names_of(untriggered))
         yield Note(NoteKind.PROPERTIES, text)
@@ -234,52 +144,73 @@ def _unexercised(report: Report) -> Iterator[Note]:
     impossible = case.scenario.impossible(case.parameters)
     unchecked = sentences.with_status(report, "unchecked")
     if names := [name for name in unchecked if name not in impossible]:
-        yield Note(NoteKind.PROPERTIES, _properties(names))
+        yield Note(NoteKind.PROPERTIES, sentences.few_properties(names))
     actions = sentences.untaken_actions(report)
     witnesses = sentences.unreached_witnesses(report) if report.result.verdict is Verdict.HOLDS else ()
     if names := [name for name in (*unchecked, *witnesses, *actions) if name in impossible]:
-        yield Note(NoteKind.INAPPLICABLE, say("at this size: {}", names_of(names)))
-    if names := [name for name in actions if name not in impossible]:
-        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", names_of(names)))
-    if names := [name for name in witnesses if name not in impossible]:
-        yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(names)))
+        yield Note(NoteKind.INAPPLICABLE, say("at this size: {}", names_of(names)), outputs=Output.DETAIL)
+    if names := [name for name in actions if name not in impossible]:  # the scenario does not require them
+        text = say("these actions, which never occurred: {}", names_of(names))
+        yield Note(NoteKind.ACTIONS, text, outputs=Output.DETAIL)
+    yield from never_occurred(
+        NoteKind.WITNESSES, [Identifier(name) for name in witnesses if name not in impossible]
+    )
     if missed := case.scenario.never_received(case.system):
         yield Note(NoteKind.MESSAGES, say("the handling of {} (never received)", names_of(missed)))
 
 
 def _method_caveats(report: Report) -> Iterator[Note]:
-    lines = [*method_lines(report)]
-    if report.trace is None:
-        lines += [doubt_line(search.result) for search in report.other_searches if search.result.doubt]
-    elif report.result.engine == RANDOM_RUNS and report.case.witness:
-        lines.append(say("A sampled run has reached this witness, so a shorter trace may exist."))
-    elif report.result.engine == RANDOM_RUNS:
-        lines.append(say("A sampled run found this violation, so a shorter trace may exist."))
-    elif report.deepened and report.result.stopped_by:
-        lines.append(
-            say("found by a random run; {} ended the search for a shorter one", report.result.stopped_by)
-        )
+    result = report.result
+    if result.method:
+        yield Note(NoteKind.METHOD, say("searched {}", result.method), outputs=Output.DETAIL)
+    searches = [result, *(() if report.trace else (search.result for search in report.other_searches))]
+    yield from dict.fromkeys(_doubt(search) for search in searches if search.doubt)
+    is_random = result.engine == RANDOM_RUNS or (report.deepened and result.stopped_by)
+    if report.trace and is_random:
+        yield Note(NoteKind.METHOD, say("a random run found this trace, so a shorter one may exist"))
+    elif report.trace and result.method:
+        yield Note(NoteKind.METHOD, say("the trace was shrunk, but a shorter one may exist"))
     if report.survival:
-        lines += [*unfinished_lines(report, report.survival), *code_caveats(report)]
-    for line in dict.fromkeys(lines):
-        yield Note(NoteKind.METHOD, line)
+        for line in (*unfinished_lines(report, report.survival), *code_caveats(report)):
+            yield Note(NoteKind.METHOD, line)
     sampled = {line for search in all_searches(report) for line in search.result.sampled_orders}
     if sampled and report.trace is None:
         yield Note(NoteKind.SET_ORDERS, describe_sampled_orders(sorted(sampled)))
-    if report.result.collision_probability >= sentences.NEGLIGIBLE_PROBABILITY:
-        yield Note(NoteKind.COLLISION, sentences.describe_collision(report.result))
+    if result.collision_probability >= sentences.NEGLIGIBLE_PROBABILITY:
+        yield Note(NoteKind.COLLISION, sentences.describe_collision(result))
+    yield from _fairness(report)
+
+
+def _doubt(result: Result) -> Note:
+    """Say why a reduction could not decide a search. That is a detail if the ordinary search replaced it."""
+    if result.method:
+        return Note(NoteKind.METHOD, say("{}", result.doubt))
+    return Note(NoteKind.METHOD, say("{}; the ordinary search was used", result.doubt), outputs=Output.DETAIL)
+
+
+def _fairness(report: Report) -> Iterator[Note]:
+    """Yield the fairness of each liveness property. A brief report has room for one assumption."""
     for line in sentences.fairness_lines(report):
-        yield Note(NoteKind.FAIRNESS, line)
+        yield Note(NoteKind.FAIRNESS, line, outputs=Output.DETAIL)
+    fairness = report.fairness()
+    if report.trace:
+        fairness = {name: text for name, text in fairness.items() if name == report.trace.property}
+    if len(assumed := [*dict.fromkeys(fairness.values())]) > 1:
+        assumed = [say("messages are delivered and steps are taken in the end, as --verbose states")]
+    for text in assumed:
+        yield Note(NoteKind.FAIRNESS, say("fairness: {}", text), outputs=Output.BRIEF)
 
 
-def _next_step(report: Report, *, is_saved: bool) -> str | None:
-    if report.finding and report.trace is None:
+def _next_step(report: Report) -> str | None:
+    if report.trace is not None:
         return None
+    if report.finding:
+        return sentences.REPEAT
     if report.result.verdict is not Verdict.VACUOUS:
-        return after_check(report, is_saved=is_saved)
+        return after_check(report, is_saved=True)
     advice: list[str] = []
     if report.survival is None and (options := " ".join(restored_defaults(report.case))):
         advice.append(say("try a larger model with {}", suggest_options(options)))
-    if not report.case.mutant:  # the findings about a mutant suggest bounds
+    elif not report.case.mutant:  # the remarks about a mutant suggest bounds
         advice.append(sentences.suggest_bounds(report))
     return joined("; ", [*advice, sentences.suggest_never(report.unexercised)])

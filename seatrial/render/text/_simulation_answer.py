@@ -7,33 +7,44 @@ from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.render.lines import names_of
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, liveness_caveat, story_caveat
-from seatrial.render.text.further import format_bounds, labelled
+from seatrial.render.text._answer import (
+    RANDOM_RUNS,
+    Answer,
+    Row,
+    liveness_caveat,
+    never_occurred,
+    replay_command,
+    story_caveat,
+)
+from seatrial.render.text.further import main_bounds
 from seatrial.render.text.next_step import after_simulation
-from seatrial.render.text.report import subject_of, suggest_never
+from seatrial.render.text.report import REPEAT, few_properties, subject_of, suggest_never
 from seatrial.render.text.survivor import describe_exposure, describe_survivor
-from seatrial.support.text import Glossed, Identifier, joined, listed, say
+from seatrial.support.text import Glossed, Identifier, listed, say
 
 
 def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
-    """Build the `Answer` for a simulation's report. If `is_saved`, it does not suggest saving the trace."""
+    """Build the `Answer` of a simulation. If `is_saved`, the caller says how to replay the trace."""
     step: str | None
     if report.verdict is Verdict.VACUOUS:
         step = say(
             "run seatrial check to see which bounds may be too small; {}", suggest_never(report.unexercised)
         )
+    elif has_failed(report):
+        step = None if report.trace else REPEAT
     else:
-        step = after_simulation(report, is_saved=is_saved)
+        step = after_simulation(report, is_saved=True)
     return Answer(
         headline=say("{}: {}", subject_of(report.case), _verdict(report)),
         colour="red" if report.verdict is Verdict.VIOLATED else "yellow",
         notes=[*_notes(report)],
-        checked=[*_tried(report)],
+        coverage=[*_tried(report)],
         seconds=report.total_seconds or report.simulation.seconds,
         next_step=step,
+        replay=None if is_saved or report.trace is None else replay_command(report.trace, report.trace.id),
     )
 
 
@@ -62,14 +73,19 @@ def checks_availability(report: SimulationReport) -> bool:
 
 
 def _failure_caveats(report: SimulationReport) -> Iterator[Note]:
-    yield Note(NoteKind.OTHER_BUGS, say("whether there are other bugs, because the runs stop at the first"))
+    yield Note(NoteKind.OTHER_BUGS, say("other bugs, because the runs stop at the first"))
     if report.shortened:
-        yield Note(NoteKind.METHOD, _describe_shrinking(report))
+        is_shortest = report.shortened.stopped_by is None
+        yield Note(
+            NoteKind.METHOD,
+            _describe_shrinking(report),
+            outputs=Output.DETAIL if is_shortest else Output.REPORT,
+        )
 
 
 def _other_runs(report: SimulationReport) -> str:
     if report.simulation.runs:
-        return say("the runs that chance did not choose, so a bug may remain")
+        return say("other runs, so a bug may remain")
     if any(search.depth for search in report.macro_searches):
         return say("the runs that this search leaves out, so a bug may remain")
     return say("all runs, because the search stopped at its first step")
@@ -79,17 +95,16 @@ def _caveats(report: SimulationReport) -> Iterator[Note]:
     if not checks_availability(report):
         yield from story_caveat(report.case)
     if report.case.scenario.failure_model():
-        outages = say("outages that end with the repair; check --events N finds those of up to N failures")
+        outages = say("outages that end with the repair (check --events N finds those of up to N failures)")
         yield Note(NoteKind.SCOPE, outages)
     if off := faults_never_taken(report.case, report.plan.weights):
-        yield Note(NoteKind.ACTIONS, say("these faults, which were off: {}", names_of(off)))
-    if untaken := _untaken_cluster_actions(report):
-        descriptions = joined(", ", untaken.values())
-        yield Note(NoteKind.ACTIONS, say("these actions, which never occurred: {}", descriptions))
-    if report.simulation.runs and (missed := missed_witnesses(report)):  # a search ignores witnesses
-        yield Note(NoteKind.WITNESSES, say("these situations, which no run reached: {}", names_of(missed)))
-    recoveries = [Note(NoteKind.RECOVERY, line) for line in _recoveries(report)]
-    yield from recoveries or [liveness_caveat(report.case)]
+        yield Note(NoteKind.ACTIONS, say("the faults that were off ({})", names_of(off)))
+    actions = _untaken_actions(report)
+    yield from never_occurred(NoteKind.ACTIONS, [*actions.values()])
+    missed = missed_witnesses(report) if report.simulation.runs else ()  # a search ignores witnesses
+    others = dict.fromkeys(name for name in (*report.unexercised, *missed) if name not in actions)
+    yield from never_occurred(NoteKind.WITNESSES, [*map(Identifier, others)])
+    yield from [*_recoveries(report)] or [liveness_caveat(report.case)]
 
 
 def has_failed(report: SimulationReport) -> bool:
@@ -100,18 +115,22 @@ def more_runs(count: int) -> str:
     return say("{} more run" if count == 1 else "{} more runs", f"{count:,}")
 
 
-def _tried(report: SimulationReport) -> Iterator[str]:
+def _tried(report: SimulationReport) -> Iterator[Row]:
     if count := report.simulation.runs:
-        runs = say("{} random run" if count == 1 else "{} random runs", f"{count:,}")
-        runs = say("{} of up to {} (seed {})", runs, describe_length(report.plan.steps), report.plan.seed)
-        bounds = labelled(report.case, report.case.shown_parameters)
-        yield say("{}, with {}", runs, format_bounds(bounds)) if bounds else runs
+        runs = say(
+            "{} of up to {} (seed {})", f"{count:,}", describe_length(report.plan.steps), report.plan.seed
+        )
+        bounds = main_bounds(report.case, report.case.shown_parameters)
+        yield RANDOM_RUNS, say("{}, with {}", runs, bounds) if bounds else runs
     if report.wide is not None:
         wide = report.wide.simulation
-        yield _until_limit(say("{} with larger bounds", more_runs(wide.runs)), wide.stopped_by)
+        yield RANDOM_RUNS, _until_limit(say("{} with larger bounds", more_runs(wide.runs)), wide.stopped_by)
     if report.macro_searches:
         limits = (search.stopped_by for search in report.macro_searches if search.stopped_by)
-        yield _until_limit(say("a search in which most messages arrive at once"), next(limits, None))
+        yield (
+            say("Searched"),
+            _until_limit(say("runs in which most messages arrive at once"), next(limits, None)),
+        )
 
 
 def _until_limit(attempt: str, limit: str | None) -> str:
@@ -123,37 +142,35 @@ def missed_witnesses(report: SimulationReport) -> list[str]:
     return [name for name, count in report.simulation.witnesses.items() if not count and not wide.get(name)]
 
 
-def _recoveries(report: SimulationReport) -> Iterator[str]:
+def _recoveries(report: SimulationReport) -> Iterator[Note]:
     """Describe the liveness properties and recovery goals of a simulation in which no run failed."""
     simulation = report.simulation
     recovery = report.case.recovery() if report.plan.recovery_steps and simulation.runs else None
     own = simulation.recovery.statistics() if simulation.recovery else {}
     goals = [prop.name for prop in report.case.liveness if prop.name not in report.untriggered]
-    goals += own.get("met", recovery.goals if recovery else ())
-    if goals:
-        if not report.plan.recovery_steps:
-            status = say("not checked (liveness properties are about infinite runs; see --recovery-steps)")
-        elif not simulation.runs:
-            status = say("not checked (there was no random run)")
-        else:
-            checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
-            met = checks - simulation.inconclusive
-            status = say(
-                "met after {} of {} recoveries (bounded evidence, not a proof)", f"{met:,}", f"{checks:,}"
-            )
-            status = (
-                say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
-            )
-        yield say("{}: {}", status, names_of(dict.fromkeys(goals)))
-        has_condition = any(prop.trigger is not None and prop.name in goals for prop in report.case.liveness)
-        if has_condition and report.plan.recovery_steps and simulation.runs:
-            yield say("A property also counts as met in a run in which its condition did not occur.")
+    goals = [*dict.fromkeys([*goals, *own.get("met", recovery.goals if recovery else ())])]
+    if goals and not (report.plan.recovery_steps and simulation.runs):
+        reason = say("see --recovery-steps" if simulation.runs else "there was no random run")
+        yield Note(NoteKind.LIVENESS, say("the liveness of {} ({})", few_properties(goals), reason))
+    elif goals:
+        checks = sum(is_due(run, report.case.liveness, recovery) for run in range(simulation.runs))
+        met = f"{checks - simulation.inconclusive:,}"
+        status = say("{} of {} recoveries met the goals, which is not a proof", met, f"{checks:,}")
+        status = say("{}, and the others were inconclusive", status) if simulation.inconclusive else status
+        yield Note(NoteKind.RECOVERY, status, outputs=Output.BRIEF)
+        yield Note(NoteKind.RECOVERY, say("{}: {}", status, names_of(goals)), outputs=Output.DETAIL)
+        if any(prop.trigger is not None and prop.name in goals for prop in report.case.liveness):
+            text = say("A property also counts as met in a run in which its condition did not occur.")
+            yield Note(NoteKind.RECOVERY, text)
     if report.untriggered:
-        yield say("not checked: {}", say("{} (its condition never occurred)", names_of(report.untriggered)))
+        yield Note(
+            NoteKind.PROPERTIES, say("{} (its condition never occurred)", names_of(report.untriggered))
+        )
     if unchecked := own.get("never_owed"):
-        yield say("recovery goals that were never checked: {}", names_of(unchecked))
+        yield Note(NoteKind.PROPERTIES, say("{} (no recovery called for it)", few_properties(unchecked)))
     if violated := own.get("violated_beyond_bounds"):
-        yield say("violated only in recoveries beyond the bounds: {}", names_of(violated))
+        text = say("violated only in recoveries beyond the bounds: {}", names_of(violated))
+        yield Note(NoteKind.RECOVERY, text)
 
 
 def _verdict(report: SimulationReport) -> str:
@@ -166,35 +183,25 @@ def _verdict(report: SimulationReport) -> str:
     if report.trace is not None:
         where = say("a short search after the runs") if run is None else say("run {}", run)
         if report.found_by_macro_steps:
-            where = say("the macro-step search")
+            where = say("a search in which most messages arrive at once")
         elif report.wide is not None:
-            where = say("run {} with wide bounds", report.wide.simulation.failed_run)
+            where = say("run {} with larger bounds", report.wide.simulation.failed_run)
         return say("VIOLATED: {}, in {}.", Glossed(report.trace.property), where)
-    missing = listed(map(Identifier, report.unexercised))
     if report.verdict is Verdict.VACUOUS:
+        missing = listed(map(Identifier, report.unexercised))
         return say("VACUOUS. No run violated a property, but this never occurred: {}.", missing)
     last = report.wide.simulation if report.wide and report.interrupted else report.simulation
     return say(
-        "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.{}",
+        "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.",
         say(" ({})", last.stopped_by) if last.stopped_by else "",
-        say(" Never occurred: {}.", _briefly_unexercised(report)) if missing else "",
     )
 
 
-def _briefly_unexercised(report: SimulationReport) -> str:
-    actions = _untaken_cluster_actions(report)
-    items: list[str] = [Identifier(name) for name in report.unexercised if name not in actions]
-    if actions:
-        items.append(say("{} kind of step" if len(actions) == 1 else "{} kinds of step", len(actions)))
-    return listed(items)
-
-
-def _untaken_cluster_actions(report: SimulationReport) -> dict[str, str]:
-    """Describe, by name, each action that a whole cluster never took. A name such as ``end`` says little."""
-    if report.case.scenario.failure_model() is None:
-        return {}
-    kinds = report.case.system.kinds
-    return {kind.name: kind.description for kind in kinds if kind.name in report.unexercised}
+def _untaken_actions(report: SimulationReport) -> dict[str, str]:
+    """Describe each required action that no run took. A cluster's names, such as ``end``, say little."""
+    is_cluster = report.case.scenario.failure_model() is not None
+    kinds = [kind for kind in report.case.system.kinds if kind.name in report.unexercised]
+    return {kind.name: kind.description if is_cluster else Identifier(kind.name) for kind in kinds}
 
 
 def _describe_shrinking(report: SimulationReport) -> str:

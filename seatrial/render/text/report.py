@@ -1,4 +1,4 @@
-"""The sentences and labelled lines of a check's report. `summary` puts them together."""
+"""The sentences and statistics of a check's report. `summary` puts them together."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
@@ -46,6 +46,12 @@ VERDICT_LABELS = {
 
 QUESTIONS = {"is it the model?": say("does it match the model?")}
 """The wording of questions whose key in JSON is too terse to print."""
+
+REPEAT = say("the same command repeats this run")
+"""The next step after a failure that no trace can hold."""
+
+MAX_NAMES = 3
+"""More properties than this are counted instead of named."""
 
 MAX_RULE_LIST_WIDTH = 75
 """Without ``--coverage``, a list of uncalled rules longer than this is replaced by a count.
@@ -114,9 +120,9 @@ def counterexample_lines(
     )
 
 
-def statistics(report: Report, *, verbose: bool) -> Iterator[str]:
+def statistics(report: Report) -> Iterator[str]:
     """Yield the parameters, the size of the search, and the status of each property."""
-    yield from _coverage_lines(report, verbose=verbose)
+    yield from _coverage_lines(report)
     for status, names in _status_groups(report):
         if names:
             yield say("{}: {}", status, names_of(names))
@@ -130,43 +136,39 @@ def fairness_lines(report: Report) -> Iterator[str]:
         yield say("{}; no such action here: {}", line, names_of(missing)) if missing else line
 
 
-def _size(result: Result, *, verbose: bool) -> str:
-    """Describe the size of a search and, if `verbose`, its speed and engine."""
+def _size(result: Result) -> str:
+    """Describe the size of a search, its speed and its engine."""
     size = clauses(
         say("{} distinct state" if result.states == 1 else "{} distinct states", f"{result.states:,}"),
         say("{} transition" if result.transitions == 1 else "{} transitions", f"{result.transitions:,}"),
         say("depth {}", result.depth),
         say("{} s", f"{result.seconds:.2f}"),
     )
-    if not verbose:
-        return size
     if result.seconds > 0.01:  # a shorter time is mostly noise
         size = clauses(size, say("{} states/s", f"{result.states / result.seconds:,.0f}"))
     workers = say("{} workers", result.workers) if result.workers > 1 else ""
     return say("{} ({})", size, clauses(say("{} engine", Identifier(result.engine)), workers))
 
 
-def _coverage_lines(report: Report, *, verbose: bool) -> Iterator[str]:
+def _coverage_lines(report: Report) -> Iterator[str]:
     """Describe the parameters, size and coverage of the search."""
     result = report.result
     parameters = format_parameters(report.case.scenario, relevant_parameters(report))
     if result.method and not result.violated:
         parameters = format_bounds(bounds_in_words(report.case, first_search(report)))
     yield say("parameters: {}", parameters or "none")
-    yield _size(result, verbose=verbose)
+    yield _size(result)
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
         yield say("symmetry: represents {} states, {} times as many", states, times)
-    if verbose and 0 < result.collision_probability < NEGLIGIBLE_PROBABILITY:  # a higher one is a caveat
+    if 0 < result.collision_probability < NEGLIGIBLE_PROBABILITY:  # a higher one is a caveat
         yield describe_collision(result)
     if result.bounds_reached:
         bounds = (label_of(report.case.scenario, name) for name in result.bounds_reached)
         yield say("bounds reached: {}", names_of(bounds))
-    if result.taken and verbose and not result.method:
+    if result.taken and not result.method:
         yield say("actions taken: {}", names_of(f"{kind} {count:,}" for kind, count in result.taken.items()))
-    if exempt := untaken_actions(report):
-        yield say("actions never taken, and not required here: {}", names_of(exempt))
-    yield from _rule_coverage(report)
+    yield from rule_coverage(report)
 
 
 def _counted_searches(report: Report) -> list[SearchSummary]:
@@ -216,11 +218,8 @@ def growth_lines(report: Report) -> Iterator[str]:
         )
 
 
-def _rule_coverage(report: Report) -> Iterator[str]:
-    """Describe message and rule coverage. After a violation, this requires ``--coverage``."""
-    missed = report.case.scenario.never_received(report.case.system) if report.trace is None else ()
-    if missed:
-        yield say("messages never received: {}", names_of(missed))
+def rule_coverage(report: Report) -> Iterator[str]:
+    """Say which rules were called. After a violation, this requires ``--coverage``."""
     coverage = report.case.coverage
     if coverage is None or not (coverage.counts or report.trace is None):
         return
@@ -263,11 +262,9 @@ def deepening_lines(report: Report) -> Iterator[str]:
 
 def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per verdict
     result, witness = report.result, report.case.witness
-    exhausted = say("Every reachable state within the bounds was visited.")
+    exhausted = say("Every run within the bounds was covered.")
     if report.survival is not None:
         exhausted = say("Every sequence of events up to length {} was searched.", report.survival.events)
-    if result.method:
-        exhausted = say("Every run within the bounds was covered.")
     partly = _finished_part(report)
     stop = result.stopped_by or ""
     violated = listed(map(Glossed, result.violated))
@@ -276,7 +273,7 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
         return say("REACHED: {}.", name) if report.is_reached else say("NOT REACHED: {}. {}", name, exhausted)
     match result.verdict:
         case Verdict.HOLDS:
-            return _holds(report, exhausted, partly)
+            return _holds(report, partly)
         case Verdict.VACUOUS:
             return _vacuous(report, exhausted, partly)
         case Verdict.INCOMPLETE if result.violated:
@@ -335,12 +332,31 @@ def _incomplete(report: Report, stop: str, partly: str) -> str:
     return say("INCOMPLETE ({}). {}, and none found a violation.", stop, partly)
 
 
-def _holds(report: Report, exhausted: str, partly: str) -> str:
-    survived = say("The mutant survived: it violates no checked property within these bounds.")
-    holds = say("HOLDS. {}", survived if report.case.mutant else exhausted)
-    if partly:
-        holds = say("HOLDS. {}, and none found a violation.", partly)
-    return holds if report.case.scenario.has_property else say("{} {}", holds, NO_PROPERTY)
+def _holds(report: Report, partly: str) -> str:
+    if not report.case.scenario.has_property:
+        return say("HOLDS. {}", NO_PROPERTY)
+    if report.case.mutant and partly:
+        return say("HOLDS. {}, and none found a violation.", partly)
+    if report.case.mutant:
+        return say(
+            "HOLDS. {}", say("The mutant survived: it violates no checked property within these bounds.")
+        )
+    if report.survival:
+        return say("HOLDS. {}", report.survival.summary[0])
+    names = with_status(report, "holds")
+    subject = (
+        say("any of {} properties", len(names))
+        if len(names) > MAX_NAMES
+        else joined(" or ", map(Identifier, names))
+    )
+    if partly or (report.samples and report.samples.runs):
+        return say("HOLDS. No run that was tried violates {}.", subject or say("a property"))
+    return say("HOLDS. No run within the bounds violates {}.", subject or say("a property"))
+
+
+def few_properties(names: Sequence[str]) -> str:
+    """Name a few properties, or count many."""
+    return listed(map(Identifier, names)) if len(names) <= MAX_NAMES else say("{} properties", len(names))
 
 
 def _undetermined(report: Report) -> list[str]:
@@ -357,21 +373,14 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
     checked = {prop.name for prop in report.case.checked}
     unchecked = with_status(report, "unchecked")
     yield say("holds"), with_status(report, "holds")
-    yield say("holds vacuously (its condition never occurred)"), report.result.untriggered
     yield say("undetermined at the bound"), _undetermined(report)
     if report.result.verdict is Verdict.DEADLOCK:
         yield say("violated"), with_status(report, "violated")
     yield say("not violated in the visited states"), [name for name in unchecked if name in checked]
     yield say("not checked"), [name for name in unchecked if name not in checked]
     yield say("witnesses reached"), sorted(_witnesses(report))
-    if report.trace is None:
-        is_partial = count_unfinished(report) > 0
-        yield (
-            say(
-                "witnesses not reached so far" if is_partial else "witnesses not reached within these bounds"
-            ),
-            unreached_witnesses(report),
-        )
+    if report.trace is None and report.result.verdict is not Verdict.HOLDS:  # otherwise they are a caveat
+        yield say("witnesses not reached"), unreached_witnesses(report)
 
 
 # Diagnostics for mutants
@@ -380,7 +389,7 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
 def rule_notes(report: Report) -> Iterator[str]:
     """Yield notes on how the mutated rule was called, and on how to expose a mutant that has survived.
 
-    There are none without a mutant, if the mutant caused a violation, or if a finding shows its bug.
+    There are none without a mutant, if the mutant caused a violation, or if a random run shows its bug.
     """
     calls = report.rule_calls if report.trace else report.most_deviating_calls()
     if calls is None or report.finding or (report.result.verdict is Verdict.VIOLATED and calls.deviations):

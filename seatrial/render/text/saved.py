@@ -7,6 +7,7 @@ from shlex import quote
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.text._answer import replay_command
 from seatrial.support.text import say
 
 MAX_SLIDE_STEPS = 10
@@ -20,10 +21,8 @@ def describe_saved(path: Path, trace: Trace | None, language: str, form: str | N
         return localize(say("The figure is in {}", "{}"), language).format(path)
     if trace is None:
         return localize(say("The report is in {}", "{}"), language).format(path)
-    options = trust_options(trace.scenario, trace.mutant, trace.property_source)
-    command = f"seatrial replay {quote(path.as_posix())}{options}"
     template = localize(say("The report is in {}; to replay its trace: {}", "{}", "{}"), language)
-    return template.format(path, command)
+    return template.format(path, replay_command(trace, path.as_posix()))
 
 
 def describe_other_figure(path: Path, trace: Trace, language: str) -> Iterator[str]:

@@ -7,14 +7,12 @@ from rich.table import Table as Grid
 
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
-from seatrial.checker.fuzzing.widening import faults_never_taken, size_bounds
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import (
     Line,
-    format_parameters,
     grid_lines,
     meanings_of,
     names_of,
@@ -23,14 +21,12 @@ from seatrial.render.lines import (
     terminal_width,
 )
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, as_text, lay_out
+from seatrial.render.text._answer import Answer, lay_out
 from seatrial.render.text._simulation_answer import (
     answer_of,
-    has_failed,
-    missed_witnesses,
     more_runs,
 )
-from seatrial.render.text.further import format_bounds, labelled
+from seatrial.render.text.further import labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, say
@@ -43,21 +39,25 @@ def render_simulation(
     verbose: bool = False,
     language: str = ENGLISH,
     answer: Answer | None = None,
-) -> str:
-    """Return a simulation report as text, with the labelled lines that programs read."""
-    statistics: list[str] = []
-    for line in _statistics(report, verbose=verbose):
-        statistics += paragraph(line, "  ", language=language)
-    exhibits = [*_exhibits(report, narrative, language, verbose=verbose)]
-    return as_text(lay_out(answer or answer_of(report, is_saved=True), exhibits, statistics, language))
-
-
-def summarize_simulation(
-    report: SimulationReport, narrative: Narrative | None, *, language: str, answer: Answer
 ) -> list[Line]:
-    """Return the short form of a report, for a terminal."""
-    exhibits = [*_exhibits(report, narrative, language, verbose=False)]
-    return lay_out(answer, exhibits, (), language)
+    """Return the coloured lines of a report. `verbose` adds the parameters and the statistics."""
+    exhibits = []
+    if report.trace is not None:
+        exhibits = [
+            "",
+            render_trace(report.trace, report.case.scenario, narrative, language, verbose=verbose),
+        ]
+    elif report.simulation.unmet is not None:
+        exhibits = ["", render_unmet(report.simulation.unmet, language)]
+    details = []
+    if verbose:
+        details = [
+            *_bounds_table(report, language),
+            "",
+            *paragraph(say("Statistics:"), "", language=language),
+        ]
+        details += (line for text in _statistics(report) for line in paragraph(text, "  ", language=language))
+    return lay_out(answer or answer_of(report), exhibits, details, language, verbose=verbose)
 
 
 def _runs_in_words(count: int) -> str:
@@ -84,23 +84,9 @@ def _bounds_table(report: SimulationReport, language: str) -> list[str]:
     return ["", *grid_lines(rows, language)] if columns[0] else []
 
 
-def _exhibits(
-    report: SimulationReport, narrative: Narrative | None, language: str, *, verbose: bool
-) -> Iterator[str]:
-    if report.trace is not None:
-        yield ""
-        yield render_trace(report.trace, report.case.scenario, narrative, language, verbose=verbose)
-    elif report.simulation.unmet is not None:
-        yield ""
-        yield render_unmet(report.simulation.unmet, language)
-    if verbose:
-        yield from _bounds_table(report, language)
-
-
-def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
-    yield say("parameters: {}", format_parameters(report.case.scenario, report.case.parameters))
+def _statistics(report: SimulationReport) -> Iterator[str]:
     if report.simulation.runs:
-        yield from _runs(report, verbose=verbose)
+        yield from _runs(report)
     for search in report.macro_searches:
         yield say(
             "macro-step search, delayed messages: {}; {}, depth {}, {}{}",
@@ -110,31 +96,29 @@ def _statistics(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
             _seconds(search.seconds),
             say(" (stopped at {})", search.stopped_by) if search.stopped_by else "",
         )
-    yield from _scope(report)
+    yield from _larger_runs(report)
     if checked := [prop.name for prop in report.case.checked if not prop.is_witness]:
         yield say("properties: {}", names_of(checked))
 
 
-def _scope(report: SimulationReport) -> Iterator[str]:
-    """Describe the wide runs and, if no run failed, what the runs could not have found."""
-    if report.wide is not None:
-        wide = report.wide.simulation
-        sizes = clauses(more_runs(wide.runs), describe_length(wide.steps), _seconds(wide.seconds))
-        end = say(" (stopped: {})", wide.stopped_by) if wide.stopped_by else ""
-        bounds = format_bounds(labelled(report.case, size_bounds(report.wide.case)))
-        yield say("wide bounds: {}; {}{}", bounds, sizes, end)
-        first = report.simulation.witnesses
-        if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
-            yield say("witnesses reached only with wide bounds: {}", names_of(reached))
-    if not has_failed(report) and (off := faults_never_taken(report.case, report.plan.weights)):
-        yield say("faults that were off: {}", names_of(off))
+def _larger_runs(report: SimulationReport) -> Iterator[str]:
+    if report.wide is None:
+        return
+    wide = report.wide.simulation
+    yield say(
+        "with larger bounds: {}",
+        clauses(more_runs(wide.runs), describe_length(wide.steps), _seconds(wide.seconds)),
+    )
+    first = report.simulation.witnesses
+    if reached := [name for name, count in wide.witnesses.items() if count and not first.get(name)]:
+        yield say("witnesses reached only with larger bounds: {}", names_of(reached))
 
 
-def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
-    """Describe the number and coverage of the random runs. `verbose` adds the speed and the frequencies."""
+def _runs(report: SimulationReport) -> Iterator[str]:
+    """Describe the number, speed and coverage of the random runs."""
     simulation = report.simulation
     time = _seconds(simulation.seconds)
-    if verbose and simulation.seconds:
+    if simulation.seconds:
         time = say("{}, {} steps/s", time, f"{simulation.steps / simulation.seconds:,.0f}")
     yield say(
         "{} of up to {}, {} in all, {} ({})",
@@ -144,18 +128,11 @@ def _runs(report: SimulationReport, *, verbose: bool) -> Iterator[str]:
         time,
         _describe_sampling(report),
     )
-    if verbose:
-        yield say(
-            "actions taken: {}", names_of(f"{name} {count:,}" for name, count in simulation.kinds.items())
-        )
+    yield say("actions taken: {}", names_of(f"{name} {count:,}" for name, count in simulation.kinds.items()))
     reached = {name: count / simulation.runs for name, count in simulation.witnesses.items() if count}
     if reached:
         shares = (say("{} in {}", Identifier(name), f"{share:.1%}") for name, share in reached.items())
-        names = say("{} of the runs", joined(", ", shares)) if verbose else names_of(reached)
-        yield say("witnesses reached: {}", names)
-    missed = missed_witnesses(report)
-    if missed and report.trace is None:
-        yield say("witnesses not reached: {}", names_of(missed))
+        yield say("witnesses reached: {}", say("{} of the runs", joined(", ", shares)))
 
 
 def _describe_sampling(report: SimulationReport) -> str:

@@ -1,4 +1,4 @@
-"""Render the report of a check: its `Answer`, with the trace, and with statistics unless it is brief."""
+"""Render the report of a check: its `Answer` and its trace, and on request the details of its searches."""
 
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
@@ -6,11 +6,11 @@ from typing import TYPE_CHECKING
 from seatrial.checker.report import Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.language import ENGLISH
-from seatrial.render.lines import Line, grid_lines, meanings_of, paragraph
-from seatrial.render.text._answer import Answer, as_text, lay_out, sentence_lines
+from seatrial.render.lines import Line, as_text, grid_lines, meanings_of, paragraph
+from seatrial.render.text._answer import Answer, lay_out, sentence_lines
 from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.further import all_searches, bounds_in_words, further_lines
-from seatrial.render.text.report import counterexample_lines, deepening_lines, statistics
+from seatrial.render.text.further import all_searches, bounds_in_words
+from seatrial.render.text.report import counterexample_lines, deepening_lines, rule_coverage, statistics
 from seatrial.render.text.search_table import search_table
 from seatrial.render.text.survival import table_lines
 from seatrial.support.text import Identifier, say
@@ -27,43 +27,42 @@ def render_report(
     verbose: bool = False,
     answer: Answer | None = None,
 ) -> str:
-    """Return a report as text, with the labelled lines that programs read. A `narrative` explains the trace.
+    """Return the `report_lines` as text."""
+    return as_text(
+        report_lines(report, narrative, language, verbose=verbose, answer=answer or answer_of(report))
+    )
 
-    `verbose` adds the properties, the searches, every step of the trace, and more statistics.
+
+def report_lines(
+    report: Report, narrative: "Narrative | None", language: str, *, verbose: bool, answer: Answer
+) -> list[Line]:
+    """Return the coloured lines of a report. A `narrative` explains the trace.
+
+    `verbose` adds the properties, the searches, the statistics and every step of the trace.
     """
-    exhibits = [*_exhibits(report, narrative, language, verbose=verbose)]
-    labelled = [*_labelled_lines(report, language, verbose=verbose)]
-    return as_text(lay_out(answer or answer_of(report, is_saved=True), exhibits, labelled, language))
-
-
-def summarize(report: Report, narrative: "Narrative | None", *, language: str, answer: Answer) -> list[Line]:
-    """Return a report without its statistics, for a terminal."""
-    exhibits = [*_exhibits(report, narrative, language, verbose=False)]
-    return lay_out(answer, exhibits, (), language)
-
-
-def _exhibits(
-    report: Report, narrative: "Narrative | None", language: str, *, verbose: bool
-) -> Iterator[str]:
+    exhibits = []
     if report.survival and report.survival.table:
-        yield ""
-        yield from table_lines(report.survival.table, language)
-    yield from counterexample_lines(report, narrative, language, verbose=verbose)
-    if verbose and report.result.verdict is Verdict.HOLDS:
+        exhibits += ["", *table_lines(report.survival.table, language)]
+    exhibits += counterexample_lines(report, narrative, language, verbose=verbose)
+    details = []
+    if verbose:
+        details += _details(report, language)
+    elif report.case.coverage and report.case.coverage.counts:
+        details += ["", *(line for text in rule_coverage(report) for line in sentence_lines(text, language))]
+    return lay_out(answer, exhibits, details, language, verbose=verbose)
+
+
+def _details(report: Report, language: str) -> Iterator[str]:
+    if report.result.verdict is Verdict.HOLDS:
         yield from _holding_properties(report, language)
-    if verbose and report.trace is None and report.survival is None:
+    if report.survival is None and (report.trace is None or report.other_searches):
         yield ""
         yield from sentence_lines(say("Each row is one search, with its bounds:"), language)
         yield from search_table(report, language)
         yield from _legend(report, language)
-
-
-def _labelled_lines(report: Report, language: str, *, verbose: bool) -> Iterator[str]:
+    yield from ("", *paragraph(say("Statistics:"), "", language=language))
     other_goals = report.survival.other_goals() if report.survival else ()
-    for line in (*other_goals, *statistics(report, verbose=verbose)):
-        yield from sentence_lines(line, language)
-    yield from further_lines(report, language, verbose=verbose)
-    for line in deepening_lines(report):
+    for line in (*other_goals, *statistics(report), *deepening_lines(report)):
         yield from sentence_lines(line, language)
 
 

@@ -9,7 +9,7 @@ from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core.headline import Importance
-from seatrial.render.lines import grid_lines, names_of
+from seatrial.render.lines import grid_lines
 from seatrial.support.text import say
 
 if TYPE_CHECKING:
@@ -44,25 +44,21 @@ def unfinished_lines(report: Report, survival: Survival) -> Iterator[str]:
         yield say("the search is unfinished; it has covered sequences of this length: {}", survival.events)
 
 
-def survival_notes(report: Report, survival: Survival) -> Iterator[Note]:
-    """Yield the answer of a search over events, the kinds of event, and the assumptions."""
+def survival_notes(survival: Survival, headline: str) -> Iterator[Note]:
+    """Yield the answer of a search over events, without what its `headline` says, and the assumptions."""
     for text in (*survival.summary, *survival.layout):
-        yield Note(NoteKind.REMARK, text)
-    events = say(
-        "events, after each of which the cluster settles: {}", names_of(report.result.taken) or say("nothing")
-    )
-    for text in (events, *survival.assumptions):
-        yield Note(NoteKind.ASSUMPTION, text, outputs=Output.LINE)
-    for note in survival.caveats:  # a pipe has them in those lines
-        yield evolve(note, outputs=note.outputs & ~Output.PIPE)
+        if not headline.endswith(text):
+            yield Note(NoteKind.REMARK, text)
+    for note in survival.caveats:  # a violated property does not depend on them
+        yield evolve(note, outputs=note.outputs & ~Output.BRIEF) if survival.violation else note
 
 
 def code_caveats(report: Report) -> Iterator[str]:
     """Yield the caveats on how a search over events checks the user's properties and mutant."""
     if report.case.added:
         yield say("your properties of one state are checked only after the cluster has settled")
-    if (report.case.added or report.case.mutant) and report.case.start is None:
-        yield say("the first host of each kind leads at first; start from a story to change that")
+    if (report.case.added or report.case.mutant) and report.case.start is None and report.trace is None:
+        yield say("the first host of each kind leads at first; --start-from changes that")
 
 
 def relevant_parameters(report: Report) -> Mapping[str, int | None]:

@@ -12,6 +12,7 @@ from seatrial.model.raft.group import MembershipBounds, make_bounds, membership_
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.membership import Membership
+from seatrial.support.text import say
 
 NEEDS_ENTRIES = (
     "entry-committed",
@@ -41,16 +42,60 @@ def _wide_in_flight(values: Mapping[str, Any]) -> int | None:
 
 
 RAFT_PARAMETERS = (
-    Parameter("servers", "servers in the group", 3, minimum=1, maximum=7),
-    Parameter("terms", "the highest term (terms start at 0)", 2, wide=6),
-    Parameter("entries", "maximum log length", 1, enables=(*NEEDS_ENTRIES, "request"), wide=4),
+    Parameter(
+        "servers",
+        "servers in the group",
+        3,
+        minimum=1,
+        maximum=7,
+        count=lambda n: say("{} server" if n == 1 else "{} servers", n),
+    ),
+    Parameter(
+        "terms",
+        "the highest term (terms start at 0)",
+        2,
+        wide=6,
+        count=lambda n: say("{} term" if n == 1 else "{} terms", n),
+    ),
+    Parameter(
+        "entries",
+        "maximum log length",
+        1,
+        enables=(*NEEDS_ENTRIES, "request"),
+        wide=4,
+        count=lambda n: say("{} entry" if n == 1 else "{} entries", n),
+    ),
     Parameter("batch", "maximum entries in one AppendEntries", 1, minimum=1, wide=2),
     Restriction("down", "servers that start crashed", 0, maximum=7),
     Parameter("requests", "client requests", 2, maximum=MAX_SIZE, enables=NEEDS_ENTRIES, wide=6),
-    Parameter("crashes", "server crashes; restarts are not limited", 0, is_fault=True),
-    Parameter("losses", "messages lost", 0, is_fault=True),
-    Parameter("duplicates", "messages that arrive twice", 0, is_fault=True),
-    Parameter("cuts", "link failures; repairs are not limited", 0, is_fault=True),
+    Parameter(
+        "crashes",
+        "server crashes; restarts are not limited",
+        0,
+        is_fault=True,
+        count=lambda n: say("{} crash" if n == 1 else "{} crashes", n),
+    ),
+    Parameter(
+        "losses",
+        "messages lost",
+        0,
+        is_fault=True,
+        count=lambda n: say("{} lost message" if n == 1 else "{} lost messages", n),
+    ),
+    Parameter(
+        "duplicates",
+        "messages that arrive twice",
+        0,
+        is_fault=True,
+        count=lambda n: say("{} duplicate" if n == 1 else "{} duplicates", n),
+    ),
+    Parameter(
+        "cuts",
+        "link failures; repairs are not limited",
+        0,
+        is_fault=True,
+        count=lambda n: say("{} cut link" if n == 1 else "{} cut links", n),
+    ),
     Parameter(
         "in-flight",
         "maximum messages in flight; by default servers - 1, enough for one election",
@@ -78,6 +123,7 @@ MEMBERSHIP_PARAMETERS = (
         1,
         enables=(*NEEDS_ENTRIES, *STEP_PROPERTIES, "only-voters-campaign", "split-vote"),
         wide=3,
+        count=lambda n: say("{} change of members" if n == 1 else "{} changes of members", n),
     ),
     Parameter("learners", "1 allows learners, 0 forbids them", 0, maximum=1),
 )

@@ -56,7 +56,7 @@ STRICTER_THAN_SAFETY = say(
     Identifier("--property election-safety --property leader-completeness --property state-machine-safety"),
 )
 
-NO_STEERING = say("the rules read self.server, so any runs listed as steered were only random")
+NO_STEERING = say("the rules read self.server, so no run was guided to rare states")
 
 WEAKER_SEARCHES = say(
     "The searches are weaker with {}. If the arguments of a rule are enough, write the bug without it.",

@@ -4,8 +4,9 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from shlex import quote
 
-from seatrial.core._note import Note, NoteKind, with_line
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import suggest_command
+from seatrial.core.incidents import ExplainedNote
 from seatrial.core.liveness import LivenessProperty
 from seatrial.model.kubernetes.api.objects import Lease, Node, Scale
 from seatrial.model.kubernetes.spec import Spec
@@ -54,20 +55,19 @@ def omitted_parts(name: str) -> Iterator[Note]:
     if name == "kubernetes":
         parts = (say("{} ({})", part, Identifier(other)) for other, part in OMITTED_PARTS.items())
         brief = say("partitions, worker failures, Services and more, which other scenarios check")
-        line = say("also left out, and checked by other scenarios: {}", joined(", ", parts))
-        yield from with_line(Note(NoteKind.SCOPE, brief), line)
+        yield ExplainedNote(NoteKind.SCOPE, brief, outputs=Output.REPORT, details=tuple(parts))
 
 
 def modelled(spec: Spec, extras: Sequence[str] = (), endpoint: Endpoint = Endpoint.RELIABLE) -> list[Note]:
     """Return the notes on the model, which list the topology, the allowed faults and `extras`."""
     parts = joined("; ", (_cluster(spec, endpoint), *_faults(spec), *extras))
-    return with_line(Note(NoteKind.MODEL, parts), say("modelled: {}", parts))
+    return [Note(NoteKind.MODEL, parts, outputs=Output.REPORT)]
 
 
 def not_checked(omission: str, command: str | None = None) -> list[Note]:
     """Return the notes on something that a scenario leaves out, and the `command` that checks it."""
     remedy = suggest_command(command) if command else None
-    return with_line(Note(NoteKind.SCOPE, omission, remedy), say("not checked: {}", omission))
+    return [Note(NoteKind.SCOPE, omission, remedy, Output.REPORT)]
 
 
 def scope(
@@ -86,10 +86,7 @@ def scope(
     """
     yield from modelled(spec, extras, endpoint)
     if any(prop.name == the_pod_runs.name for prop in liveness):
-        omission = say(
-            "other sets of dead hosts, and failures during the run. "
-            "To compare all sets, with the correct rules:"
-        )
+        omission = say("failures during the run, and other sets of dead hosts")
         yield from not_checked(omission, "seatrial table topology")
         return
     runnable: str | None = command
@@ -97,20 +94,13 @@ def scope(
         runnable = None
     elif mutant is not None:
         runnable = f"{command} --mutant {quote(typed_reference(mutant))}"
+    omission = say("availability, that is, whether a new pod can still run")
     if any(prop.source for prop in liveness):
-        omission = say("availability. To check that a new pod can run on a fresh cluster:")
-        remedy = suggest_command(runnable) if runnable else None
-        note = Note(NoteKind.SCOPE, say("by the built-in properties: {}", omission), remedy)
-        yield from with_line(note, say("not checked by the built-in properties: {}", omission))
-    else:
-        omission = say(
-            "availability. A cluster that can no longer run a new pod still passes these checks. "
-            "To check that a fresh cluster can:"
-        )
-        yield from not_checked(omission, runnable)
+        omission = say("by the built-in properties: {}", omission)
     if runnable is None:
         advice = say("call check() with the same mutant, and the settings of {}", Identifier(command))
-        yield from with_line(Note(NoteKind.SCOPE, advice), advice)
+        omission = say("{} ({})", omission, advice)
+    yield from not_checked(omission, runnable)
 
 
 def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:

@@ -7,7 +7,7 @@ from shlex import quote
 
 from attrs import evolve
 
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.incidents import Diagnosis, ExplainedNote, Incident
 from seatrial.core.parameter import Values
@@ -34,7 +34,7 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
 )
 from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
 from seatrial.scenarios.raft._size_lesson import size_lesson
-from seatrial.support.text import Identifier, clauses, joined, say
+from seatrial.support.text import Identifier, joined, say
 
 FAULTS_AT_LENGTH: dict[str, str] = {
     "cut-link": say("other network partitions, such as a broken link between just two hosts"),
@@ -87,9 +87,12 @@ def _better_design(values: Values, options: str, outage: Sequence[Incident]) -> 
 
 
 def _zones(values: Values, view: KubernetesView) -> Iterator[str]:
+    zones = []
     for zone in sorted({host.zone for host in view.hosts if host.zone}):
         hosts = [Identifier(host.name) for host in view.hosts if host.zone == zone]
-        yield say("zone {}: {}", Identifier(zone), joined(", ", hosts))
+        zones.append(say("zone {}: {}", Identifier(zone), joined(", ", hosts)))
+    if zones:
+        yield joined("; ", zones)
     if values["workers"] and not values["worker-zones"] and len(named_zones(values)) > 1:
         yield say("The workers were spread over these zones. To place them yourself, use --worker-zones.")
 
@@ -269,10 +272,13 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
         yield assumed(
             say("the table shows the worst even placement of the pods"),
             say("{} selects one", Identifier(FIRST_NODES.option)),
+            Output.DETAIL,
         )
     room = say("each node has room for {} pods", values["capacity"])
-    binding = say("no new pod is bound to a lost node before it is found unreachable")
-    yield explained(clauses(room, binding), details=(say("{} ({})", room, Identifier("--capacity")), binding))
+    yield explained(room, details=(say("{} ({})", room, Identifier("--capacity")),))
+    yield assumed(
+        say("no new pod is bound to a lost node before it is found unreachable"), None, Output.DETAIL
+    )
     toleration = values["toleration"]
     timers = say("all timers have their defaults, and pods stay on a lost node for {} s", toleration)
     yield explained(

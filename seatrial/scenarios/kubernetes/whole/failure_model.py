@@ -3,7 +3,7 @@
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core._note import Note, NoteKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import (
@@ -231,10 +231,8 @@ class ClusterFailures(StagedVerbs):
             *(omission for name, omission in OPTIONAL_FAULTS.items() if not values[name]),
         ]
         scope = ExplainedNote(NoteKind.SCOPE, listed(omissions), details=tuple(omissions_of(values)))
-        caveats = [*assumptions_of(values, is_new=is_new), scope]
-        if not layout_of(values).zones:  # a report has it among the `remarks`
-            caveats.append(Note(NoteKind.SCOPE, ONLY_ZONE, outputs=Output.JSON))
-        return caveats
+        zone = [] if layout_of(values).zones else [Note(NoteKind.SCOPE, ONLY_ZONE, Identifier("--zones"))]
+        return [*assumptions_of(values, is_new=is_new), *zone, scope]
 
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:
@@ -251,8 +249,6 @@ class ClusterFailures(StagedVerbs):
         if interruption:
             selection = suggest_options(f"--property {keeps_serving.name}", Promise.VIOLATION)
             remarks.append(say("To count that as an outage, use {}.", selection))
-        if not layout_of(values).zones:
-            remarks.append(say("NOT CHECKED: {}; see {}", ONLY_ZONE, Identifier("--zones")))
         return remarks
 
     @staticmethod

@@ -6,7 +6,7 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core._note import Note, NoteKind, ReportContext, with_line
+from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
@@ -127,11 +127,10 @@ class _CombinedScenario(RaftScenario):
         yield from super().report_notes(context)
         features = features_of(self.name)
         model = say("features: {}", listed_features(features))
-        yield from with_line(Note(NoteKind.MODEL, model), model)
+        yield Note(NoteKind.MODEL, model, outputs=Output.DETAIL)
         if idle := features & idle_features(context.parameters):
-            note = Note(NoteKind.SCOPE, say("these features, in the first search: {}", listed_features(idle)))
-            line = say("features that these parameters leave unused: {}", listed_features(idle))
-            yield from with_line(note, line)
+            text = say("these features, in the first search: {}", listed_features(idle))
+            yield Note(NoteKind.SCOPE, text, outputs=Output.REPORT)
 
 
 @history_of.register(_CombinedScenario)

@@ -27,7 +27,7 @@ With that many, the ordinary search does not finish with the default bounds.
 UNLIMITED = dict.fromkeys(("losses", "duplicates", "cuts", "in-flight", "copies"))
 """The parameters that do not bound this search. They limit only the runs that confirm a suspicion."""
 
-NAME = say("a search term by term")
+NAME = say("the faster search")
 
 CONTESTED = Reduction(
     ENGINE,

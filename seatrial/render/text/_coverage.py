@@ -1,0 +1,103 @@
+"""The rows of a check's report that say what was searched."""
+
+from collections.abc import Iterator, Sequence
+
+from seatrial.checker._finding import Samples
+from seatrial.checker.report import Report
+from seatrial.render.text._answer import RANDOM_RUNS, Row
+from seatrial.render.text.further import (
+    ANY_NETWORK,
+    Bounds,
+    counted_bounds,
+    first_search,
+    has_any_network,
+    highest_bounds,
+    main_bounds,
+    real_bounds,
+)
+from seatrial.render.text.next_step import only_sampled
+from seatrial.render.text.report import few_properties, with_status
+from seatrial.support.text import listed, say
+
+EVERY_STATE = say("Every state")
+SOME_STATES = say("Some states")
+
+
+def coverage_rows(report: Report) -> Iterator[Row]:
+    """Yield the first search, or the one that has found the trace, and then the others."""
+    first = first_search(report)
+    has_failed = report.trace or report.finding
+    if report.survival:
+        yield say("Tried"), _with_states(_events(report, report.survival.events), report.result.states)
+    else:
+        label = say("Searched") if has_failed else SOME_STATES if first.result.stopped_by else EVERY_STATE
+        yield (
+            label,
+            _with_states(main_bounds(report.case, real_bounds(report.case, first)), first.result.states),
+        )
+    if has_failed:
+        return
+    finished = [search for search in report.other_searches if not search.result.stopped_by]
+    if finished:
+        count = say("{} extra search" if len(finished) == 1 else "{} extra searches", len(finished))
+        yield (
+            EVERY_STATE,
+            _with_extremes(count, report, [real_bounds(report.case, item) for item in finished]),
+        )
+    if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
+        yield EVERY_STATE, _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
+    if report.explored is not None:
+        yield SOME_STATES, say("the first {} of all interleavings", f"{report.explored.states:,}")
+    if report.samples and report.samples.runs:
+        yield from ((RANDOM_RUNS, text) for text in _random_runs(report, report.samples))
+
+
+def _with_states(subject: str, count: int) -> str:
+    states = say("{} state" if count == 1 else "{} states", f"{count:,}")
+    return say("{} ({})", subject, states) if subject else states
+
+
+def _events(report: Report, count: int) -> str:
+    if not count:
+        return say("some single failures")
+    tried = say(
+        "each single failure" if count == 1 else "each sequence of up to {} failures and repairs", count
+    )
+    holding = with_status(report, "holds")
+    return say("{}, without a violation of {}", tried, few_properties(holding)) if holding else tried
+
+
+def _with_extremes(subject: str, report: Report, searches: Sequence[Bounds]) -> str:
+    """Return `subject`, with the highest value of each main bound that `searches` raise above the first's."""
+    case = report.case
+    highest = highest_bounds(real_bounds(case, first_search(report)), searches)
+    counted = {parameter.name for parameter in case.scenario.parameters if parameter.count}
+    main = {name: value for name, value in highest.items() if name in counted and value is not None}
+    extremes = [
+        *counted_bounds(case, main if counted else highest),
+        *[ANY_NETWORK] * has_any_network(highest),
+    ]
+    if len(searches) > 1 and len(extremes) > 1:
+        return say("{}: up to {}, but not all at once", subject, extremes)
+    return say("{}: up to {}", subject, extremes) if extremes else subject
+
+
+def _random_runs(report: Report, samples: Samples) -> Iterator[str]:
+    parameters = report.case.scenario.parameters
+
+    def faults(groups: Sequence[Bounds]) -> list[str]:
+        return [
+            item.shown_name for item in parameters if item.is_fault and any(g.get(item.name) for g in groups)
+        ]
+
+    groups = [search.group for search in samples.searches]
+    if runs := sum(search.runs for search in samples.searches):
+        sizes = [group["servers"] for group in groups if "servers" in group]
+        text = say("{} on up to {} servers", f"{runs:,}", max(sizes)) if sizes else f"{runs:,}"
+        if settings := only_sampled(report) or listed(faults(groups)):
+            text = say("{}, with {}", text, settings)
+        yield say("{}; {} checked the recovery", text, samples.recoveries) if samples.recoveries else text
+    if samples.faulty:
+        yield say(
+            "{} with your bounds, and with {}", f"{samples.faulty.runs:,}", faults([samples.faulty.group])
+        )
