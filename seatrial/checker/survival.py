@@ -183,19 +183,14 @@ class Survival:
                     "Judged only by {}, the cluster {}.", [*map(Identifier, self.tolerated_by_goal)], survived
                 )
             return
-        if losses := [
+        losses = [
             _count(name, count) for name, count in self.tolerated.items() if count and name != "partition"
-        ]:
-            yield say("The cluster survives the loss of {}.", joined(" or ", losses))
-        isolated = self.tolerated.get("partition")
-        if isolated == 1:
-            yield say(
-                "It survives the isolation of any one host."
-                if losses
-                else "The cluster survives the isolation of any one host."
-            )
-        elif isolated:
-            yield say("It survives the isolation of any {} hosts.", isolated)
+        ]
+        survived = [say("the loss of {}", joined(" or ", losses))] if losses else []
+        if isolated := self.tolerated.get("partition"):
+            survived.append(say("the isolation of {}", _count("host", isolated)))
+        if survived:
+            yield say("The cluster survives {}.", joined(say(", and "), survived))
 
     def _interruption_sentences(self) -> Iterator[str]:
         if (found := self._notable_interruption()) is not None:

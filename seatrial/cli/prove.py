@@ -150,7 +150,7 @@ def prove(
             save(output, f"{script}\n")
     else:
         lines: list[Line] = [(text, None)]
-        lines += lemma_caveats(language) if name and proofs else []
+        lines += lemma_caveats(proofs, language) if name and proofs else []
         lines += step_after_proof(results[0]) if name and results else []
         publish(report, lambda _: lines, form, output, language=language)
     return WRONG_USAGE if refused else _exit_code(proofs, results)

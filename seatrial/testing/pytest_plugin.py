@@ -22,8 +22,16 @@ from _seatrial_pytest import OPTION, PROPERTY
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.testing import pytest_workers
-from seatrial.testing._summary import ASYNCIO_ROWS, ROW, detail_lines, name_of, row_of, table_lines, wrapped
-from seatrial.testing._summary import summary as summary  # noqa: PLC0414  # exported
+from seatrial.testing._summary import (
+    ASYNCIO_ROWS,
+    ROW,
+    details,
+    name_of,
+    not_covered,
+    row_of,
+    table_lines,
+    wrapped,
+)
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
 from seatrial.testing.pytest_workers import is_fuzz_test
@@ -204,7 +212,7 @@ def pytest_runtest_makereport(item: pytest.Item) -> None:
 
 @pytest.hookimpl(hookwrapper=True, tryfirst=True)
 def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterator[None]:
-    """Write a table of the fuzz tests. With ``-v`` or without a terminal, first write the details.
+    """Write a table of the fuzz tests. With ``-v``, first write the details.
 
     This wraps pytest's own hook, so that the failures follow the table and stay on the screen.
     """
@@ -216,44 +224,25 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterat
     ]
     unreported = terminalreporter.config.stash.get(_UNREPORTED, [])
     tests += unreported
-    tests = [test for test in tests if PROPERTY in test.properties or ROW in test.properties]
+    tests = [test for test in tests if ROW in test.properties]
     if tests:
         terminalreporter.section("fuzzed by seatrial")
-        details = _details(
-            tests, is_terminal=bool(terminalreporter.isatty), verbose=terminalreporter.verbosity > 0
-        )
-        for line in (*details, *_table(tests)):
+        for line in _summary_lines(tests, verbose=terminalreporter.verbosity > 0):
             terminalreporter.write_line(printable(line))
     yield
 
 
-def _details(tests: Sequence[_Test], *, is_terminal: bool, verbose: bool) -> Iterator[str]:
-    """Yield the lines above the table: all coverage in a pipe or with ``-v``, or else only the caveats."""
-    described = [test for test in tests if PROPERTY in test.properties]
-    if not is_terminal:  # programs may read the labels
-        yield from detail_lines([test.properties[PROPERTY] for test in described])
-        yield ""
-        return
-    for test in described:
-        if verbose or ROW not in test.properties:
+def _summary_lines(tests: Sequence[_Test], *, verbose: bool) -> Iterator[str]:
+    """Yield a row for each test, and whatever qualifies those that have passed."""
+    passed = [test for test in tests if not test.has_failed]
+    for test in passed:
+        if verbose and PROPERTY in test.properties:
             yield test.name
-            yield from (f"  {line}" for line in detail_lines([test.properties[PROPERTY]]))
-        else:
-            for note in test.properties[ROW]["notes"]:
-                yield from wrapped(f"{test.name}: {note}")
-
-
-def _table(tests: Sequence[_Test]) -> Iterator[str]:
-    """Yield the lines of the summary table, and the advice that follows it."""
-    rows = [
-        (f"{test.name} FAILED" if test.has_failed else test.name, test.properties[ROW])
-        for test in tests
-        if ROW in test.properties
-    ]
-    yield from table_lines(rows)
-    if any(isinstance(test.properties.get(PROPERTY), str) for test in tests):
-        yield "Asyncio hosts share one interpreter, so a shared object can hide a bug."
-    if any(row["faults_off"] for _, row in rows):
-        yield "Some faults were off. Set `parameters` in Fuzz, or `faults` in FuzzAsyncio."
-    if not all(test.has_failed for test in tests):
-        yield "Random runs can miss a bug. To fuzz for longer, add --fuzz-time 10m."
+            yield from (line for text in details(test.properties[PROPERTY]) for line in wrapped(text, "  "))
+    yield from table_lines([(test.name, test.properties[ROW], test.has_failed) for test in tests])
+    for test in passed:
+        yield from (
+            line for note in test.properties[ROW]["notes"] for line in wrapped(f"{test.name}: {note}")
+        )
+    if passed:
+        yield not_covered([test.properties[ROW] for test in passed])

@@ -55,6 +55,6 @@ def pytest_runtest_call(item):
         while monotonic() < deadline:
             run_state_machine_as_test(machine, settings=settings(item.cls.settings, derandomize=False))
         result = yield
-    row = Row(runs=len(lengths), steps=sum(lengths), situations=[0, 0], gaps=[], faults_off=[], notes=[])
+    row = Row(runs=len(lengths), steps=sum(lengths), gaps=[], faults_off=[], limits=[], notes=[])
     item.user_properties.append((ROW, row))
     return result

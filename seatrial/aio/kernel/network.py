@@ -1,6 +1,7 @@
 """The machines' names and addresses, and the links between them."""
 
 import os
+import re
 from collections.abc import Callable
 from contextvars import ContextVar
 from pathlib import Path
@@ -8,6 +9,7 @@ from random import Random
 from typing import Generic
 from zlib import crc32
 
+from seatrial.aio.kernel.json_text import compact
 from seatrial.aio.kernel.machine import Loop, Machine
 from seatrial.aio.kernel.world import World
 
@@ -18,6 +20,11 @@ MIN_LATENCY, MAX_LATENCY, LOCAL_LATENCY = 2e-4, 3e-3, 5e-5
 
 PREVIEW = 200
 """The number of bytes of a message that a timeline keeps."""
+
+_REMARK = r"(?P<remark>(?: \([^()]*\))?)"
+_LONG_JSON = re.compile(rf"(?P<fields>.*) \([\d,]+ bytes, CRC \w{{8}}\){_REMARK}", re.DOTALL)
+_ESCAPED = re.compile(rf"(?:\(\d+ bytes\) )?(?P<data>(?:[ -\[\]-~]|\\[nrt\\]|\\x[0-9a-f]{{2}})*?){_REMARK}")
+"""The forms of a `preview`. The reason why a message was lost may follow in parentheses."""
 
 IS_SERVING = ContextVar("serving a connection", default=False)
 """Whether the running task or callback was started, directly or indirectly, by accepting a connection."""
@@ -108,11 +115,27 @@ class Network(Generic[Loop]):
 
 
 def preview(data: bytes) -> str:
-    """Return the beginning of a message as escaped text.
+    """Return the beginning of a message as escaped text, or the fields of a long message of JSON.
 
     A truncated message gets a checksum, so that comparing two timelines also covers the omitted bytes.
     """
+    if len(data) > PREVIEW and (fields := compact(data)):
+        return f"{fields} ({len(data):,} bytes, CRC {crc32(data):08x})"
     text = data[:PREVIEW].decode("latin-1").encode("unicode_escape").decode()
     if len(data) > PREVIEW:
         return f"({len(data):,} bytes) {text}… CRC {crc32(data):08x}"
     return f"({len(data)} bytes) {text}" if r"\x" in text else text
+
+
+def brief_preview(text: str) -> str | None:
+    """Return the `preview` of a message of JSON as its kind and values, or None for any other text."""
+    if long := _LONG_JSON.fullmatch(text):
+        return long["fields"] + long["remark"]
+    short = _ESCAPED.fullmatch(text)
+    fields = short and compact(short["data"].encode().decode("unicode_escape").encode("latin-1"))
+    return fields + short["remark"] if short and fields else None
+
+
+def fingerprint(text: str) -> str:
+    """Reduce the `preview` of a long message to its checksum, which every release has stored."""
+    return re.sub(r"^.* CRC (\w{8})\)?", r"\1", text, flags=re.DOTALL)

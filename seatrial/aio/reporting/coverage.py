@@ -187,14 +187,13 @@ class Coverage:
 
     def row(self) -> Row:
         """Return the row for pytest's table. A step is an operation, a message or a fault."""
-        witnesses = len(WITNESSES) if self._definition.has_raft_view else 0
         operations = sum(self._counts[name, "started"] for name in self._definition.operations)
         return Row(
             runs=self.runs,
             steps=operations + self._counts["", "messages"] + self._faults.total(),
-            situations=[witnesses - len(self._unreached()), witnesses],
             gaps=[*self._unreached(), *self._untried()],
             faults_off=self._faults_off,
+            limits=["bugs that an object shared between hosts hides"],
             notes=[fact.text for fact in self._facts() if fact.text and fact.is_caveat],
         )
 

@@ -6,7 +6,9 @@ from collections.abc import Iterator, Sequence
 from itertools import zip_longest
 from textwrap import indent
 
+from seatrial.aio.kernel.network import brief_preview, fingerprint
 from seatrial.aio.kernel.world import Event
+from seatrial.aio.plan import CLIENT
 from seatrial.aio.reporting.log_grid import grid_lines
 from seatrial.aio.reporting.saved import TRAFFIC, SavedFailure
 from seatrial.core.errors import WrongUsage
@@ -18,6 +20,9 @@ WIDTH = 110
 
 MAX_ROWS = 40
 """The number of events in an abridged timeline. It has more if the run has many faults and operations."""
+
+MIN_TRAFFIC = 20
+"""The least number of messages and log lines in an abridged timeline."""
 
 LATE = 0.02
 """A message that took more seconds than this is shown with the time at which it was sent."""
@@ -41,8 +46,8 @@ def select_events(events: Sequence[Event], span: Span | None = None, *, is_compl
     """Return the events to show, with their numbers.
 
     These are the events in `span` if it is given, or all events if `is_complete` is true.
-    Otherwise the timeline is abridged. That keeps every event except messages and log lines, and prefers
-    those that closely follow another kind of event or are near the end.
+    Otherwise the timeline is abridged. That keeps every event except messages and log lines. Of those, it
+    keeps the last ones that lead to the failure, and a few that directly follow another kind of event.
     """
     rows = [*enumerate(events, start=1)]
     if span is not None:
@@ -55,25 +60,50 @@ def select_events(events: Sequence[Event], span: Span | None = None, *, is_compl
         return rows[first - 1 : last]
     if is_complete:
         return rows
-    distances = []
-    since = len(rows)
-    for number, event in rows:
-        since = since + 1 if event.kind in TRAFFIC else 0
-        distance = min(since, (len(rows) - number) / 2)
-        distances.append((min(distance, 3) if event.kind == "log" else distance, -number))
-    steps = sum(event.kind not in TRAFFIC for event in events)
-    kept = {-number for _, number in sorted(distances)[: max(MAX_ROWS, steps + 20)]}
+    kept = {number for number, event in rows if event.kind not in TRAFFIC}
+    room = max(MAX_ROWS - len(kept), MIN_TRAFFIC)
+    reactions = [number for number, event in rows if event.kind in TRAFFIC and number - 1 in kept]
+    distinct: dict[Event, int] = {}  # a repeated heartbeat says nothing new
+    for number, event in _causes(rows):
+        if number not in kept:
+            distinct.setdefault(event._replace(time=0, sent=None), number)
+    causes = [*distinct.values()]
+    latest = [number for number, _ in reversed(rows) if number not in kept]
+    share = room * 3 // 4
+    kept.update([*dict.fromkeys([*causes[:share], *reversed(reactions), *causes, *latest])][:room])
     return [row for row in rows if row[0] in kept]
 
 
+def _causes(rows: Rows) -> Iterator[tuple[int, Event]]:
+    """Yield the events that can have influenced the failure, from the last to the first.
+
+    A history is judged only at the end of a run, when its last operation may be long past. So a failure of
+    the client leads back to the hosts of the operations, and to the time at which each of those ended.
+    """
+    until = {rows[-1][1].host: rows[-1][1].time} if rows else {}
+    for number, event in reversed(rows):
+        if event.kind == "outcome" and CLIENT in until:
+            until.setdefault(event.host, event.time)
+        if event.time <= until.get(event.host, -1):
+            yield number, event
+            if event.kind == "message" and event.source is not None:
+                until[event.source] = max(until.get(event.source, 0), event.sent or event.time)
+
+
 def event_text(event: Event, width: int | None = None) -> str:
-    """Return the text of an event on one line, shortened to `width` if that is given."""
+    """Return the text of an event on one line.
+
+    With a `width`, a message of JSON is shown compactly, with all its fields, and other text is shortened.
+    """
     text = printable(event.text).replace("\n", r"\n")
-    if width is not None and event.source is not None and _SIZE.match(text) and text.count(r"\x") > 2:
-        words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
-        text = f"{' '.join(words)} …"
-    if width is not None and len(text) > width:
-        text = f"{text[: width - 1]}…"
+    is_abridged_message = width is not None and event.source is not None
+    if is_abridged_message and (fields := brief_preview(event.text)):
+        text = printable(fields).replace("\n", r"\n")
+    elif width is not None:
+        if is_abridged_message and _SIZE.match(text) and text.count(r"\x") > 2:
+            words = (word.strip() for word in _ESCAPE.split(text.partition("… CRC")[0]) if _WORD.search(word))
+            text = f"{' '.join(words)} …"
+        text = text if len(text) <= width else f"{text[: width - 1]}…"
     if event.kind == "lost":
         return f"lost: {text}"
     is_late = event.sent is not None and event.time - event.sent > LATE
@@ -93,7 +123,7 @@ def describe_event(event: Event) -> str:
 def first_divergence(first: Sequence[Event], second: Sequence[Event], names: tuple[str, str]) -> str | None:
     """Describe the first event at which two timelines differ."""
     for number, pair in enumerate(zip_longest(first, second), start=1):
-        if pair[0] != pair[1]:
+        if len({event and event._replace(text=fingerprint(event.text)) for event in pair}) > 1:
             width = max(map(len, names)) + 1
             texts = [describe_event(event) if event else "(the run ends)" for event in pair]
             lines = (f"  {f'{name}:':{width}} {text}" for name, text in zip(names, texts, strict=True))

@@ -63,8 +63,8 @@ def _events(report: Report, count: int) -> str:
     tried = say(
         "each single failure" if count == 1 else "each sequence of up to {} failures and repairs", count
     )
-    holding = with_status(report, "holds")
-    return say("{}, without a violation of {}", tried, few_properties(holding)) if holding else tried
+    holding = () if report.trace else with_status(report, "holds")
+    return say("{}, with a check of {}", tried, few_properties(holding)) if holding else tried
 
 
 def _with_extremes(subject: str, report: Report, searches: Sequence[Bounds]) -> str:

@@ -28,8 +28,8 @@ def render_induction(result: InductionResult) -> str:
 
 
 def step_after_proof(result: InductionResult) -> list[Line]:
-    """Return the coloured lines that end the report of a proof on a terminal."""
-    step = "next: the proof is about the steps above. This checks the Python model, within bounds:"
+    """Return the coloured lines that end the report of a proof."""
+    step = "Next: the proof is about the steps above. This checks the Python model, within bounds:"
     command = f"    seatrial check {result.induction.scenario}"
     return coloured([*paragraph(step, "  "), command], "cyan")
 

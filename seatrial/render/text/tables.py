@@ -16,7 +16,8 @@ from seatrial.checker.table import Confirmation
 from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.lines import Line, cited, coloured, paragraph, render_rich
+from seatrial.render.lines import Line, cited, coloured, paragraph, render_rich, row_lines
+from seatrial.render.text._answer import NEXT, NOT_CHECKED
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say, without_templates
 
@@ -82,12 +83,14 @@ def render_summary(proofs: Sequence[Proof], language: str = ENGLISH, refused: Se
     return localize(say("{}, all as expected", summary), language)
 
 
-def lemma_caveats(language: str) -> list[Line]:
-    """Return the coloured lines that end the report of a lemma on a terminal."""
-    gap = say("not checked: whether a program or a real cluster behaves as the statement assumes")
-    step = say("next: add --format smt2 for another solver, or omit the name to prove all lemmas")
-    warning = coloured(paragraph(gap, "  ", language=language), "yellow")
-    return warning + coloured(paragraph(step, "  ", language=language), "cyan")
+def lemma_caveats(proofs: Sequence[Proof], language: str) -> list[Line]:
+    """Return the coloured lines that end the report of the lemmas that the user has named."""
+    gap = say("whether a program or a real cluster behaves as the statement assumes")
+    step = say("add --format smt2 to have another solver confirm it")
+    if not all(proof.as_expected for proof in proofs):
+        step = say("correct the statement, or narrow it with a condition, and prove it again")
+    warning = coloured(row_lines(NOT_CHECKED, [gap], language), "yellow")
+    return warning + coloured(row_lines(NEXT, [step], language), "cyan")
 
 
 def proofs_json(proofs: Iterable[Proof], expositions: Iterable[Exposition] = ()) -> Json:
