@@ -188,7 +188,12 @@ class Survival:
         ]
         survived = [say("the loss of {}", joined(" or ", losses))] if losses else []
         if isolated := self.tolerated.get("partition"):
-            survived.append(say("the isolation of {}", _count("host", isolated)))
+            survived.append(
+                say(
+                    "the isolation of any one host" if isolated == 1 else "the isolation of any {} hosts",
+                    isolated,
+                )
+            )
         if survived:
             yield say("The cluster survives {}.", joined(say(", and "), survived))
 

@@ -130,7 +130,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.fuzzing._related_runs import simulate_with_related  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415
-    from seatrial.render.text.simulation import render_simulation  # noqa: PLC0415
+    from seatrial.render.text.simulation import simulation_lines  # noqa: PLC0415
 
     started = monotonic()
     require_text(form, output, verbose=verbose)
@@ -191,7 +191,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
         )
     report = evolve(report, total_seconds=monotonic() - started)
     answer = answer_of(report, is_saved=opens_as_trace(form, output))
-    text = partial(render_simulation, report, verbose=verbose, language=language or ENGLISH, answer=answer)
+    text = partial(simulation_lines, report, verbose=verbose, language=language or ENGLISH, answer=answer)
     document = None if report.trace else review_document(answer, form, language)
     publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
     return report.exit_code

@@ -94,8 +94,10 @@ def _random_runs(report: Report, samples: Samples) -> Iterator[str]:
     if runs := sum(search.runs for search in samples.searches):
         sizes = [group["servers"] for group in groups if "servers" in group]
         text = say("{} on up to {} servers", f"{runs:,}", max(sizes)) if sizes else f"{runs:,}"
-        if settings := only_sampled(report) or listed(faults(groups)):
-            text = say("{}, with {}", text, settings)
+        if options := only_sampled(report):
+            text = say("{}, with {}", text, options)
+        elif names := faults(groups):
+            text = say("{runs}, with {faults}", runs=text, faults=listed(names))
         yield say("{}; {} checked the recovery", text, samples.recoveries) if samples.recoveries else text
     if samples.faulty:
         yield say(

@@ -13,6 +13,7 @@ from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import (
     Line,
+    as_text,
     grid_lines,
     meanings_of,
     names_of,
@@ -38,7 +39,13 @@ def render_simulation(
     *,
     verbose: bool = False,
     language: str = ENGLISH,
-    answer: Answer | None = None,
+) -> str:
+    """Return the `simulation_lines` as text."""
+    return as_text(simulation_lines(report, narrative, language, verbose=verbose, answer=answer_of(report)))
+
+
+def simulation_lines(
+    report: SimulationReport, narrative: Narrative | None, language: str, *, verbose: bool, answer: Answer
 ) -> list[Line]:
     """Return the coloured lines of a report. `verbose` adds the parameters and the statistics."""
     exhibits = []
@@ -57,7 +64,7 @@ def render_simulation(
             *paragraph(say("Statistics:"), "", language=language),
         ]
         details += (line for text in _statistics(report) for line in paragraph(text, "  ", language=language))
-    return lay_out(answer or answer_of(report), exhibits, details, language, verbose=verbose)
+    return lay_out(answer, exhibits, details, language, verbose=verbose)
 
 
 def _runs_in_words(count: int) -> str:

@@ -13,7 +13,6 @@ from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.encoding import Json
 from seatrial.render.lines import (
     WIDTH,
-    as_text,
     cited,
     format_parameters,
     paragraph,
@@ -146,7 +145,7 @@ def render_mutant(outcome: MutationResult, narrative: Narrative | None = None) -
     if outcome.simulation is None:
         lines.append(render_report(outcome.report, narrative))
     else:
-        lines.append(as_text(render_simulation(outcome.simulation, narrative)))
+        lines.append(render_simulation(outcome.simulation, narrative))
     return "\n".join(lines)
 
 
@@ -154,7 +153,7 @@ def render_simulated_mutant(
     entry: ZooEntry, report: SimulationReport, narrative: Narrative | None = None
 ) -> str:
     """Like `render_mutant`, for a simulation."""
-    return "\n".join([*_describe_mutant(entry), "", as_text(render_simulation(report, narrative))])
+    return "\n".join([*_describe_mutant(entry), "", render_simulation(report, narrative)])
 
 
 def _describe_mutant(entry: ZooEntry) -> Iterator[str]:
