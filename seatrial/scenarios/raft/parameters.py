@@ -73,7 +73,7 @@ RAFT_PARAMETERS = (
         "server crashes; restarts are not limited",
         0,
         is_fault=True,
-        count=lambda n: say("{} crash" if n == 1 else "{} crashes", n),
+        count=lambda n: say("{n} crash" if n == 1 else "{n} crashes", n=n),
     ),
     Parameter(
         "losses",
